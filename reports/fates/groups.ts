@@ -4,8 +4,8 @@
  */
 import { deliveryOutcomes } from '../../sim/core/analysis/result/delivery-outcomes.ts';
 import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
-import { QUEUES_NAMED_MAX } from '../../sim/core/output/words/phrases.ts';
 import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/output/index.ts';
+import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/result/substantial.ts';
 
 export interface Course {
   readonly steps: readonly LifeStep[];

@@ -1,6 +1,5 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
 import type { RunResult, Stall } from '../../../sim/core/analysis/result/result.ts';
-import { findWorkloadName } from '../../../sim/core/output/words/names.ts';
 import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
 import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
@@ -9,6 +8,7 @@ import type { Violation } from '../../checker/violation.ts';
 import type { AnswerTrial } from '../trial.ts';
 import { ModelReader } from './read-model.ts';
 import { STATE_TESTS } from './states.ts';
+import { findWorkloadName } from '../../../sim/core/analysis/result/client-names.ts';
 
 /** "Why" rounds its times to the second. */
 const AROUND_US = [-500_000, -1, 1, 50_000, 500_000];

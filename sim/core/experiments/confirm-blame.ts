@@ -10,14 +10,14 @@ import { SECOND_US } from '../../model/time.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
-import { assignBlame, type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
+import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
 import type { ScenarioRun } from './engine-types.ts';
 import { Reruns, type VariantPair } from './reruns.ts';
 import type { Rounds } from './rounds.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
-import { hasImpact } from '../output/index.ts';
+import { hasImpact, assignBlame } from '../output/index.ts';
 
 /** Returns the run with the faults that its impacts needed. A run that is too long for reruns is returned as it is. */
 export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {

@@ -7,14 +7,14 @@ import { buildMessageFlow, type FlowSources } from './report-data/steps/message-
 import type { HandlerLogLine, RunResult } from '../analysis/result/result.ts';
 import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report-data/format/run-report.ts';
 import type { RunReportBuilder } from './report-data/run-report-builder.ts';
-import { buildRunResult, stripInternals } from './single-run/run-result.ts';
+import { buildRunResult } from './single-run/run-result.ts';
 import { listFinalConditions } from './timeline/at-end.ts';
 import { buildRunLanes, buildAllLanes } from './timeline/build-lanes.ts';
 import { classifyGroup } from '../analysis/result/job-outcomes.ts';
 import { StepLog } from './report-data/steps/step-log.ts';
 import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
 import type { Timeline } from '../analysis/verdict/expectations/timeline.ts';
-import { type DescribedCause, stripExplanation } from '../analysis/why/chain/cause-list.ts';
+import type { DescribedCause } from '../analysis/why/chain/cause-list.ts';
 import { describeUnsent } from './words/early-end.ts';
 import { isCaller, isPublisher } from '../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../analysis/facts/messages/accounts.ts';
@@ -27,6 +27,9 @@ import type { ChainLink } from '../analysis/result/chain.ts';
 import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
 import { findPublisherWords } from './words/vocabulary.ts';
+import { describeCause } from './causes/describe-causes.ts';
+import { describeFoundStall } from './clauses/describe-found-stall.ts';
+import { describeLink } from './clauses/describe-chain.ts';
 
 /** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
 interface AnswerListeners {
@@ -81,25 +84,25 @@ export function* answerRun(
     describeFates(tabulateDamage(metrics), findPublisherWords(result)),
     listeners,
   );
-  const described = new Map(causes.map((cause) => [cause as DescribedCause, stripExplanation(cause)]));
+  const described = new Map(causes.map((cause) => [cause, describeCause(cause)]));
   let texts: MessageTexts | undefined;
   return {
     result,
     verdictSentence: result.answer.sentence,
-    causeSentences: causes.map(({ sentence }) => sentence),
+    causeSentences: [...described.values()].map(({ sentence }) => sentence),
     causes: [...described.values()],
     problems: problems.map(({ evidence, ...problem }) => ({
       ...problem,
       evidence: {
         ...evidence,
         stalls: evidence.stalls.map((stall) => ({
-          ...stripInternals(stall),
+          ...describeFoundStall(stall),
           reasonKind: stall.reason?.kind,
         })),
         causes: evidence.causes.map((cause) => described.get(cause)!),
       },
     })),
-    faults: facts.explainer.listFaults(),
+    faults: facts.explainer.listFaults().map(describeLink),
     deliveryWaits: metrics.deliveryWaits,
     story: keyEvents,
     report:

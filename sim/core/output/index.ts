@@ -162,3 +162,5 @@ export {
   listWrittenFaultCaveats,
 } from './sweep/recommendation-words.ts';
 export { tabulateOtherRuns } from './scorecard/other-runs-table.ts';
+export { assignBlame } from './single-run/assign-blame.ts';
+export { summariseNote } from './notes/note-texts.ts';

@@ -36,4 +36,4 @@ export { createDecoder, decodeLeniently } from '../scenario/files/decode-text.ts
 // Files that a tool finds in a folder, or in the package
 export { findPackageRoot } from '../engine/package.ts';
 export { describeFileError, tryReadOrdinaryFile } from '../scenario/files/ordinary-file.ts';
-export { summariseNote } from '../output/words/note-texts.ts';
+export { summariseNote } from '../output/index.ts';

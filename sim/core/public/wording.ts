@@ -15,7 +15,6 @@ export {
   list,
   listFew,
   NAMES_MAX,
-  QUEUES_NAMED_MAX,
   quote,
   quoteFew,
   splitAtNames,
@@ -32,3 +31,4 @@ export { quoteArgument } from '../scenario/text/quote-argument.ts';
 export { quoteShellWord } from '../scenario/text/shell-words.ts';
 export { formatCommandLine, formatReplayCommand } from '../engine/replay.ts';
 export { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../output/words/outcome-csv.ts';
+export { QUEUES_NAMED_MAX } from '../analysis/result/substantial.ts';

@@ -127,7 +127,7 @@ function fakeRun(
     publishingUs: 60_000_000,
     countMessages: countJobs,
     unroutable: [],
-    causes: run.causes ?? [],
+    causes: [],
   };
   const { problems, headline, answer } = answerProblems(
     {
@@ -183,7 +183,10 @@ function fakeRun(
       },
     },
     verdictSentence: 'A sentence about the verdict.',
-    problems,
+    problems: problems.map(({ evidence, ...problem }) => ({
+      ...problem,
+      evidence: { ...evidence, stalls: [], causes: run.causes ?? [] },
+    })),
     causeSentences: [],
     outcomes: Object.assign([], { series: {}, waits: [] }),
     causes: [],

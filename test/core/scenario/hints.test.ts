@@ -1,6 +1,6 @@
 // A hint is only given if it is valid for this value, protocol and kind of workload.
 import { expect, test } from 'vitest';
-import { summariseNote } from '../../../sim/core/output/words/note-texts.ts';
+import { summariseNote } from '../../../sim/core/output/notes/note-texts.ts';
 import { listFileNotes } from '../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
 import { collectNames } from '../../../sim/core/scenario/build/names.ts';
 import { EXAMPLES, fillNames } from '../../../sim/core/scenario/hints/examples.ts';

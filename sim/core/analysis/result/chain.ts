@@ -1,9 +1,9 @@
 /** The causal chain behind the worst impact of a run, as `answer.chain` has it. Types only. */
 import type { JobReason } from './work.ts';
 
-export interface Chain {
+export interface Chain<Link extends LinkFacts = ChainLink> {
   /** The whole chain in order of time, from its roots to the impact. */
-  readonly links: readonly ChainLink[];
+  readonly links: readonly Link[];
   /** False if the earliest link has a cause that no record shows. */
   readonly complete: boolean;
   /** True if reruns without each of its faults have checked which of them were needed. */
@@ -53,7 +53,13 @@ export interface Attribution {
  */
 export type LinkRole = 'detection' | 'failover' | 'strategy' | 'condition' | 'impact';
 
-export interface ChainLink {
+export interface ChainLink extends LinkFacts {
+  /** What happened, as a sentence. */
+  readonly text: string;
+}
+
+/** A link without its sentence. */
+export interface LinkFacts {
   /** In seconds. */
   readonly time: number;
   /**
@@ -71,8 +77,8 @@ export interface ChainLink {
   readonly basis?: 'recorded' | 'inferred' | 'rerun';
   /** The node, client, queue, link or proxy that acted; empty for a fault. */
   readonly actor: string;
-  /** What happened, as a sentence. */
-  readonly text: string;
+  /** Equal for links of one run that state the same. Absent from notes. */
+  readonly identity?: string;
   /** The rule, such as `BRK-45`; empty if the record cites none. */
   readonly rule: string;
   /** Present if the link is a step of `chaos`: its line, and the time at which it began. */

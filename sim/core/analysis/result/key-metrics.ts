@@ -3,7 +3,7 @@ import type { LongestOutage } from './measured-run.ts';
 import type { RunResult } from './result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from './job-outcomes.ts';
 import { OUTAGE_MIN_SECONDS } from './ordering.ts';
-import { measureOutage } from './waits.ts';
+import { measureOutage, type WaitedResult } from './waits.ts';
 
 export interface KeyMetrics {
   /** A message counts once, however many subscribers it was meant for. */
@@ -14,10 +14,7 @@ export interface KeyMetrics {
 }
 
 /** What the ledger knows before the expectations are judged. */
-export type MeasuredResult = Pick<
-  RunResult,
-  'work' | 'messages' | 'standstills' | 'duration' | 'worst_clients' | 'queue_waits'
->;
+export type MeasuredResult = WaitedResult & Pick<RunResult, 'work' | 'messages' | 'duration'>;
 
 export function measureKeyMetrics(result: MeasuredResult): KeyMetrics {
   const messages = countJobOutcomes(result, 'messages');

@@ -104,6 +104,9 @@ export interface Stall {
   readonly unused?: true;
 }
 
+/** A stall without its sentences. */
+export type MeasuredStall = Omit<Stall, 'sentence' | 'cause' | 'client_causes'>;
+
 /** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst stall. */
 export interface Headline {
   readonly kind: HeadlineKind;

@@ -21,3 +21,9 @@ const THRESHOLDS: Readonly<Partial<Record<DamageMeasure, number>>> = {
 export function isSubstantial(measure: DamageMeasure, size: number, hasFailed = false): boolean {
   return size > 0 && (hasFailed || size >= (THRESHOLDS[measure] ?? SEVERAL_MESSAGES));
 }
+
+/** Any failover refuses or repeats a few messages. Up to this share, they need no explanation. */
+export const FEW_SHARE = 0.05;
+
+/** Up to this many queues with the same cause are reported one by one; more are reported as a group. */
+export const QUEUES_NAMED_MAX = 3;

@@ -3,12 +3,14 @@ import { SECOND_US } from '../../../model/time.ts';
 import type { LaneWait } from './lanes.ts';
 import type { QueueWait } from './outage.ts';
 import type { LongestOutage } from './measured-run.ts';
-import type { ClientOutage, RunResult, Stall, StallKind } from './result.ts';
+import type { ClientOutage, RunResult, Stall, StallKind, MeasuredStall } from './result.ts';
 
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
 
-export type WaitedResult = Pick<RunResult, 'worst_clients' | 'standstills' | 'queue_waits'>;
+export type WaitedResult = Pick<RunResult, 'worst_clients' | 'queue_waits'> & {
+  readonly standstills: readonly MeasuredStall[];
+};
 
 export interface LongestWait extends ClientOutage {
   readonly awaited: 'confirm' | 'delivery';
@@ -136,7 +138,7 @@ export function hasOpenWait({ worst_clients: worst, standstills: stalls }: Waite
 
 /** Real recordings and baselines before 2.3.0 know neither the waits of queues nor when consumers were busy. */
 export function omitQueueWaits<Result extends WaitedResult>(result: Result): Result {
-  const isOfQueue = ({ kind, from, until, longest_wait: longest }: Stall): boolean =>
+  const isOfQueue = ({ kind, from, until, longest_wait: longest }: MeasuredStall): boolean =>
     kind === 'long_wait' &&
     until !== null &&
     result.queue_waits?.some((wait) => Math.abs(measureWait(wait) - (longest ?? until - from)) < 1e-6) ===

@@ -1,6 +1,5 @@
 /** The exports of the stage that finds causes. Code outside the analysis may use only these. */
 export {
-  assignBlame,
   type BlameClaim,
   countMessages,
   type ImpactMeasure,

@@ -1,8 +1,7 @@
 /** The second stage of the analysis: settles what became of each message, and how long each client waited. */
 import type { Ledger, LedgerMetrics } from './ledger.ts';
-import { describeCauses, type TracedCause } from './chain/cause-list.ts';
+import { type TracedCause, traceCauses } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';
-import { explainShortage } from './chain/explain-shortage.ts';
 import type { RunFacts } from '../facts/gather-facts.ts';
 import { weighLatenessByCause } from './chain/late-services.ts';
 
@@ -30,13 +29,13 @@ export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledg
     ledger.waits.reasons,
     scenario,
     facts,
-    (shortage) => explainShortage(shortage, { scenario, resources, shortages: history.shortages.all }).text,
+    resources,
     (publisher) => metrics.byWorkload.get(publisher)?.confirm_latency_p50,
   );
   return {
     ...facts,
     metrics: { ...metrics, services: weighLatenessByCause(metrics, explainer) },
-    causes: describeCauses(metrics.groups, metrics.stalls, metrics.work.groups),
+    causes: traceCauses(metrics.groups, metrics.stalls, metrics.work.groups),
     explainer,
   };
 }

@@ -36,8 +36,8 @@ import type { OutboxWait, QueueWait } from '../result/outage.ts';
 import { addServiceWaits } from './stalls/service-waits.ts';
 import { listWorkloadWaits } from './stalls/workload-waits.ts';
 import type { ServiceGraph } from '../result/services.ts';
-import { describeReason } from '../../output/clauses/describe-reason.ts';
-import { describeStalls } from '../../output/clauses/describe-stalls.ts';
+import { resolveReason } from './stalls/resolve-reason.ts';
+import { finishStalls } from './stalls/finish-stalls.ts';
 
 /** The parts of a scenario that the ledger needs. Without `nodes`, stalls are not reported. */
 export type LedgerScenario = Pick<Scenario, 'workloads'> &
@@ -195,7 +195,7 @@ export class WaitLedger {
     const drafts = findStalls({
       scenario,
       reasons,
-      identify: (reason) => describeReason(history, reason),
+      identify: (reason) => resolveReason(history, reason),
       endUs,
       observation,
       unserved: consumers.addStarvedReaders(
@@ -223,7 +223,7 @@ export class WaitLedger {
         ),
       ],
     });
-    return describeStalls(drafts, reasons);
+    return finishStalls(drafts, reasons);
   }
 
   private accountForClients(

@@ -3,7 +3,6 @@ import {
   formatCounted,
   list,
   formatNumber,
-  QUEUES_NAMED_MAX,
   quote,
   formatSeconds,
   formatShortList,
@@ -50,6 +49,7 @@ import {
   significantSeconds,
   formatWeakness,
 } from './wording.ts';
+import { QUEUES_NAMED_MAX } from '../../analysis/result/substantial.ts';
 
 const SENTENCE_CHARACTERS_MAX = 400;
 const COMMAND_CHARACTERS_MAX = 2_000;

@@ -5,37 +5,15 @@ import * as cluster from '../../../model/world/records/cluster.ts';
 import * as links from '../../../model/world/records/links.ts';
 import * as messages from '../../../model/world/records/messages.ts';
 import * as proxies from '../../../model/world/records/proxies.ts';
-import { SCRIPTED_LOSSES } from '../../../model/world/records/scripted-losses.ts';
-import { classifyReply, type ReplyKind } from '../../analysis/facts/cluster/replies.ts';
-import { findWorkloadName, nameLink } from '../words/names.ts';
+import { nameLink } from '../words/names.ts';
 import { capitalise, formatBrokerError, formatSeconds } from '../words/phrases.ts';
 import { findClientWords, nameHost } from './client-words.ts';
-import { type Clause, row } from './clause.ts';
+import { row } from './clause.ts';
 import { clientDismissed } from '../../../model/world/records/protocols.ts';
 import { describeDismissal } from './protocol-clauses.ts';
 import { SILENCES } from '../words/silences.ts';
-
-const CONNECTION_FORCED = '320';
-
-type ReplyCitation = Pick<Clause, 'hazard' | 'rule' | 'isOrigin'>;
-
-/** What each reply of the broker points to. */
-const REPLY_CITATIONS: Readonly<Record<ReplyKind, ReplyCitation>> = {
-  exclusive_queue: { hazard: 'HAZ-56', rule: 'BRK-48' },
-  exclusive_consumer: { hazard: 'HAZ-56', rule: 'BRK-48' },
-  consumer_timeout: { hazard: 'HAZ-38', rule: 'BRK-35' },
-  no_local_replica: { hazard: 'HAZ4-Q-48', rule: 'S4-9' },
-  metadata_timeout: { hazard: 'HAZ4-6', rule: 'K-4' },
-  // The version refuses what the client asks for, whatever happened before.
-  deprecated_feature: { isOrigin: true },
-  other: {},
-};
-
-function citeReply(code: string, text: string): ReplyCitation {
-  return REPLY_CITATIONS[classifyReply({ code: Number(code), text })];
-}
-
-const SCRIPTED_TEXTS: ReadonlySet<string> = new Set(Object.values(SCRIPTED_LOSSES));
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
+import { CONNECTION_FORCED } from '../../analysis/why/evidence/records/of-clients.ts';
 
 /** The first sentence of a reply. */
 function formatReply(code: string, text: string): string {
@@ -72,228 +50,148 @@ const FAILURE_OUTCOMES: Readonly<Record<applications.FailureOutcome, string>> = 
 
 export const CLIENT_CLAUSES = [
   // Applications.
-  row(messages.rejectSent, ({ workload, requeue }) => ({
-    actor: workload,
-    text: `Consumer "${workload}" rejected messages ${requeue === '1' ? 'with' : 'without'} requeue`,
-    isDetail: true,
-    isOrigin: true,
-  })),
-  row(messages.nacked, ({ workload, node }, { history }) => ({
-    actor: node,
-    text: `${node} ${findClientWords(history, workload).nacked} messages from "${workload}"`,
-    identity: workload,
-  })),
-  row(applications.handlerFailed, ({ workload, poison }) => ({
-    actor: workload,
-    text: `The handler of "${workload}" failed${poison === '1' ? ' on poison messages' : ''}`,
-    identity: poison,
-    isOrigin: true,
-  })),
-  row(applications.handlerBlocking, ({ client, durationUs }, { cited }) => ({
-    actor: client,
-    text: `The handler of "${client}" ${cited('processing_time') ? 'was busy with' : 'kept its client from sending heartbeats during'} a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
-    identity: formatSeconds(Number(durationUs) / 1_000_000),
-    isOrigin: true,
-  })),
-  row(applications.pingHeldUp, ({ client }) => ({
-    actor: client,
-    text: `MQTT.js reads packets in order, so the keep-alive of "${client}" ran out while PINGRESP waited behind unprocessed deliveries`,
-    rule: 'MJ-7',
-    isOrigin: true,
-  })),
-  row(applications.deliveryDeferred, ({ client, durationUs }) => ({
-    actor: client,
-    text: `Consumer "${client}" kept a message unacknowledged for its countdown of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
-    identity: formatSeconds(Number(durationUs) / 1_000_000),
-    isOrigin: true,
-  })),
-  row(applications.deliveryIgnored, ({ client }) => ({
-    actor: client,
-    text: `Consumer "${client}" neither acknowledged nor rejected a message`,
-    isOrigin: true,
-  })),
-  row(applications.redeliveryIgnored, ({ client }) => ({
-    actor: client,
-    text: `Consumer "${client}" neither acknowledged nor rejected redelivered messages`,
-  })),
-  row(applications.handlerThrew, ({ workload, text }) => ({
-    actor: workload,
-    text: `The code of "${workload}" threw ${text.replace(/\.$/, '')}`,
-    identity: text,
-    isOrigin: true,
-  })),
-  row(applications.failureHandled, ({ workload, outcome }) => ({
-    actor: workload,
-    // The text names the workload, because all its instances handle a failure alike.
-    text: `Consumer "${findWorkloadName(workload)}" ${FAILURE_OUTCOMES[outcome as applications.FailureOutcome]}`,
-    identity: outcome,
-    isOrigin: true,
-  })),
-  row(applications.consumerDied, ({ client }) => ({
-    actor: client,
-    text: `Consumer "${client}" crashed while it processed a message`,
-    isOrigin: true,
-  })),
-  row(applications.callTimedOut, ({ workload }) => ({
-    actor: workload,
-    text: `Calls of "${workload}" timed out`,
-  })),
+  row(
+    messages.rejectSent,
+    ({ workload, requeue }) =>
+      `Consumer "${workload}" rejected messages ${requeue === '1' ? 'with' : 'without'} requeue`,
+  ),
+  row(
+    messages.nacked,
+    ({ workload, node }, { history }) =>
+      `${node} ${findClientWords(history, workload).nacked} messages from "${workload}"`,
+  ),
+  row(
+    applications.handlerFailed,
+    ({ workload, poison }) =>
+      `The handler of "${workload}" failed${poison === '1' ? ' on poison messages' : ''}`,
+  ),
+  row(
+    applications.handlerBlocking,
+    ({ client, durationUs }, { cited }) =>
+      `The handler of "${client}" ${cited('processing_time') ? 'was busy with' : 'kept its client from sending heartbeats during'} a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
+  ),
+  row(
+    applications.pingHeldUp,
+    ({ client }) =>
+      `MQTT.js reads packets in order, so the keep-alive of "${client}" ran out while PINGRESP waited behind unprocessed deliveries`,
+  ),
+  row(
+    applications.deliveryDeferred,
+    ({ client, durationUs }) =>
+      `Consumer "${client}" kept a message unacknowledged for its countdown of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
+  ),
+  row(
+    applications.deliveryIgnored,
+    ({ client }) => `Consumer "${client}" neither acknowledged nor rejected a message`,
+  ),
+  row(
+    applications.redeliveryIgnored,
+    ({ client }) => `Consumer "${client}" neither acknowledged nor rejected redelivered messages`,
+  ),
+  row(
+    applications.handlerThrew,
+    ({ workload, text }) => `The code of "${workload}" threw ${text.replace(/\.$/, '')}`,
+  ),
+  // The text names the workload, because all its instances handle a failure alike.
+  row(
+    applications.failureHandled,
+    ({ workload, outcome }) =>
+      `Consumer "${findWorkloadName(workload)}" ${FAILURE_OUTCOMES[outcome as applications.FailureOutcome]}`,
+  ),
+  row(applications.consumerDied, ({ client }) => `Consumer "${client}" crashed while it processed a message`),
+  row(applications.callTimedOut, ({ workload }) => `Calls of "${workload}" timed out`),
 
   // Clients.
-  row(cluster.connectionLost, ({ client, node, code, text }, { record, history }) => {
-    const [cause] = record.causes;
-    if (code === '0')
-      return {
-        actor: client,
-        text: `Client "${client}" lost its connection to ${node} (${text})`,
-        identity: `${node} ${text}`,
-        // The loss is a detail after a crash or a step of the scenario, whose link already says so.
-        isDetail: cause?.type === applications.consumerDied || SCRIPTED_TEXTS.has(text),
-      };
-    const server = history.findServer(node, client, record.timeUs);
-    return {
-      actor: server,
-      text: `${server} closed the connection of "${client}" (${formatReply(code, text)})`,
-      identity: `${client} ${formatReply(code, text)}`,
-      ...citeReply(code, text),
-    };
+  row(cluster.connectionLost, ({ client, node, code, text }, { actor: server }) =>
+    code === '0'
+      ? `Client "${client}" lost its connection to ${node} (${text})`
+      : `${server} closed the connection of "${client}" (${formatReply(code, text)})`,
+  ),
+  row(cluster.clientGivenUp, ({ node, rule }) => {
+    const missed = SILENCES[rules[Number(rule)]!.id];
+    return missed === undefined
+      ? `A consumer on ${node} held a delivery for longer than the consumer timeout`
+      : `${node} closed a client's connection after ${missed}`;
   }),
-  row(cluster.clientGivenUp, ({ node, rule }) => ({
-    actor: node,
-    ...(Object.hasOwn(SILENCES, rules[Number(rule)]!.id)
-      ? { text: `${node} closed a client's connection after ${SILENCES[rules[Number(rule)]!.id]}` }
-      : {
-          text: `A consumer on ${node} held a delivery for longer than the consumer timeout`,
-          isDetail: true,
-        }),
-    isOrigin: true,
-  })),
   row(clientDismissed, describeDismissal),
-  row(cluster.channelClosed, ({ workload, node, code, text }, { record, history }) => {
-    // The client may only know the proxy in front of the node.
-    const refusal = record.causes.find(({ type }) => type === cluster.requestRefused);
-    const server = refusal === undefined ? node : history.records.read(refusal, cluster.requestRefused).node;
-    return {
-      actor: server,
-      text: `${server} closed the ${findClientWords(history, workload).channel} of "${workload}": ${formatReply(code, text)}`,
-      identity: `${workload} ${formatReply(code, text)}`,
-      ...citeReply(code, text),
-    };
-  }),
-  row(cluster.consumerCancelled, ({ workload, queue }) => ({
-    actor: queue,
-    text: `The broker cancelled the subscription of "${workload}" to queue "${queue}"`,
-    identity: workload,
-  })),
-  row(applications.clientRefused, ({ client, node, text }, { record, history }) => {
-    const server = history.findServer(node, client, record.timeUs);
-    return {
-      actor: server,
-      text: `${server} refused the connection from "${client}": ${formatBrokerError(0, text)}`,
-      identity: `${client} ${text}`,
-      isOrigin: true,
-    };
-  }),
-  row(applications.clientStopped, ({ client, reason }) => ({
-    actor: client,
-    text: `Client "${client}" gave up (${reason.split('. ')[0]})`,
-    identity: reason,
-  })),
-  row(applications.clientExited, ({ client }) => ({
-    actor: client,
-    text: `The process of "${client}" ended`,
-    isDetail: true,
-  })),
-  row(applications.requestAbandoned, ({ client, request }) => ({
-    actor: client,
-    text: `Client "${client}" got no reply to ${request}`,
-    identity: request,
-  })),
+  row(
+    cluster.channelClosed,
+    ({ workload, code, text }, { actor: server, history }) =>
+      `${server} closed the ${findClientWords(history, workload).channel} of "${workload}": ${formatReply(code, text)}`,
+  ),
+  row(
+    cluster.consumerCancelled,
+    ({ workload, queue }) => `The broker cancelled the subscription of "${workload}" to queue "${queue}"`,
+  ),
+  row(
+    applications.clientRefused,
+    ({ client, text }, { actor: server }) =>
+      `${server} refused the connection from "${client}": ${formatBrokerError(0, text)}`,
+  ),
+  row(
+    applications.clientStopped,
+    ({ client, reason }) => `Client "${client}" gave up (${reason.split('. ')[0]})`,
+  ),
+  row(applications.clientExited, ({ client }) => `The process of "${client}" ended`),
+  row(
+    applications.requestAbandoned,
+    ({ client, request }) => `Client "${client}" got no reply to ${request}`,
+  ),
 
   // Proxies and links.
-  row(proxies.proxyServerDown, ({ proxy, server }) => ({
-    actor: proxy,
-    text: `Proxy ${proxy} marked ${server} down`,
-    identity: server,
-  })),
-  row(proxies.proxyWaiting, ({ proxy, server }, { cited }) => ({
-    actor: proxy,
-    text: `Proxy ${proxy} sent clients to ${server}, which did not answer${cited('options') === undefined ? '' : '. Without timeout connect, it waits until the kernel gives up'}`,
-    identity: server,
-    rule: 'CLI-14',
-  })),
-  row(proxies.proxyRefused, ({ proxy, reason }, { cited }) => ({
-    actor: proxy,
-    text: `Proxy ${proxy} turned clients away (${reason})${cited('options') === undefined ? '' : '. Without option redispatch, it tries no other server'}`,
-    identity: `${reason} ${cited('options')}`,
-  })),
-  row(cluster.connectionForgotten, ({ subject: from, on: to }) => ({
-    actor: from,
-    text: `A firewall silently forgot the idle connection between ${nameHost(from)} and ${nameHost(to)}`,
-    identity: to,
-    hazard: 'HAZ-94',
-    rule: 'NET-30',
-    isOrigin: true,
-  })),
-  row(proxies.proxyTimedOut, ({ proxy }) => ({
-    actor: proxy,
-    text: `Proxy ${proxy} closed a connection that had been idle for too long`,
-    rule: 'CLI-18',
-    isOrigin: true,
-  })),
-  row(proxies.proxyDiscarded, ({ proxy, server }) => ({
-    actor: proxy,
-    text: `Proxy ${proxy} reset its connection to ${server}, which discarded the data that it had not delivered`,
-    identity: server,
-    rule: 'CLI-17',
-  })),
-  row(links.linkTerminated, ({ link, reason }) => ({
-    actor: link,
-    text: `${capitalise(nameLink(link))} was disconnected (${translateLinkReason(reason)})`,
-    identity: translateLinkReason(reason),
-    // A shutdown is a detail, because whatever stopped the link says more.
-    isDetail: reason === 'shutdown',
-    rule: 'BRK-53',
-  })),
-  row(links.federationChanged, ({ node, reason }) => ({
-    actor: node,
-    text: FEDERATION_CHANGES[reason]!,
-    identity: reason,
-    rule: 'BRK-90',
-  })),
-  row(links.linkTakeoverFailed, ({ node }) => ({
-    actor: node,
-    text: `Without a Khepri majority, the supervisor of the links on ${node} timed out and stopped them`,
-    rule: 'BRK-94',
-  })),
-  row(links.linkCleanedUp, ({ link, queue }) => ({
-    actor: link,
-    text: `As it stopped, ${nameLink(link)} deleted its upstream queue "${queue}"`,
-    hazard: 'HAZ-91',
-    rule: 'BRK-54',
-  })),
-  row(links.linkRequeued, ({ link, queue }) => ({
-    actor: link,
-    text: `${capitalise(nameLink(link))} requeued each message that its destination nacked, and queue "${queue}" redelivered it at once`,
-    hazard: 'HAZ-92',
-    rule: 'BRK-53',
-  })),
+  row(proxies.proxyServerDown, ({ proxy, server }) => `Proxy ${proxy} marked ${server} down`),
+  row(
+    proxies.proxyWaiting,
+    ({ proxy, server }, { cited }) =>
+      `Proxy ${proxy} sent clients to ${server}, which did not answer${cited('options') === undefined ? '' : '. Without timeout connect, it waits until the kernel gives up'}`,
+  ),
+  row(
+    proxies.proxyRefused,
+    ({ proxy, reason }, { cited }) =>
+      `Proxy ${proxy} turned clients away (${reason})${cited('options') === undefined ? '' : '. Without option redispatch, it tries no other server'}`,
+  ),
+  row(
+    cluster.connectionForgotten,
+    ({ subject: from, on: to }) =>
+      `A firewall silently forgot the idle connection between ${nameHost(from)} and ${nameHost(to)}`,
+  ),
+  row(
+    proxies.proxyTimedOut,
+    ({ proxy }) => `Proxy ${proxy} closed a connection that had been idle for too long`,
+  ),
+  row(
+    proxies.proxyDiscarded,
+    ({ proxy, server }) =>
+      `Proxy ${proxy} reset its connection to ${server}, which discarded the data that it had not delivered`,
+  ),
+  row(
+    links.linkTerminated,
+    ({ link, reason }) => `${capitalise(nameLink(link))} was disconnected (${translateLinkReason(reason)})`,
+  ),
+  row(links.federationChanged, ({ reason }) => FEDERATION_CHANGES[reason]!),
+  row(
+    links.linkTakeoverFailed,
+    ({ node }) =>
+      `Without a Khepri majority, the supervisor of the links on ${node} timed out and stopped them`,
+  ),
+  row(
+    links.linkCleanedUp,
+    ({ link, queue }) => `As it stopped, ${nameLink(link)} deleted its upstream queue "${queue}"`,
+  ),
+  row(
+    links.linkRequeued,
+    ({ link, queue }) =>
+      `${capitalise(nameLink(link))} requeued each message that its destination nacked, and queue "${queue}" redelivered it at once`,
+  ),
   row(links.linkUnbinding, ({ link, node }, { record, history }) => {
     const rival = history.links.findRival(record.number);
-    return {
-      actor: link,
-      text:
-        rival === undefined
-          ? `On ${node}, ${nameLink(link)} removed its upstream exchange or bindings`
-          : `${rival} and ${node} both ran ${nameLink(link)}, and ${node} removed the upstream exchange or bindings that they share`,
-      identity: node,
-      rule: 'BRK-54',
-    };
+    return rival === undefined
+      ? `On ${node}, ${nameLink(link)} removed its upstream exchange or bindings`
+      : `${rival} and ${node} both ran ${nameLink(link)}, and ${node} removed the upstream exchange or bindings that they share`;
   }),
-  row(links.linkRefused, ({ link, code, text }) => ({
-    actor: link,
-    text: `The broker closed the channel of ${nameLink(link)} (${formatReply(code, text)})`,
-    identity: formatReply(code, text),
-    rule: 'BRK-53',
-  })),
+  row(
+    links.linkRefused,
+    ({ link, code, text }) =>
+      `The broker closed the channel of ${nameLink(link)} (${formatReply(code, text)})`,
+  ),
 ];

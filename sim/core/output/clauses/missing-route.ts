@@ -3,12 +3,7 @@ import type { History } from '../../analysis/facts/cluster/history.ts';
 import type { LoggedRecord } from '../../analysis/facts/cluster/record-log.ts';
 import { nameQueue } from '../words/names.ts';
 import { capitalise, formatNounWithNames } from '../words/phrases.ts';
-import {
-  findMissingRoute,
-  findMissingRouteOfLetters,
-  type MissedRoute,
-  type RouteFailure,
-} from '../../analysis/why/evidence/missing-route.ts';
+import { findMissingRouteOfLetters, type RouteFailure } from '../../analysis/why/evidence/missing-route.ts';
 
 /** `queue` is a noun phrase. `exchange` is empty for the default one. `keys` are empty if they are not known. */
 export const missingRouteTexts = {
@@ -32,10 +27,6 @@ export function formatMissingRoute(
   return kind === 'unmatched'
     ? missingRouteTexts.unmatched(exchange, keys)
     : missingRouteTexts[kind](name, exchange);
-}
-
-export function describeMissingRoute(history: History, missed: MissedRoute, name?: string): string {
-  return formatMissingRoute(findMissingRoute(history, missed), name);
 }
 
 export function describeUnroutedLetters(history: History, records: readonly LoggedRecord[]): string {

@@ -2,30 +2,26 @@
 import type { OutageFact } from '../../analysis/facts/cluster/fact.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import { chooseVerb, list } from '../words/phrases.ts';
+import { followsAbort } from '../../analysis/why/evidence/records/of-brokers.ts';
 
 /** Null unless the outage is a pause or a restart by autoheal. */
 export function describeStrategyOutage(
   outage: OutageFact | null,
   { partitions }: History,
   strategy: string | undefined,
-): { readonly text: string; readonly identity: string } | null {
+): string | null {
   if (outage?.how === 'paused') {
     const lack = nameNeededPeers(strategy);
     return partitions.isPartialPause(outage)
-      ? {
-          text: `${outage.node} paused because it detected a partial partition`,
-          identity: 'partial_partition',
-        }
-      : { text: `${outage.node} paused because it could not see ${lack}`, identity: 'minority' };
+      ? `${outage.node} paused because it detected a partial partition`
+      : `${outage.node} paused because it could not see ${lack}`;
   }
   const round = outage && partitions.findRound(outage);
   if (!round) return null;
-  const { winner, losers, abortRecordNumber, timeUs } = round;
-  const isLate = abortRecordNumber !== 0 && outage.number > abortRecordNumber && outage.timeUs > timeUs;
-  const text = isLate
+  const { winner, losers } = round;
+  return followsAbort(outage, round)
     ? `Autoheal's winner, ${winner}, was still waiting for ${list(losers)} to stop, and restarted ${chooseVerb(losers, 'it', 'them')} after all`
     : `Autoheal kept ${winner}'s side and restarted ${list(losers)}`;
-  return { text, identity: `autoheal ${winner} ${losers.join()} ${isLate}` };
 }
 
 /** Puts the reason that RabbitMQ logs for an aborted or refused autoheal into a clause. */

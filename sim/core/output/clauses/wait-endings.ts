@@ -11,6 +11,9 @@ import type {
 import { SECOND_US } from '../../../model/time.ts';
 import type { SystemGroup } from '../../../model/world/records/measured-waits.ts';
 import { nameHost } from './client-words.ts';
+import { describeWithoutLead } from './describe-reason.ts';
+import type { TracedWait } from '../../analysis/why/chain/divided-waits.ts';
+import type { DividedWait } from '../../analysis/result/wait-parts.ts';
 
 const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = {
   terminating: (pod) => `until Kubernetes had removed the old pod ${pod}`,
@@ -134,5 +137,12 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
           ending,
         );
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
-  return before === undefined ? text : `${text}. Before that: ${before.clauses?.[1] ?? before.sentence}`;
+  return before === undefined ? text : `${text}. Before that: ${describeWithoutLead(before)}`;
+}
+
+export function describeDividedWait({ parts, clients, ...wait }: TracedWait): DividedWait {
+  return {
+    ...wait,
+    parts: parts.map(({ ending, ...part }) => ({ ...part, text: describeWaitEnding(ending, clients) })),
+  };
 }

@@ -2,7 +2,7 @@
  * Builds the data that the HTML report shows of a run. The builder listens to the journal, as the ledger does, and
  * returns the data at the end.
  */
-import { createStepWording, type PerformedChaos } from '../../analysis/why/chain/steps.ts';
+import type { PerformedChaos } from '../../analysis/why/chain/steps.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import type { Journal, RecordType } from '../../../model/kernel/journal.ts';
 import * as cluster from '../../../model/world/records/cluster.ts';
@@ -36,7 +36,6 @@ import type {
 } from './format/run-report.ts';
 import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { Series } from './series.ts';
-import { listCauseSentences } from '../../analysis/why/chain/cause-list.ts';
 import * as applications from '../../../model/world/records/applications.ts';
 import * as proxies from '../../../model/world/records/proxies.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
@@ -51,6 +50,8 @@ import type { RunLanes } from '../../analysis/result/lanes.ts';
 import { listSubscriberWaits } from '../../analysis/why/stalls/subscriber-waits.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listDamagedRoots } from './outcomes/damaged-roots.ts';
+import { createStepWording } from '../clauses/step-clauses.ts';
+import { listCauseSentences } from '../causes/describe-causes.ts';
 
 export interface ReportParts {
   readonly result: RunResult;

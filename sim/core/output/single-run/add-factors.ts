@@ -7,6 +7,7 @@ import type { DamageFacts } from '../../analysis/why/chain/damage-parts.ts';
 import { listFactors } from '../../analysis/why/factors/list-factors.ts';
 import type { StatedProblem } from './problem-sentences.ts';
 import type { TracedDamage } from './trace-damage.ts';
+import { describeFactor } from '../clauses/factor-texts.ts';
 
 export function addFactors(
   chain: Chain,
@@ -34,5 +35,5 @@ export function addFactors(
     queues,
     isLoop: stall?.isLoop === true,
   });
-  return factors.length === 0 ? chain : { ...chain, factors };
+  return factors.length === 0 ? chain : { ...chain, factors: factors.map(describeFactor) };
 }

@@ -4,7 +4,7 @@ import { describeBlindSpots } from '../../analysis/verdict/setup-notes/blind-spo
 import { getHeadlineLabel } from '../../analysis/result/headlines.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
 import { isOmission } from '../../analysis/verdict/expectations/omissions.ts';
-import { sortNotes } from '../words/note-texts.ts';
+import { sortNotes } from '../notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect, AnswerLead } from '../../analysis/result/answer.ts';
 import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
 import type { ShortageFacts } from '../../analysis/why/chain/explain-shortage.ts';

@@ -7,7 +7,6 @@ import { countUnbound } from '../../analysis/verdict/problems/evidence.ts';
 import { listProblems } from '../../analysis/verdict/problems/list-problems.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
 import type { DamageFacts } from '../../analysis/why/chain/damage-parts.ts';
-import type { TracedImpact } from '../../analysis/why/chain/impact-tracer.ts';
 import { citeTimers } from '../../analysis/why/chain/timers.ts';
 import { addFactors } from './add-factors.ts';
 import { type AnswerFacts, buildRunAnswer } from './answer-of-run.ts';
@@ -18,6 +17,7 @@ import { narrowToRow } from './explained-row.ts';
 import { stateProblemsOfRun } from './problem-sentences.ts';
 import { traceDamage } from './trace-damage.ts';
 import { traceDelays } from './trace-delays.ts';
+import type { DescribedImpact } from '../clauses/describe-chain.ts';
 
 /** Takes a run from its facts to its answer: lists its problems, traces their causes, and words them. */
 
@@ -72,15 +72,12 @@ function traceCauses(
   const { scenario, damage } = records;
   const subject = narrowToRow(lead, sentences, facts);
   const count = countUnbound(facts) || facts.scorecard.unroutable;
-  const unroutable = {
-    outcome: 'unroutable',
+
+  const damages = traceDamage(problems, { chain, lead: subject }, damage, {
     count,
-    groups: [],
-    queues: [],
     state: facts.explainUnroutable,
-  } as const;
-  const damages = traceDamage(problems, { chain, lead: subject }, damage, count > 0 ? [unroutable] : []);
-  const traceOutage = (): TracedImpact | undefined => {
+  });
+  const traceOutage = (): DescribedImpact | undefined => {
     const traced = facts.traceOutage();
     return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.waits) };
   };

@@ -9,11 +9,11 @@ import {
   findFailingCause,
 } from '../../analysis/verdict/problems/failed-checks.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
-import { sortNotes } from '../words/note-texts.ts';
-import { listSuspects } from '../../analysis/why/chain/attribution.ts';
+import { sortNotes } from '../notes/note-texts.ts';
+import { listSuspects } from './attribution.ts';
 import type { TracedCause } from '../../analysis/why/chain/cause-list.ts';
-import { type StatedCause, traceRedeliveries } from '../../analysis/why/chain/damage-parts.ts';
-import { type TracedImpact, traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
+import { traceRedeliveries } from '../../analysis/why/chain/damage-parts.ts';
+import { traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
 import { listFactors } from '../../analysis/why/factors/list-factors.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
 import { formatWhy, listWhyLines } from '../words/why-lines.ts';
@@ -21,6 +21,14 @@ import { appendNote, isDisproved } from './append-note.ts';
 import { countWithinRow, narrowToRow } from './explained-row.ts';
 import type { StatedProblem } from './problem-sentences.ts';
 import { type SummaryFacts, findWholeLoss } from './what-happened.ts';
+import type { StatedCause } from './state-part.ts';
+import {
+  type DescribedImpact,
+  describeTracedImpact,
+  describeChain,
+  describeLink,
+} from '../clauses/describe-chain.ts';
+import { describeFactor } from '../clauses/factor-texts.ts';
 
 /** Traces the chain with which "Why" begins: that of the first problem that fails a check, or else of the first. */
 
@@ -28,7 +36,7 @@ export interface LeadFacts extends SummaryFacts, Pick<LedgerMetrics, 'seriesCell
   readonly notes: readonly NoteSummary[];
   /** The checks that count for this run. */
   readonly judged: readonly CheckedExpectation[];
-  readonly traceOutage: () => TracedImpact | undefined;
+  readonly traceOutage: () => DescribedImpact | undefined;
   readonly explainUnroutable: () => StatedCause;
 }
 
@@ -53,7 +61,7 @@ export function explainLead(problems: readonly FoundProblem[], facts: LeadFacts)
     findFailingCause(judged, facts.causes) ??
     (isAboutRedeliveries ? facts.causes.find(({ outcome }) => outcome === 'duplicated') : undefined);
   if (cause !== undefined)
-    return complete(undefined, { cause, chain: explainer?.explainCause(cause) }, facts);
+    return complete(undefined, describeTracedImpact({ cause, chain: explainer?.explainCause(cause) }), facts);
   const outage = failsOnWait(judged) ? facts.traceOutage() : undefined;
   if (outage?.chain?.links.length)
     return complete(undefined, { ...outage, chain: { ...outage.chain, column: 'outage' } }, facts);
@@ -62,10 +70,11 @@ export function explainLead(problems: readonly FoundProblem[], facts: LeadFacts)
   if (explained.why !== '' || !explainer || first?.kind !== 'redelivered' || !first.substantial)
     return explained;
   // If redeliveries are all that happened, "Why" has room for the events behind them.
-  const { chain } = traceRedeliveries(
+  const { chain: traced } = traceRedeliveries(
     facts.seriesCells.filter(({ kind }) => kind === 'redelivered'),
     explainer,
   );
+  const chain = traced && describeChain(traced);
   return chain?.complete ? { ...explained, chain, why: formatWhy(chain) } : explained;
 }
 
@@ -91,7 +100,7 @@ function failsCheck(
 
 function explainSentence(lead: StatedProblem | undefined, facts: LeadFacts): LeadExplanation {
   const subject = narrowToRow(lead, facts.sentences, facts);
-  const traced = traceImpact(facts, subject ?? {});
+  const traced = describeTracedImpact(traceImpact(facts, subject ?? {}));
   const note = lead === facts.sentences[0] ? findExplainingNote(facts, traced.chain) : undefined;
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason =
@@ -111,11 +120,11 @@ function explainSentence(lead: StatedProblem | undefined, facts: LeadFacts): Lea
 
 function complete(
   lead: StatedProblem | undefined,
-  { cause, chain: traced }: TracedImpact,
+  { cause, chain: traced }: DescribedImpact,
   facts: LeadFacts,
   note?: NoteSummary,
 ): LeadExplanation {
-  const chain = traced && listSuspects(traced, facts.explainer?.listFaults() ?? []);
+  const chain = traced && listSuspects(traced, facts.explainer?.listFaults().map(describeLink) ?? []);
   const { hazard = '', rule = '' } = note === undefined && cause ? cause : {};
   const why = chain ? formatWhy(chain) : (note?.sentence ?? describeDisconnects(facts).join(' '));
   return { lead, cause, chain, note, why, hazard, rule };
@@ -133,9 +142,16 @@ function matchShare(chain: Chain, impact: StatedProblem | undefined, facts: Lead
 function describeDisconnects({ explainer }: LeadFacts): readonly string[] {
   const found = explainer?.explainDisconnects();
   if (!explainer || !found) return [];
-  const { client, chain } = found;
+  const { client } = found;
+  const chain = describeChain(found.chain);
   const subject = { scenario: explainer.scenario, history: explainer.history, links: chain.links };
-  const factors = listFactors({ ...subject, disconnected: client, groups: [], queues: [], isLoop: false });
+  const factors = listFactors({
+    ...subject,
+    disconnected: client,
+    groups: [],
+    queues: [],
+    isLoop: false,
+  }).map(describeFactor);
   const why = listWhyLines({ ...chain, factors }).map(({ text }) => text);
   return [[`Client "${client}" was disconnected repeatedly.`, ...why].join(' ')];
 }

@@ -5,13 +5,15 @@ import { type ServiceNode, listSourceQueues } from '../../analysis/result/servic
 import { findProblemColumn } from '../../analysis/verdict/problems/problem-column.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
 import type { DamageFacts, DamagePart } from '../../analysis/why/chain/damage-parts.ts';
-import { type TracedImpact, traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
+import { traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
 import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
-import { findWorkloadName } from '../words/names.ts';
 import { summariseChain, findLongestWaitProblem } from '../../analysis/verdict/problems/main-cause.ts';
 import { type StatedProblem, isBacklog } from './problem-sentences.ts';
 import type { TracedDamage } from './trace-damage.ts';
 import type { TracedDelay } from './trace-delays.ts';
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
+import { type DescribedImpact, describeTracedImpact } from '../clauses/describe-chain.ts';
+import { describeStallReason } from '../clauses/describe-found-stall.ts';
 
 /** Gives the problems of a run their causes, and marks those that the chain of "Why" explains. */
 
@@ -20,7 +22,7 @@ export interface TracedCauses {
   readonly chain: Chain | undefined;
   readonly damages: readonly TracedDamage[];
   readonly delays: readonly TracedDelay[];
-  readonly traceOutage: () => TracedImpact | undefined;
+  readonly traceOutage: () => DescribedImpact | undefined;
 }
 
 type ProblemExplanation = Pick<RunProblem, 'in_chain' | 'causes'>;
@@ -86,7 +88,10 @@ class ProblemExplainer {
   private explainEnding({ evidence: { stalls } }: FoundProblem): ProblemExplanation {
     const { lead, chain } = this.traced;
     const stall = stalls.find((each) => each === lead?.stall) ?? stalls[0]!;
-    const traced = stall === lead?.stall ? { chain, cause: undefined } : traceImpact(this.facts, { stall });
+    const traced =
+      stall === lead?.stall
+        ? { chain, cause: undefined }
+        : describeTracedImpact(traceImpact(this.facts, { stall }));
     const cause = (traced.chain && summariseChain(traced.chain)) ?? toPlainCause(stall);
     const hazard = traced.cause?.hazard ?? stall.hazard;
     const isInChain = stall === lead?.stall || this.isShown(cause);
@@ -141,7 +146,7 @@ class ProblemExplainer {
     const cause =
       (isEndless ? this.findStrandingCause(problem) : undefined) ??
       (problem === this.longest ? this.traceOutage() : undefined) ??
-      (own?.cause && !this.nodes.has(problem.service) ? toPlainCause(own) : undefined);
+      (own?.reason && !this.nodes.has(problem.service) ? toPlainCause(own) : undefined);
     return cause === undefined ? { causes: [] } : adopt(cause);
   }
 
@@ -187,7 +192,8 @@ function adopt(cause: ProblemCause): ProblemExplanation {
   return { ...(cause.in_chain && { in_chain: true }), causes: [cause] };
 }
 
-function toPlainCause({ cause }: FoundStall): ProblemCause {
+function toPlainCause(stall: FoundStall): ProblemCause {
+  const cause = describeStallReason(stall);
   return { kind: '', text: cause && `${cause}.`, settings: [], faults: [] };
 }
 

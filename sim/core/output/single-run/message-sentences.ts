@@ -396,7 +396,7 @@ function addPoison(
 }
 
 export function describeBacklog(
-  { groups: backlog, laggingQueue }: Evidence,
+  { groups: backlog, laggingQueue }: Pick<Evidence, 'groups' | 'laggingQueue'>,
   facts: JobFacts,
 ): DamageSentence {
   const { work, countMessages } = facts;

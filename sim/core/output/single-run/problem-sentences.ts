@@ -21,6 +21,7 @@ import { describeStop } from '../words/early-end.ts';
 import { formatCounted, formatNounWithNames, formatNumber, toClause } from '../words/phrases.ts';
 import { type JobFacts, describeBacklog, describeJobs } from './message-sentences.ts';
 import type { ImpactedRow } from './sentence-rows.ts';
+import { describeStall } from '../clauses/stall-texts.ts';
 
 /** Words the problems of a run. A sentence is about a stall, or about all messages of the run that ended alike. */
 
@@ -88,7 +89,7 @@ function createSentenceLookup(facts: SentenceFacts): (problem: FoundProblem) => 
   const byStall = new Map(
     stalls
       .filter((stall) => !isCountedInMessages(stall, work.groups))
-      .map((stall) => [stall, describeStall(stall)]),
+      .map((stall) => [stall, stateStallProblem(stall)]),
   );
   let backlog: DamageSentence | undefined;
   return ({ kind, size, evidence }) => {
@@ -127,13 +128,14 @@ function measureStallS(stall: FoundStall | undefined): number {
   return stall === undefined || stall.until === null ? 0 : stall.until - stall.from;
 }
 
-function describeStall(stall: FoundStall): DamageSentence {
+function stateStallProblem(stall: FoundStall): DamageSentence {
+  const { sentence, detail = '' } = describeStall(stall.statement);
   return {
     kind: stall.kind,
     level: rateStall(stall),
     column: findStallColumn(stall),
-    sentence: stall.lead,
-    detail: stall.detail,
+    sentence,
+    detail,
     ...(stall.messages > 0 && { count: stall.messages }),
     stall,
   };

@@ -10,7 +10,6 @@ import { describeUnboundKey } from '../../analysis/verdict/setup-notes/of-file.t
 import type { Explainer } from '../../analysis/why/chain/explainer.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
-import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
 import { judgeSeeds } from '../../analysis/verdict/expectations/judge-seeds.ts';
 import { isLoss } from '../../analysis/result/headlines.ts';
 import type { Note } from '../../analysis/verdict/setup-notes/note.ts';
@@ -23,7 +22,6 @@ import type {
   QueueView,
   RunResult,
   Scalar,
-  Stall,
   Verdict,
   Headline,
 } from '../../analysis/result/result.ts';
@@ -52,7 +50,7 @@ import {
 } from '../caveats/version-caveats.ts';
 import type { TracedCause } from '../../analysis/why/chain/cause-list.ts';
 import { listFastForwardCaveats } from '../words/fast-forward.ts';
-import { summariseNote } from '../words/note-texts.ts';
+import { summariseNote } from '../notes/note-texts.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { measureLedger } from '../../analysis/verdict/expectations/evidence.ts';
 import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
@@ -69,6 +67,9 @@ import { findCheckedDamage } from '../../analysis/verdict/problems/checked-damag
 import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 import { findWorstShortage } from './shortages.ts';
 import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
+import { describeDividedWait } from '../clauses/wait-endings.ts';
+import { describeLink, describeTracedImpact } from '../clauses/describe-chain.ts';
+import { describeFoundStall } from '../clauses/describe-found-stall.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -149,8 +150,12 @@ export function buildRunResult(parts: ResultParts): {
   const tracing = { ...metrics, services, causes, explainer };
   const waited = { worst_clients: worstClients, queue_waits: metrics.queueWaits, standstills: stalls };
   const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
-  const waits = explainer?.divideWaits(metrics) ?? [];
-  const faults = explainer?.listFaults().map(({ fault, text }) => ({ ...fault!, text })) ?? [];
+  const waits = explainer?.divideWaits(metrics).map(describeDividedWait) ?? [];
+  const faults =
+    explainer
+      ?.listFaults()
+      .map(describeLink)
+      .map(({ fault, text }) => ({ ...fault!, text })) ?? [];
   const describeRun = ({ kind }: Headline, groups: readonly JobGroup[]) => {
     const effect = describeEffect(kind, metrics, groups);
     const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
@@ -179,8 +184,10 @@ export function buildRunResult(parts: ResultParts): {
       shortage: ofShortages && findWorstShortage(ofShortages),
       ofShortages,
       outage: scorecard.outage,
-      traceOutage: () =>
-        traceOutage({ ...waited, scorecard, duration: parts.durationUs / 1_000_000 }, tracing),
+      traceOutage: () => {
+        const traced = traceOutage({ ...waited, scorecard, duration: parts.durationUs / 1_000_000 }, tracing);
+        return traced && describeTracedImpact(traced);
+      },
       explainUnroutable: () =>
         explainUnroutable(tracing, explainer && describeUnboundKey(explainer.scenario)),
       records: explainer && { scenario: explainer.scenario, damage: { ...tracing, explainer } },
@@ -252,7 +259,7 @@ export function buildRunResult(parts: ResultParts): {
     by_queue: keyByName(metrics.byQueue),
     causes: metrics.causes,
     unroutable: metrics.unroutable,
-    standstills: stalls.map(stripInternals),
+    standstills: stalls.map(describeFoundStall),
     notes,
     members: observation.members,
     running: observation.running,
@@ -332,21 +339,6 @@ function listTimingCaveats(
     atStake: metrics.stalls.some((stall) => stall.kind === 'cluster_split') ? [] : metrics.atStake,
     hasUnconfirmedDeadLetters,
   });
-}
-
-/** The stall as the result has it: with its reason in words only. */
-export function stripInternals({
-  lead: _lead,
-  detail: _detail,
-  reason: _reason,
-  statesCrash: _statesCrash,
-  withoutCount: _withoutCount,
-  isAfterStop: _isAfterStop,
-  isLoop: _isLoop,
-  withoutBroker: _withoutBroker,
-  ...stall
-}: FoundStall): Stall {
-  return stall;
 }
 
 function describeEffect(

@@ -2,7 +2,6 @@
 import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
 import { stateAll } from '../words/headline.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
-import type { DescribedCause } from '../../analysis/why/chain/cause-list.ts';
 import { formatCounted, formatMoment, formatSeconds } from '../words/phrases.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
@@ -10,10 +9,11 @@ import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlin
 import {
   explainShortage,
   findAlarm,
-  joinSentences,
   listCrashLoop,
   type ShortageFacts,
 } from '../../analysis/why/chain/explain-shortage.ts';
+import { joinSentences, describeShortage } from '../clauses/describe-shortage.ts';
+import type { RecordedCause } from '../../analysis/why/chain/cause-list.ts';
 
 /**
  * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An
@@ -21,7 +21,7 @@ import {
  */
 export function addShortages(
   answer: Answer,
-  cause: DescribedCause | undefined,
+  cause: RecordedCause | undefined,
   facts: ShortageFacts,
   statesCrash: boolean,
 ): Answer {
@@ -37,13 +37,13 @@ export function addShortages(
     };
   }
   if (answer.gravity !== 'good') return answer;
-  const { text, cited } = explainShortage(worst, facts);
+  const text = describeShortage(worst, facts);
   const { is_uneventful: isUneventful, ...eventful } = answer;
   return {
     ...eventful,
     ...describeWarning(answer, worst, facts),
     why: isUneventful ? text : joinSentences(text, answer.why),
-    ...cited,
+    ...explainShortage(worst, facts).cited,
   };
 }
 

@@ -1,22 +1,20 @@
 /** Traces each outcome of a run's messages to its causes, and marks those that the chain already explains. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../model/time.ts';
-import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
+import type { Chain, LinkFacts } from '../../analysis/result/chain.ts';
 import { type DamageFault, sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
-import {
-  type DamageFacts,
-  type DamagePart,
-  listDamageParts,
-  type StatedCause,
-} from '../../analysis/why/chain/damage-parts.ts';
+import { type DamageFacts, type DamagePart, listDamageParts } from '../../analysis/why/chain/damage-parts.ts';
 import { loopsInQueue } from '../../analysis/why/chain/impact-tracer.ts';
-import { addDroppedInput } from '../../analysis/why/factors/list-factors.ts';
-import { FEW_SHARE } from '../words/brief.ts';
 import { addServices } from '../../analysis/why/chain/damaged-services.ts';
 import type { StatedProblem } from './problem-sentences.ts';
+import { type StatedCause, statePart } from './state-part.ts';
+import { FEW_SHARE } from '../../analysis/result/substantial.ts';
+import { addFactor } from '../clauses/factor-texts.ts';
+import { findDroppedInputFactor } from '../../analysis/why/factors/list-factors.ts';
+import { describeLink } from '../clauses/describe-chain.ts';
 
 /** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
 const CAUSES_PER_OUTCOME_MAX = 10;
@@ -30,15 +28,22 @@ export interface TracedDamage {
   readonly inChain: 'messages' | 'some' | 'cause' | undefined;
 }
 
-/** `unroutable` is the part for those messages, which have no records. */
+/** `unroutable` counts and words those messages, which have no records. */
 export function traceDamage(
   problems: readonly FoundProblem[],
   { chain, lead }: { readonly chain: Chain | undefined; readonly lead: StatedProblem | undefined },
   facts: DamageFacts,
-  unroutable: readonly DamagePart[],
+  unroutable: { readonly count: number; readonly state: () => StatedCause },
 ): readonly TracedDamage[] {
+  const ofUnroutable: DamagePart = {
+    outcome: 'unroutable',
+    count: unroutable.count,
+    groups: [],
+    queues: [],
+    trace: () => ({ kind: 'unroutable' }),
+  };
   const byOutcome = groupBy(
-    [...addServices(listDamageParts(facts), facts), ...unroutable],
+    [...addServices(listDamageParts(facts), facts), ...(unroutable.count > 0 ? [ofUnroutable] : [])],
     ({ outcome }) => outcome,
   );
   const faults = facts.explainer.listFaults();
@@ -48,16 +53,20 @@ export function traceDamage(
     inSystem && services.some(({ name }) => failing.has(`${outcome}:${name}`));
   const trace = (part: DamagePart): TracedDamage => {
     const { outcome, queues, without_confirms: lacksConfirms, processed_max: processedMax, number } = part;
-    const { faults: traced = [], ...stated } = part.state();
-    const inChain = compareWithChain(part, stated, chain, lead, faults);
+    const found = part.trace();
+    const { faults: traced = [], identity, ...stated } = statePart(found, unroutable.state);
+    const links = (found.kind === 'chain' && found.chain?.links) || [];
+    const inChain = compareWithChain(part, { ...stated, identity }, chain, lead, faults);
     const cause = {
       ...stated,
-      ...(outcome === 'lost' && !inChain && addDroppedInput(stated, part, facts.explainer)),
+      ...(outcome === 'lost' &&
+        !inChain &&
+        addFactor(stated, findDroppedInputFactor(stated.kind, part, facts.explainer))),
       queues,
       ...(lacksConfirms && { without_confirms: lacksConfirms }),
       ...(processedMax !== undefined && { processed_max: processedMax }),
       ...(inSystem && number !== undefined && { number }),
-      faults: listFaultsBehind(part, traced, facts),
+      faults: listFaultsBehind(part, traced, links, facts),
       ...((inChain === 'messages' || inChain === 'cause') && { in_chain: true as const }),
     };
     return { part, cause, inChain };
@@ -79,6 +88,7 @@ export function traceDamage(
 function listFaultsBehind(
   { origins = [] }: DamagePart,
   traced: readonly DamageFault[],
+  links: readonly LinkFacts[],
   { explainer }: DamageFacts,
 ): readonly DamageFault[] {
   // Several steps can be written on one line, and one step can recur.
@@ -91,15 +101,19 @@ function listFaultsBehind(
     const rounds = explainer.listFaults(
       (step) => step.line === line && (step.isDrawn || step.label === label),
     );
-    const isTraced = traced.some(
-      (each) => each.line === line && (label === undefined || rounds.some(({ text }) => text === each.text)),
+    const isTraced = links.some(
+      ({ key, fault, identity }) =>
+        key &&
+        fault?.line === line &&
+        (label === undefined || rounds.some((round) => round.identity === identity)),
     );
     if (isTraced) return [];
     return own.flatMap(({ timeUs }) => rounds.findLast(({ time }) => time <= timeUs / SECOND_US) ?? []);
   });
-  return [...traced, ...[...new Set(others)].map(({ fault, text }) => ({ ...fault!, text }))].toSorted(
-    (a, b) => a.time - b.time,
-  );
+  return [
+    ...traced,
+    ...[...new Set(others)].map(describeLink).map(({ fault, text }) => ({ ...fault!, text })),
+  ].toSorted((a, b) => a.time - b.time);
 }
 
 function isInherited({ services }: DamagePart): boolean {
@@ -108,17 +122,18 @@ function isInherited({ services }: DamagePart): boolean {
 
 function compareWithChain(
   part: DamagePart,
-  { kind, actor, text }: Pick<StatedCause, 'kind' | 'actor' | 'text'>,
+  { kind, actor, identity }: Pick<StatedCause, 'kind' | 'actor'> & { readonly identity: string | undefined },
   chain: Chain | undefined,
   lead: StatedProblem | undefined,
-  faults: readonly ChainLink[],
+  faults: readonly LinkFacts[],
 ): TracedDamage['inChain'] {
   const { outcome, count, groups, queues } = part;
   const links = chain?.links.filter((link) => link.key && link.kind === kind && link.actor === actor) ?? [];
+  const isStated = links.some((link) => link.identity === identity);
   const isOfLead = groups.some((group) => lead?.groups?.includes(group));
   const explainsAll = chain?.share ? chain.share.messages === chain.share.of : count === lead?.count;
   if (links.length > 0 && hasOtherOrigins(part, chain!, faults))
-    return isOfLead || links.some((link) => link.text === text) ? 'some' : undefined;
+    return isOfLead || isStated ? 'some' : undefined;
   if (isOfLead && (links.length > 0 || explainsAll)) return 'messages';
   if (isOfLead && count === chain?.share?.of) return 'some';
   if (outcome === 'unroutable' && lead?.column === outcome) return 'messages';
@@ -128,7 +143,7 @@ function compareWithChain(
     return 'messages';
   if (stall && outcome === 'circling' && queues.every((queue) => loopsInQueue(stall, queue)))
     return 'messages';
-  if (!links.some((link) => link.text === text)) return undefined;
+  if (!isStated) return undefined;
   // The chain does not explain the refusals of other publishers, because it cites its own ones' settings.
   const isOfOthers =
     lead?.groups !== undefined &&
@@ -142,7 +157,7 @@ function compareWithChain(
   return isStuck && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
 }
 
-function listStepLines(links: readonly ChainLink[]): readonly number[] {
+function listStepLines(links: readonly LinkFacts[]): readonly number[] {
   return links.flatMap(({ fault, repeated_at: repeated }) => repeated ?? fault?.line ?? []);
 }
 
@@ -153,7 +168,7 @@ function listStepLines(links: readonly ChainLink[]): readonly number[] {
 function hasOtherOrigins(
   { origins = [] }: DamagePart,
   { links }: Chain,
-  faults: readonly ChainLink[],
+  faults: readonly LinkFacts[],
 ): boolean {
   const lines = listStepLines(links);
   const others = origins.filter(({ cause }) => {

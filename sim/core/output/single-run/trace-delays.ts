@@ -26,6 +26,8 @@ import {
   listFailedWorkloads,
 } from '../../analysis/verdict/problems/failed-checks.ts';
 import { type StatedProblem, isBacklog } from './problem-sentences.ts';
+import type { TracedChain } from '../../analysis/why/chain/traced-chain.ts';
+import { describeLink } from '../clauses/describe-chain.ts';
 
 /** The most delays whose causes are traced. Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
@@ -37,7 +39,7 @@ interface Delay {
   readonly clients: readonly string[];
   /** With several subscribers: true if an expectation fails on it. */
   readonly hasFailed: boolean;
-  readonly trace: () => Chain | undefined;
+  readonly trace: () => TracedChain | undefined;
 }
 
 export interface TracedDelay extends Pick<Delay, 'outcome' | 'clients'> {
@@ -179,7 +181,7 @@ function listLateWorkloads(
 /** The end of the chain and the link that led to it, as far as "Why" has not `shown` them. */
 function stateDelay({ trace, outcome, clients }: Delay, shown: readonly ChainLink[]): TracedDelay | [] {
   const delay = { outcome, clients };
-  const links = trace()?.links ?? [];
+  const links = trace()?.links.map(describeLink) ?? [];
   const last = findStatedLink(links);
   const unknown = { kind: '', text: '', settings: [] };
   if (last === undefined)

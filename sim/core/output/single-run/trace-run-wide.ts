@@ -6,11 +6,13 @@ import {
   findDeliveryWait,
   isEndlessOutage,
 } from '../../analysis/result/waits.ts';
-import type { StatedCause } from '../../analysis/why/chain/damage-parts.ts';
 import { type TracedImpact, type TracingFacts, traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
 import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
+import type { StatedCause } from './state-part.ts';
+import { describeReason } from '../clauses/describe-reason.ts';
+import { describeLink } from '../clauses/describe-chain.ts';
 
 /** Traces the two kinds of damage that belong to no service: unroutable messages, and the run's longest outage. */
 
@@ -27,8 +29,8 @@ export function explainUnroutable(
   return {
     kind: 'unroutable',
     actor: '',
-    text: unbound ?? (group ? `${group.cause.sentence}.` : 'These messages reached no queue.'),
-    faults: step === undefined ? [] : [{ ...step.fault!, text: step.text }],
+    text: unbound ?? (group ? `${describeReason(group.cause)}.` : 'These messages reached no queue.'),
+    faults: step === undefined ? [] : [{ ...step.fault!, text: describeLink(step).text }],
     settings: [],
     hazard: group?.cause.hazard ?? '',
     rule: group?.cause.rule ?? '',

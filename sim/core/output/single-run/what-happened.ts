@@ -19,7 +19,6 @@ import {
 } from '../words/phrases.ts';
 import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
-import { FEW_SHARE } from '../words/brief.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
 import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { JobGroup, JobReason, Work } from '../../analysis/result/work.ts';
@@ -34,6 +33,10 @@ import { listImpactRows, listSharingRows } from './sentence-rows.ts';
 import { listDoubts } from '../../analysis/result/services.ts';
 import { describeSameWorkDoubt, isSameWorkDoubt } from '../../analysis/verdict/expectations/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
+import { FEW_SHARE } from '../../analysis/result/substantial.ts';
+import { describeReason, describeWithoutLead } from '../clauses/describe-reason.ts';
+import { describeRecord } from '../clauses/record-clauses.ts';
+import { describeStall } from '../clauses/stall-texts.ts';
 
 export interface SummaryFacts extends SentenceFacts {
   /** When the last publisher stops, or else the end of the run. */
@@ -145,11 +148,12 @@ export function widenToLoss(
   };
 }
 
-function stateReason({ sentence, clauses }: Reason, problem: string): AnswerStatement {
+function stateReason(reason: Reason, problem: string): AnswerStatement {
+  const { lead } = reason;
   return {
-    text: `${sentence}.`,
+    text: `${describeReason(reason)}.`,
     problem,
-    ...(clauses && { cause_sentences: clauses.map((clause) => `${clause}.`) }),
+    ...(lead && { cause_sentences: [`${describeRecord(lead)}.`, `${describeWithoutLead(reason)}.`] }),
   };
 }
 
@@ -207,13 +211,13 @@ function describeAsConsequence(stall: FoundStall | undefined, worst: StatedProbl
     worst.kind === 'confirmed_unreachable' &&
     worst.groups?.some(({ queue }) => stall.queues.includes(queue)) === true;
   const areOnOneSide = worst.kind === 'cluster_split' && stall.messages === worst.stall?.messages;
-  return areStranded || areOnOneSide ? stall.withoutCount : undefined;
+  return areStranded || areOnOneSide ? describeStall(stall.statement).withoutCount : undefined;
 }
 
 /** A client that never recovers needs its cause even beside a worse impact, since "Why" is about that one. */
 function findOwnReason(stall: FoundStall | undefined, worst: StatedProblem): Reason | null {
   const isStuckClient = stall?.until === null && stall.clients.length > 0 && !stall.withoutBroker;
-  if (!isStuckClient || stall.cause === '' || stall.cause === worst.stall?.cause) return null;
+  if (!isStuckClient || stall.reason === null || stall.reason.key === worst.stall?.reason?.key) return null;
   if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
     return null;
   return stall.hazard !== '' && stall.hazard === worst.stall?.hazard ? null : stall.reason;
@@ -353,7 +357,7 @@ function describeWorst(
   const opening =
     kind === 'queue_down' && nodes.length === 0
       ? `${formatSubject('queue', queues)} ${chooseVerb(queues, 'has', 'have')} been unavailable since ${from < 1 ? 'the start of the run' : formatMoment(from)}.`
-      : stall.withoutCount;
+      : describeStall(stall.statement).withoutCount;
   if (messages === 0 || (opening === undefined && !isUncounted))
     return opening === undefined ? [sentence, detail] : [opening];
   const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting there.`;

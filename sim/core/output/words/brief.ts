@@ -1,9 +1,6 @@
 /** What the default answer in a terminal leaves to `--details`: minor figures, and whatever it would say twice. */
 import type { ChainLink } from '../../analysis/result/chain.ts';
 
-/** Any failover refuses or repeats a few messages. Up to this share, they need no explanation. */
-export const FEW_SHARE = 0.05;
-
 /** True if the neighbouring links imply this one: a repeated error, a node's stop or a failed handler. */
 export function isImplied(link: ChainLink, nth: number, shown: readonly ChainLink[]): boolean {
   const [before, after] = [shown[nth - 1], shown[nth + 1]];

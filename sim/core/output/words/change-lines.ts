@@ -7,10 +7,10 @@ import {
   type ProblemChange,
   type ProblemSize,
 } from '../../analysis/result/problems.ts';
-import { FEW_SHARE } from './brief.ts';
 import { describeProblemChange, identifyWording } from './problem-words.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import { ALIKE_SHARE } from '../../analysis/result/waits.ts';
+import { FEW_SHARE } from '../../analysis/result/substantial.ts';
 
 export interface ChangeLine {
   /** Null if the figures are no numbers, such as the alarms of a run. */

@@ -2,7 +2,7 @@
 import type { FinalCondition } from '../../analysis/result/answer.ts';
 import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { RunResult, Stall } from '../../analysis/result/result.ts';
-import { findWorkloadName } from './names.ts';
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
 
 /** The conditions that the sentence of a lasting stall states for its own subjects. */
 const STATED_BY: Readonly<Partial<Record<Stall['kind'], FinalCondition['kind']>>> = {

@@ -20,8 +20,3 @@ export function nameLink(link: string, { withTarget = true } = {}): string {
   if (upstream === undefined) return `shovel "${link}"`;
   return `the federation link to upstream "${upstream}"${withTarget ? ` (${target})` : ''}`;
 }
-
-/** The workload of a client, such as `shop` for `shop.2`. */
-export function findWorkloadName(client: string): string {
-  return client.replace(/\.\d+$/, '');
-}

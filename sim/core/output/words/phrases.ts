@@ -1,8 +1,5 @@
 /** Formatters for prose: numbers, durations, moments, names and lists. None of them depends on the locale. */
 
-/** Up to this many queues with the same cause are reported one by one; more are reported as a group. */
-export const QUEUES_NAMED_MAX = 3;
-
 /** A sentence names up to this many things, and gives only the number of more. */
 export const NAMES_MAX = 3;
 

@@ -4,10 +4,11 @@
  */
 import type { ProtocolName } from '../../../model/world/records/protocols.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { type Dialect, findDialect, mergeDialects } from '../../analysis/result/dialects.ts';
 
 export interface Vocabulary {
   /** Stands for the vocabulary in keys and in stored data. Empty for AMQP 0-9-1. */
-  readonly name: string;
+  readonly name: Dialect;
   /** The broker's answer to a publish: alone, with its article, and in the plural. */
   readonly confirm: string;
   readonly aConfirm: string;
@@ -83,9 +84,10 @@ const MQTT_WORDS: Vocabulary = {
   autoAcks: ['uses QoS 0', 'use QoS 0'],
 };
 
-const VOCABULARIES: Readonly<Record<ProtocolName, Vocabulary>> = {
+const VOCABULARIES: Readonly<Record<Dialect, Vocabulary>> = {
+  '': AMQP_091_WORDS,
+  common: COMMON_WORDS,
   mqtt: MQTT_WORDS,
-  mqtt5: MQTT_WORDS,
   stomp: {
     ...COMMON_WORDS,
     name: 'stomp',
@@ -121,14 +123,11 @@ const VOCABULARIES: Readonly<Record<ProtocolName, Vocabulary>> = {
 
 /** The words for clients of these protocols. Undefined stands for AMQP 0-9-1. */
 export function chooseVocabulary(protocols: readonly (ProtocolName | undefined)[]): Vocabulary {
-  return mergeVocabularies(
-    protocols.map((protocol) => (protocol === undefined ? AMQP_091_WORDS : VOCABULARIES[protocol])),
-  );
+  return getVocabulary(findDialect(protocols));
 }
 
-function mergeVocabularies(all: readonly Vocabulary[]): Vocabulary {
-  const [only = AMQP_091_WORDS, other] = new Set(all);
-  return other === undefined ? only : COMMON_WORDS;
+export function getVocabulary(dialect: Dialect): Vocabulary {
+  return VOCABULARIES[dialect];
 }
 
 /** Data that outlives its run, and has the name of its publishers' vocabulary. Absent for AMQP 0-9-1. */
@@ -142,9 +141,12 @@ export function storeVocabulary({ name }: Vocabulary): StoredVocabulary {
 
 /** The words that suit all of these. */
 export function readVocabulary(all: readonly StoredVocabulary[]): Vocabulary {
-  const known = [COMMON_WORDS, ...Object.values(VOCABULARIES)];
-  return mergeVocabularies(
-    all.map(({ vocabulary }) => known.find(({ name }) => name === vocabulary) ?? AMQP_091_WORDS),
+  return getVocabulary(
+    mergeDialects(
+      all.map(({ vocabulary = '' }) =>
+        Object.hasOwn(VOCABULARIES, vocabulary) ? (vocabulary as Dialect) : '',
+      ),
+    ),
   );
 }
 

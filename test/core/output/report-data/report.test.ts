@@ -13,7 +13,6 @@ import { Depths } from '../../../../sim/core/output/report-data/depths.ts';
 import { Series } from '../../../../sim/core/output/report-data/series.ts';
 import { TimelineBuilder } from '../../../../sim/core/output/report-data/key-events/timeline-builder.ts';
 import { EVENTS_KEPT, Timeline } from '../../../../sim/core/analysis/verdict/expectations/timeline.ts';
-import { listCauseSentences } from '../../../../sim/core/analysis/why/chain/cause-list.ts';
 import * as cluster from '../../../../sim/model/world/records/cluster.ts';
 import { confirmed, published } from '../../../../sim/model/world/records/messages.ts';
 import type { ClientId, NodeId } from '../../../../sim/model/world/records/names.ts';
@@ -21,6 +20,7 @@ import { consumer, publisher, Script } from '../../analysis/script.ts';
 import { tabulateDamage } from '../../../../sim/core/output/report-data/outcomes/tabulate-outcomes.ts';
 import { describeFates } from '../../../../sim/core/output/report-data/key-events/fate-events.ts';
 import { readVocabulary } from '../../../../sim/core/output/words/vocabulary.ts';
+import { listCauseSentences } from '../../../../sim/core/output/causes/describe-causes.ts';
 
 const workloads = [publisher('shop'), consumer('warehouse')];
 const S = 1_000_000;

@@ -5,7 +5,7 @@ import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { findWorstWait, listCountedDamage } from '../expectations/expect-services.ts';
-import { findWorkloadName } from '../../../output/words/names.ts';
+import { findWorkloadName } from '../../result/client-names.ts';
 
 export interface CheckedDamage {
   readonly groups: ReadonlySet<JobGroup>;

@@ -1,7 +1,6 @@
 import { type ProblemKind, rankKind } from '../../result/problem-order.ts';
 import { measureProblem, rankProblem } from '../../result/problems.ts';
-import { isSubstantial } from '../../result/substantial.ts';
-import { FEW_SHARE } from '../../../output/words/brief.ts';
+import { isSubstantial, FEW_SHARE } from '../../result/substantial.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { addEvidence, isCountedInMessages } from './evidence.ts';
 import { failsOn } from './failed-checks.ts';

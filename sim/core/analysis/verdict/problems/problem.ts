@@ -10,7 +10,7 @@ import type { Stall } from '../../result/result.ts';
 import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
 import type { DividedWait } from '../../result/wait-parts.ts';
 import type { JobGroup } from '../../result/work.ts';
-import type { DescribedCause } from '../../why/chain/cause-list.ts';
+import type { DescribedCause, TracedCause } from '../../why/chain/cause-list.ts';
 import type { TracingFacts } from '../../why/chain/impact-tracer.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
@@ -47,8 +47,11 @@ export interface Evidence {
 }
 
 /** A problem whose stalls are still linked to their records, and so cannot leave the process. */
-export interface FoundProblem extends RecordedProblem {
-  readonly evidence: Omit<Evidence, 'stalls'> & { readonly stalls: readonly FoundStall[] };
+export interface FoundProblem extends MeasuredProblem {
+  readonly evidence: Omit<Evidence, 'stalls' | 'causes'> & {
+    readonly stalls: readonly FoundStall[];
+    readonly causes: readonly TracedCause[];
+  };
 }
 
 /** A problem with its messages and stalls, from which the rest of its evidence follows. */

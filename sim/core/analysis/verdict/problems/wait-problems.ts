@@ -8,12 +8,12 @@ import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
-import { findWorkloadName } from '../../../output/words/names.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { covers, holdsDamage, holdsOnlyMessages } from './evidence.ts';
 import { failsOn, listFailedWorkloads, failsOnLatency, failsOnWait } from './failed-checks.ts';
 import { findLatenessOrigin, listLateSources } from './lateness-origin.ts';
 import type { ProblemDraft, ProblemFacts } from './problem.ts';
+import { findWorkloadName } from '../../result/client-names.ts';
 
 /** The problems that are measured in time: each service's longest wait, its lateness, and clients that gave up. */
 

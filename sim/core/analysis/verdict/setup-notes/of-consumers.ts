@@ -196,7 +196,7 @@ function noteSlowWork(
     const medianUs = (byQueue.get(queue)?.end_to_end_latency_p50 ?? 0) * SECOND_US;
     // Messages also wait while their consumer is frozen, or their queue unreachable. That wait is not slow work.
     const outages = stalls.filter(
-      ({ cause, queues, clients }) => cause !== '' && (queues.includes(queue) || clients.includes(name)),
+      ({ reason, queues, clients }) => reason !== null && (queues.includes(queue) || clients.includes(name)),
     );
     const heldUpS = Math.max(0, ...outages.map(({ from, until }) => (until ?? Infinity) - from));
     const waitedForWorkUs = medianUs - Math.max(findLongestFreezeUs(scenario, name), heldUpS * SECOND_US);

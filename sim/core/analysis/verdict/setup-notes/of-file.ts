@@ -9,7 +9,7 @@ import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
 import type { Warning } from '../../../scenario/problem.ts';
 import { findTopLevelLine, type RowReference, RowPlaces } from '../../../scenario/queries/row-place.ts';
 import { intendsLoss } from '../../facts/jobs/job-ledger.ts';
-import { noteSentence } from '../../../output/words/note-texts.ts';
+import { noteSentence } from '../../../output/notes/note-texts.ts';
 import type { NoteOf, NoteOfFile } from './note.ts';
 import { listEffectNotes } from './no-effect.ts';
 import { listPolicyNotes, listStepPolicyNotes } from './policies.ts';

@@ -24,7 +24,7 @@ import type { Note, NoteOf } from './note.ts';
 import { listFileNotes } from './of-file.ts';
 import { noteExpiredBehindUrgent, noteLateExpiries, listLimitNotes } from './of-limits.ts';
 import { noteDisplacedPolicies, noteOverruledPolicies } from './policies.ts';
-import { listFew, QUEUES_NAMED_MAX } from '../../../output/words/phrases.ts';
+import { listFew } from '../../../output/words/phrases.ts';
 import { matches } from '../../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { parseQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { DEFAULT_VHOST, toPlainName } from '../../../../model/world/records/resource-name.ts';
@@ -35,6 +35,7 @@ import { noteReplacedKeys } from './of-handovers.ts';
 import { noteStepOutcomes } from './step-outcomes.ts';
 import { listStepPolicies } from '../../../scenario/queries/step-policies.ts';
 import { countMajority } from '../../facts/cluster/states.ts';
+import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
 
 /** The notes of a run. `atEnd` is null if a limit ended the run early. */
 export function listRunNotes(

@@ -13,7 +13,7 @@ import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { ProofGap, RunProof } from '../../result/proof.ts';
 import { formatNounWithNames } from '../../../output/words/phrases.ts';
 import { noteIdleRows } from './idle-faults.ts';
-import { noteSentence } from '../../../output/words/note-texts.ts';
+import { noteSentence } from '../../../output/notes/note-texts.ts';
 import type { Note } from './note.ts';
 import { listPolicyNotes } from './policies.ts';
 import { isExchangePolicyKey } from '../../../../model/catalog/rules/setting-purposes.ts';

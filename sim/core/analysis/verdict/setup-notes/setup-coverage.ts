@@ -21,7 +21,7 @@ import type { CoverageGap, RunFlows, SetupCoverage } from '../../result/flows.ts
 import { quote } from '../../../output/words/phrases.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { listFaultEffects } from './fault-effects.ts';
-import { noteSentence } from '../../../output/words/note-texts.ts';
+import { noteSentence } from '../../../output/notes/note-texts.ts';
 import type { Note, NoteOf } from './note.ts';
 import { disturbs } from './of-file.ts';
 import { dropRepeats, followDeadLetters, groupByQueue, listPublishedMessages } from './dead-letters.ts';

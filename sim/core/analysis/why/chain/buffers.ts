@@ -5,37 +5,17 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { type Conclusion, createConclusion } from './conclusions.ts';
+import { createConclusion } from './conclusions.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
-const CLAUSES: Readonly<
-  Record<BufferDropReason, (publisher: string) => Pick<Conclusion, 'sentence' | 'rule'> & { key?: string }>
-> = {
-  overflow: (publisher) => ({
-    sentence: `The buffer of publisher "${publisher}" was full, so it dropped new messages`,
-    rule: 'CLI-28',
-  }),
-  process_ended: (publisher) => ({
-    sentence: `The messages that publisher "${publisher}" had buffered in memory were lost with its process`,
-    rule: 'CLI-28',
-  }),
-  library_full: (publisher) => ({
-    sentence: `The send buffer of the client library was full, so further sends of publisher "${publisher}" failed`,
-    rule: 'CLI-32',
-  }),
-  resend_interrupted: (publisher) => ({
-    sentence: `MQTT.js failed the publishes of "${publisher}" that were waiting behind its resend when the connection closed`,
-    rule: 'MJ-6',
-  }),
-  qos_2: (publisher) => ({
-    sentence: `RabbitMQ does not support QoS 2, so MQTT.js refused each publish of "${publisher}"`,
-    rule: 'MJ-8',
-    key: 'qos',
-  }),
-  too_large: (publisher) => ({
-    sentence: `MQTT.js refused the messages of "${publisher}", which exceed the broker's mqtt.max_packet_size_authenticated`,
-    rule: 'MJ-8',
-    key: 'body',
-  }),
+/** The rule behind each way to drop messages, and the publisher's key that decides it. */
+const CITATIONS: Readonly<Record<BufferDropReason, readonly [rule: string, key: string]>> = {
+  overflow: ['CLI-28', 'buffer'],
+  process_ended: ['CLI-28', 'buffer'],
+  library_full: ['CLI-32', 'buffer'],
+  resend_interrupted: ['MJ-6', 'buffer'],
+  qos_2: ['MJ-8', 'qos'],
+  too_large: ['MJ-8', 'body'],
 };
 
 export interface BufferDrop {
@@ -61,10 +41,11 @@ export function findBufferDrop(
   if (largest === undefined || 2 * countMessages(drops) < unsent) return null;
   const first = largest[0]!;
   const { workload, reason } = read(first);
-  const { key = 'buffer', ...clause } = CLAUSES[reason as BufferDropReason](workload);
+  const [rule, key] = CITATIONS[reason as BufferDropReason];
   const end = createConclusion({
     kind: `unsent_${reason}`,
-    ...clause,
+    finding: conclude('bufferDropped', workload, reason as BufferDropReason),
+    rule,
     timeUs: first.timeUs,
     actor: workload,
     causes: [...first.causes, ...listEntryRecords(findHoldUp())],

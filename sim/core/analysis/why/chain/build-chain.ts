@@ -8,22 +8,17 @@
  *
  * 1. Follow `because` back from the end, to records 8 and 7. If a partition is involved, add its `acts`: the records of
  *    its course, such as its detection and what the strategy did.
- * 2. Draft a link for each record that has a clause. It is `key` unless it is a detail or repeats another link.
+ * 2. Draft a link for each record that means something by itself. It is `key` unless it is a detail or repeats another link.
  * 3. Sort the drafts by time, and turn their causes into indexes of links.
  *
  * "Why" shows only key links, here 0 and 2. The chain is `complete`, because it reaches a fault.
  */
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { faultBegan, nodedown, outageBegan } from '../../../../model/world/records/cluster.ts';
-import type { Chain, ChainLink } from '../../result/chain.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
-import type { Clause } from '../../../output/clauses/clause.ts';
-import { describeExplanation, findLinkRule } from '../../../output/clauses/describe-reason.ts';
-import { describeRecord } from '../../../output/clauses/record-clauses.ts';
 import type { PartitionAct } from './partition-course.ts';
 import { shortenChain } from './shorten.ts';
-import type { StepDescriber } from './steps.ts';
 import { type Explanation, getCauses } from '../evidence/explanation.ts';
 import { listAncestors, listMainLine, nameKind, nameLinkKind } from '../evidence/trace.ts';
 import { type ChainEvent, isRecordOfEvent, toOutageEvent } from '../evidence/chain-event.ts';
@@ -31,6 +26,18 @@ import { findCoveredEvent, listOutages } from '../evidence/explanation-source.ts
 import { isCrash } from '../message-fates/causes-of-shortages.ts';
 import { waitBegan } from '../../../../model/world/records/reasons.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import { findLinkRule } from '../stalls/resolve-reason.ts';
+import type { StepIndex } from './steps.ts';
+import type { ShortageFacts } from './explain-shortage.ts';
+import {
+  type TracedLink,
+  type TracedChain,
+  identifyLinkStatement,
+  identifyReading,
+  type LinkStatement,
+} from './traced-chain.ts';
+import { readRecord } from '../evidence/records/read-record.ts';
+import type { RecordTraits } from '../evidence/records/record-traits.ts';
 
 /** Waits that go without saying, unless a chain ends with them. */
 const SELF_EVIDENT: ReadonlySet<string> = new Set(['wait_reopen', 'wait_frozen']);
@@ -42,16 +49,15 @@ const PERSISTENCE_RULES: Readonly<Partial<Record<string, string>>> = {
 
 export interface ChainContext {
   readonly history: History;
-  readonly steps: StepDescriber;
+  readonly steps: StepIndex;
   readonly locate: LocateSetting;
-  /** A fuller clause for a record than the table has; null if there is none. */
-  readonly elaborate: (record: LoggedRecord) => string | null;
+  readonly shortageFacts: ShortageFacts;
 }
 
-interface DraftLink extends Omit<ChainLink, 'because' | 'time'> {
+interface DraftLink extends Omit<TracedLink, 'because' | 'time'> {
   readonly timeUs: number;
   readonly isOrigin: boolean;
-  /** True for the plain clause of a record, which a later link can make redundant. */
+  /** True for the plain statement of a record, which a later link can make redundant. */
   readonly isPlain?: boolean;
   /** The earlier events that an end tells of. */
   readonly covered?: readonly ChainEvent[];
@@ -67,7 +73,7 @@ export function buildChain(
   ends: readonly Explanation[],
   acts: readonly PartitionAct[],
   context: ChainContext,
-): Chain {
+): TracedChain {
   const owned = new Set(ends.map(({ record }) => record));
   const ofActs = acts.map(({ record }) => record);
   const behindEnds = new Set(listAncestors(ends.flatMap(getCauses)));
@@ -116,12 +122,16 @@ export function buildChain(
 
 function applyAct(draft: DraftLink, act: PartitionAct | undefined, { locate }: ChainContext): DraftLink {
   if (act === undefined) return draft;
-  const { role, text, settings = [] } = act;
+  const { role, finding, settings = [] } = act;
   return {
     ...draft,
     role,
     key: true,
-    ...(text !== undefined && { text: `${text}.`, isPlain: false, fact: `${role} ${draft.fact}` }),
+    ...(finding && {
+      statement: { type: 'explanation', source: { type: 'conclusion', finding } },
+      isPlain: false,
+      fact: `${role} ${draft.fact}`,
+    }),
     settings: [...settings.map(locate), ...draft.settings],
   };
 }
@@ -147,7 +157,7 @@ function chooseTimeUs(
   return Math.max(causeUs, record !== null && record.count > 1 ? record.untilUs : 0);
 }
 
-function linkDrafts(drafts: readonly DraftLink[], history: History): readonly ChainLink[] {
+function linkDrafts(drafts: readonly DraftLink[], history: History): readonly TracedLink[] {
   const indexes = new Map(drafts.map(({ record }, index) => [record, index]));
   const findLinks = (causes: readonly LoggedRecord[], seen = new Set<LoggedRecord>()): readonly number[] =>
     causes.flatMap((cause) => {
@@ -158,7 +168,7 @@ function linkDrafts(drafts: readonly DraftLink[], history: History): readonly Ch
   const named = listNamedCauses(drafts);
   const said = new Set<string>();
   return drafts.map((draft, index) => {
-    const { timeUs, kind, role, actor, text, fact, rule, fault, settings, causes, key } = draft;
+    const { timeUs, kind, role, actor, statement, fact, rule, fault, settings, causes, key } = draft;
     const isRepeated = said.has(fact) || isCovered(draft, drafts.slice(index + 1), history);
     if (key) said.add(fact);
     // A wait also collects the events that only prolonged it.
@@ -170,7 +180,8 @@ function linkDrafts(drafts: readonly DraftLink[], history: History): readonly Ch
       ...(role && { role }),
       basis: draft.basis ?? (named.has(draft.record!) ? 'recorded' : 'inferred'),
       actor,
-      text,
+      statement,
+      identity: identifyLinkStatement(statement),
       rule,
       ...(fault && { fault }),
       ...(draft.repeated_at && { repeated_at: draft.repeated_at }),
@@ -210,13 +221,14 @@ function draftRecord(
   };
   const step = record.type === faultBegan ? history.behind(record.number, 'step') : null;
   if (step !== null) {
-    const { text, isRepair, repeatedAt } = steps.describe(step);
+    const stated = steps.state(step);
+    const { identity, isRepair, repeatedAt } = stated;
     const link = {
       ...base,
       timeUs: step.timeUs,
       actor: '',
-      text: `${text}.`,
-      fact: steps.identify(step),
+      statement: { type: 'step', step: stated } as const,
+      fact: identity,
       rule: '',
       ...(repeatedAt && { repeated_at: repeatedAt }),
       key: !isRepair,
@@ -224,44 +236,52 @@ function draftRecord(
     };
     if (!steps.isStaging(step)) return { ...link, fault: { line: step.line, time: step.timeUs / SECOND_US } };
     // A staging step gets a link but no blame, because its backlog alone can make a queue drop messages.
-    return { ...link, text: `${text}, to let messages pile up for the test.` };
+    return { ...link, statement: { ...link.statement, isStaging: true } };
   }
-  const clause = describeRecord(record, history);
-  if (clause === null) return null;
-  const fuller = context.elaborate(record);
+  const reading = readRecord(record, history);
+  if (reading === null) return null;
+  const shortage = stateShortage(record, context);
   return {
     ...base,
-    timeUs: clause.timeUs ?? record.timeUs,
-    actor: clause.actor,
-    text: fuller ?? `${clause.text}.`,
+    timeUs: reading.timeUs ?? record.timeUs,
+    actor: reading.actor,
+    statement: shortage ?? { type: 'record', reading },
     isPlain: true,
-    ...(clause.isCondition === true && { role: 'condition' }),
-    fact: identifyClause(base.kind, clause),
-    rule: clause.rule ?? '',
-    key: fuller !== null || isNews(record, clause, context) || isOpening(clause, record, covered),
-    isOrigin: clause.isOrigin === true,
+    ...(reading.isCondition === true && { role: 'condition' }),
+    fact: identifyReading(reading),
+    rule: reading.rule ?? '',
+    key: shortage !== null || isNews(record, reading, context) || isOpening(reading, record, covered),
+    isOrigin: reading.isOrigin === true,
   };
 }
 
-function identifyClause(kind: string, { actor, identity, rule }: Clause): string {
-  return JSON.stringify([kind, actor, identity, rule]);
+/** Null unless the record is that of a shortage. */
+function stateShortage(
+  { number }: LoggedRecord,
+  { history, shortageFacts: facts }: ChainContext,
+): LinkStatement | null {
+  const fact = history.at(number);
+  return fact?.kind === 'shortage' && fact.number === number
+    ? { type: 'shortage', shortage: fact, facts }
+    : null;
 }
 
 /** True if the record is an origin of the chain, and the chain's end does not tell of its setting. */
 function isOpening(
-  { isOrigin }: Clause,
+  { isOrigin }: RecordTraits,
   { causes, settings }: LoggedRecord,
   covered: ChainEvent | undefined,
 ): boolean {
   return isOrigin === true && causes.length === 0 && !settings.some(({ key }) => key === covered?.kind);
 }
 
-/** False for details, and for what the clause of the cause says already. */
-function isNews(record: LoggedRecord, clause: Clause, { history, steps, elaborate }: ChainContext): boolean {
+/** False for details, and for what its cause says already. */
+function isNews(record: LoggedRecord, reading: RecordTraits, context: ChainContext): boolean {
+  const { history, steps } = context;
   const [cause] = record.causes;
-  if (clause.isDetail === true || SELF_EVIDENT.has(nameKind(record, history))) return false;
+  if (reading.isDetail === true || SELF_EVIDENT.has(nameKind(record, history))) return false;
   if (cause === undefined) return true;
-  if (elaborate(cause) !== null) return false;
+  if (stateShortage(cause, context) !== null) return false;
   const outage = record.type === outageBegan ? history.behind(record.number, 'outage') : null;
   const step = cause.type === faultBegan ? history.behind(cause.number, 'step') : null;
   return outage === null || step === null || !steps.announces(step, outage);
@@ -269,21 +289,27 @@ function isNews(record: LoggedRecord, clause: Clause, { history, steps, elaborat
 
 function draftEnd(end: Explanation, context: ChainContext): DraftLink {
   const { history } = context;
-  const { source, timeUs, actor, record, written } = end;
+  const { source, remarks, areOutagesLinked = false, timeUs, actor, record, written } = end;
   const kind = nameLinkKind(end, history);
   const rule = findLinkRule(history, end);
   const causes = getCauses(end);
-  const outages = end.areOutagesLinked ? [] : listOutages(source);
-  const clause = record && describeRecord(record, history);
+  const outages = areOutagesLinked ? [] : listOutages(source);
+  const reading = record && readRecord(record, history);
   const isSaid =
-    onlyNamesShortage(kind, end) && listAncestors(causes).some((cause) => context.elaborate(cause) !== null);
-  const isRecord = record !== null && nameKind(record, history) === kind && clause?.actor === actor;
+    onlyNamesShortage(kind, end) &&
+    listAncestors(causes).some((cause) => stateShortage(cause, context) !== null);
+  const isRecord = record !== null && nameKind(record, history) === kind && reading?.actor === actor;
   return {
     kind: isRecord ? kind : `found_${kind}`,
     timeUs,
     actor,
-    text: (record && context.elaborate(record)) ?? `${describeExplanation(history, end)}.`,
-    fact: isRecord && source.type === 'record' ? identifyClause(kind, clause) : `found ${kind} ${actor}`,
+    statement: (record && stateShortage(record, context)) ?? {
+      type: 'explanation',
+      source: source.type === 'record' ? { ...source, reading: readRecord(source.record, history) } : source,
+      remarks,
+      areOutagesLinked,
+    },
+    fact: isRecord && source.type === 'record' ? identifyReading(reading) : `found ${kind} ${actor}`,
     covered: outages.map(toOutageEvent).concat(findCoveredEvent(source) ?? []),
     rule,
     record,
@@ -298,9 +324,9 @@ function draftEnd(end: Explanation, context: ChainContext): DraftLink {
         .map(context.locate) ?? []),
       ...[...(written ?? []), ...(end.sizedBy ?? [])].map(context.locate).filter(({ line }) => line !== null),
     ],
-    key: !isSaid && !(clause?.isDetail === true && record?.type === waitBegan),
+    key: !isSaid && !(reading?.isDetail === true && record?.type === waitBegan),
     isOrigin:
-      clause?.isOrigin === true || (record === null && written !== undefined && end.role !== 'condition'),
+      reading?.isOrigin === true || (record === null && written !== undefined && end.role !== 'condition'),
   };
 }
 
@@ -317,6 +343,6 @@ function onlyNamesShortage(kind: string, end: Explanation): boolean {
   return kind === 'alarm_set' || end.chain?.onlySays === 'alarm' || isCrash(kind);
 }
 
-function locateAll({ settings }: LoggedRecord, { locate }: ChainContext): ChainLink['settings'] {
+function locateAll({ settings }: LoggedRecord, { locate }: ChainContext): TracedLink['settings'] {
   return settings.map(locate);
 }

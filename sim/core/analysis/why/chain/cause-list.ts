@@ -1,45 +1,29 @@
-/** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
+/** Lists the causes of a run: each cause that affects messages, and each reason of a stall. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { CauseShare } from '../message-fates/cause-index.ts';
 import { compareByImpact, type CauseGroup } from '../message-fates/cause-tally.ts';
-import { countUnconfirmed } from '../message-fates/unconfirmed.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
-import { describeRemark } from '../../../output/clauses/describe-reason.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
-import { type Cause, type CauseDecision, UNEXPLAINED } from '../message-fates/cause.ts';
+import type { Cause, CauseDecision } from '../message-fates/cause.ts';
 import { compareKinds } from '../../result/headlines.ts';
-import type { HeadlineKind, MessageOutcome, Stall, StallKind } from '../../result/result.ts';
-import { FATE_NAMES } from '../../../output/words/fate-names.ts';
-import {
-  formatCounted,
-  formatNumber,
-  QUEUES_NAMED_MAX,
-  formatTenths,
-} from '../../../output/words/phrases.ts';
-import { describeUnconfirmed } from '../../../output/words/unconfirmed.ts';
+import type { HeadlineKind, MessageOutcome, StallKind } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
-import { listGroupBursts } from '../message-fates/group-bursts.ts';
-import { formatBurstTimes } from '../../../output/words/burst-times.ts';
+import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
 
 /** The `outcome` of a cause that explains a stall instead of the fate of messages. */
 const STALL_OUTCOME = 'stood_still';
 
-/** A cause as the user reads it, with the queues and clients concerned. */
-export interface DescribedCause {
+/** A cause with the queues and clients concerned. */
+export interface RecordedCause {
   /** The kind of the cause, such as `autoheal`, or of the reason of a stall, such as `alarm`. */
   readonly kind: string;
   /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
   readonly key: string;
   readonly ofAnyQueue?: string | undefined;
-  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
-  readonly sentence: string;
-  /** The sentence without its reference, for places where nobody can look up a code. */
-  readonly plainSentence: string;
-  /** The cause alone, without numbers, references and full stop: `Autoheal restarted rabbit1`. */
-  readonly text: string;
+
   /** The hazard, such as `HAZ-8`; empty if the registry has none for the cause. */
   readonly hazard: CitedHazard;
   /** The rule, such as `PAR-26`; empty if none is known. */
@@ -59,25 +43,34 @@ export interface DescribedCause {
   readonly queues: readonly string[];
   /** The clients that published the first messages of the cause, or the clients that had to wait. */
   readonly publishers: readonly string[];
+}
+
+/** A cause as the user reads it. */
+export interface DescribedCause extends RecordedCause {
+  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
+  readonly sentence: string;
+  /** The sentence without its reference, for places where nobody can look up a code. */
+  readonly plainSentence: string;
+  /** The cause alone, without numbers, references and full stop: `Autoheal restarted rabbit1`. */
+  readonly text: string;
   /** If this entry joins the same cause in many queues, the entries that it stands for. */
   readonly parts?: readonly DescribedCause[];
 }
 
 /** A cause that is still linked to its records, and so cannot leave the process. */
-export interface TracedCause extends DescribedCause {
+export interface TracedCause extends RecordedCause {
+  /** The messages that have it, or the stall that it explains. */
+  readonly basis: CauseAcrossQueues | FoundStall;
+  readonly parts?: readonly TracedCause[];
   /** Absent for the reason of a stall, which is explained with the stall. */
   readonly explanation?: Explanation;
-}
-
-export function stripExplanation({ explanation: _explanation, ...cause }: TracedCause): DescribedCause {
-  return cause;
 }
 
 /**
  * The causes of a run, worst first. `groups` are the affected messages from `Outcomes`. Many queues with the same
  * cause make one entry. `jobs` are the groups of the run's work, which distinguish a refusal from a loss.
  */
-export function describeCauses(
+export function traceCauses(
   groups: readonly CauseGroup[],
   stalls: readonly FoundStall[] = [],
   jobs?: readonly JobGroup[],
@@ -89,17 +82,17 @@ export function describeCauses(
     const { reason } = stall;
     if (reason === null || known.has(reason.key)) continue;
     known.add(reason.key);
-    causes.push(describeStallCause(stall, reason));
+    causes.push(traceStallCause(stall, reason));
   }
   // Unconfirmed messages rank as a loss only if their publishers were not notified. Otherwise they were refused.
   const areRefused = jobs?.some(({ state, confirmed }) => state === 'gone' && !confirmed) === false;
-  const rankAs = ({ effect }: DescribedCause): HeadlineKind =>
+  const rankAs = ({ effect }: RecordedCause): HeadlineKind =>
     effect === 'unconfirmed_lost' && areRefused ? 'refused' : effect;
   return causes.toSorted((a, b) => compareKinds(rankAs(a), rankAs(b)));
 }
 
 /** The cause of these shares, the largest first. They differ only in their queues. */
-export function describeShares(shares: readonly CauseShare[], { confirmed, first }: JobGroup): TracedCause {
+export function traceShares(shares: readonly CauseShare[], { confirmed, first }: JobGroup): TracedCause {
   const groups = [...groupBy(shares, ({ queue }) => queue).values()].map((own): CauseGroup => {
     const { cause, queue } = own[0]!;
     const messages = own.reduce((sum, each) => sum + each.messages, 0);
@@ -109,31 +102,19 @@ export function describeShares(shares: readonly CauseShare[], { confirmed, first
   return traceGroup(joinGroups(groups));
 }
 
-export function listCauseSentences(...facts: Parameters<typeof describeCauses>): string[] {
-  return describeCauses(...facts).map(({ sentence }) => sentence);
-}
-
-function traceGroup(group: CauseAcrossQueues): TracedCause {
-  return { ...describeGroup(group), explanation: widenToQueues(group.cause, group.queues) };
-}
-
 /** The cause, which names only the first of these queues, for all of them. */
 export function widenToQueues(cause: Cause, queues: readonly string[]): Explanation {
   return addRemark(cause, { kind: 'likewise', queues });
 }
 
-function describeGroup(group: CauseAcrossQueues): DescribedCause {
+function traceGroup(group: CauseAcrossQueues): TracedCause {
   const { kind, key, ofAnyQueue, hazard, rule, outcome, decision } = group.cause;
-  const sentence = group.cause.sentence + describeRemark({ kind: 'likewise', queues: group.queues });
-  const times = formatBurstTimes(listGroupBursts(group), formatCitedTime);
-  const withImpact = `${sentence}: ${describeImpact(group)}`;
   return {
     kind,
     key,
     ofAnyQueue,
-    sentence: `${withImpact} ${formatCitation(hazard === UNEXPLAINED ? 'no known hazard' : hazard, rule, times)}.`,
-    plainSentence: `${withImpact}.`,
-    text: sentence,
+    basis: group,
+    explanation: widenToQueues(group.cause, group.queues),
     hazard,
     rule,
     fault: group.cause.fault,
@@ -144,18 +125,16 @@ function describeGroup(group: CauseAcrossQueues): DescribedCause {
     messages: group.messages,
     queues: group.queues,
     publishers: [...new Set(group.ranges.map(({ publisher }) => publisher.name))],
-    ...(group.parts.length > 1 && { parts: group.parts.map((part) => describeGroup(joinGroups([part]))) }),
+    ...(group.parts.length > 1 && { parts: group.parts.map((part) => traceGroup(joinGroups([part]))) }),
   };
 }
 
-export function describeStallCause(stall: Stall, reason: Reason): DescribedCause {
-  const { kind, cause, hazard, rule, from, fault, messages, queues, clients } = stall;
+export function traceStallCause(stall: FoundStall, reason: Reason): TracedCause {
+  const { kind, hazard, rule, fault, messages, queues, clients } = stall;
   return {
     kind: reason.kind,
     key: reason.key,
-    sentence: `${cause} ${formatCitation(hazard, rule, `at ${formatCitedTime(reason.timeUs || from * 1_000_000)}`)}.`,
-    plainSentence: `${cause}.`,
-    text: cause,
+    basis: stall,
     hazard,
     rule,
     fault: fault === undefined ? null : { line: fault.line, timeUs: Math.round(fault.time * 1_000_000) },
@@ -167,29 +146,6 @@ export function describeStallCause(stall: Stall, reason: Reason): DescribedCause
     queues,
     publishers: clients,
   };
-}
-
-/** The impact of a group, such as `257 confirmed messages lost`. */
-function describeImpact(group: CauseGroup): string {
-  const { messages, confirmed, nacked, unread, cause } = group;
-  if (confirmed === 0 && nacked + unread > 0)
-    return describeUnconfirmed(countUnconfirmed([group], messages), cause.words);
-  const fate = cause.outcome === 'missed' ? 'skipped' : cause.outcome;
-  if (fate === 'duplicated') return `${formatCounted(messages, 'message')} ${FATE_NAMES.duplicated}`;
-  if (confirmed === messages) return `${formatCounted(messages, 'confirmed message')} ${fate}`;
-  if (confirmed === 0 && fate === 'lost')
-    return `${formatCounted(messages, 'unconfirmed message')} ${FATE_NAMES.lost}`;
-  const impact = `${formatCounted(messages, 'message')} ${fate}`;
-  return confirmed === 0 ? impact : `${impact}, ${formatNumber(confirmed)} of them confirmed`;
-}
-
-function formatCitedTime(us: number): string {
-  return `${formatTenths(us)} s`;
-}
-
-/** The reference behind a sentence, such as `(HAZ-8, PAR-26, at 55.0 s)`. */
-function formatCitation(hazard: string, rule: string, times: string): string {
-  return `(${[hazard, rule, times].filter((name) => name !== '').join(', ')})`;
 }
 
 /** The kind of headline that matches the impact of a group. Causes are ordered by it. */
@@ -211,7 +167,7 @@ function toHeadlineKind({ cause, confirmed }: CauseGroup): HeadlineKind {
 // --- many queues with the same cause ------------------------------------------------------------------------
 
 /** A group of messages with the same cause, in one queue or in several. */
-interface CauseAcrossQueues extends CauseGroup {
+export interface CauseAcrossQueues extends CauseGroup {
   /** Names of the queues that lost, repeated or delayed the messages. */
   readonly queues: readonly string[];
   readonly parts: readonly CauseGroup[];

@@ -3,18 +3,18 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { Explanation } from '../evidence/explanation.ts';
+import type { ChainFinding } from '../evidence/chain-finding.ts';
 
 export interface Conclusion extends Partial<Explanation> {
   readonly kind: string;
   readonly timeUs: number;
   readonly actor: string;
-  /** Without its full stop. */
-  readonly sentence: string;
+  readonly finding: ChainFinding;
 }
 
 /** Returns an explanation without a record of its own. It has no rule and no causes unless they are given. */
-export function createConclusion({ sentence, ...conclusion }: Conclusion): Explanation {
-  return { source: { type: 'conclusion', sentence }, rule: '', record: null, causes: [], ...conclusion };
+export function createConclusion({ finding, ...conclusion }: Conclusion): Explanation {
+  return { source: { type: 'conclusion', finding }, rule: '', record: null, causes: [], ...conclusion };
 }
 
 /** Returns a conclusion about a lasting state, such as a shared connection, that made an impact possible. */
@@ -25,11 +25,11 @@ export function createCondition(conclusion: Conclusion): Explanation {
 /** Returns a conclusion about these jobs. A chain that ends with it is complete even without a fault. */
 export function createOrigin(
   { reason, queue, from }: Pick<JobGroup, 'reason' | 'queue' | 'from'>,
-  sentence: string,
+  finding: ChainFinding,
   { written = [], causes = [] }: Pick<Explanation, 'written' | 'causes'> = {},
 ): Explanation {
   const timeUs = Math.round(from * SECOND_US);
-  return createConclusion({ kind: reason, timeUs, sentence, actor: queue, written, causes });
+  return createConclusion({ kind: reason, timeUs, finding, actor: queue, written, causes });
 }
 
 /** Cites each of these keys for each of these workloads or queues. The scenario supplies the values later. */

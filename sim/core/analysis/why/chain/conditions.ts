@@ -6,7 +6,6 @@ import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/worklo
 import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import { alarmSet, faultBegan } from '../../../../model/world/records/cluster.ts';
 import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
-import { chooseVerb, formatSubject, list } from '../../../output/words/phrases.ts';
 import { watchdogLosses } from '../../facts/cluster/client-history.ts';
 import type { LostPeer } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -16,12 +15,13 @@ import type { ImpactPeriod } from './partition-course.ts';
 import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../stalls/obstacles/queue-obstacles.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
-import { describeReason, explainSaturation } from '../../../output/clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import type { ReasonKind } from '../evidence/reason-statement.ts';
 import { findRecords, listAncestors, nameLinkKind } from '../evidence/trace.ts';
 import type { Identity } from '../stalls/obstacles/identity.ts';
 import { createCondition, listKeys } from './conclusions.ts';
+import { explainSaturation, resolveReason } from '../stalls/resolve-reason.ts';
+import { conclude, type ChainFinding } from '../evidence/chain-finding.ts';
 
 /** The reasons for which a confirm never comes, although the connection is healthy. */
 const NEVER_CONFIRMED: ReadonlySet<string> = new Set<ReasonKind>([
@@ -97,7 +97,7 @@ export class Conditions {
         createCondition({
           kind: 'failed_batch',
           timeUs: failure.timeUs,
-          sentence: `One failed message fails a whole batch of consumer "${name}"`,
+          finding: conclude('failedBatch', name),
           actor: name,
           written: listKeys([name], ['batch.size', 'poison']),
         }),
@@ -114,7 +114,7 @@ export class Conditions {
       return createCondition({
         kind: 'watchdog',
         timeUs: loss.fromUs,
-        sentence: `Client "${name}" gave up waiting and dropped its connection`,
+        finding: conclude('watchdogDropped', name),
         actor: name,
         causes: findRecords(this.history, loss.because),
         written: listKeys([name], ['watchdog']),
@@ -141,7 +141,7 @@ export class Conditions {
         createCondition({
           kind: 'watchdog',
           timeUs: last.fromUs,
-          sentence: `Client "${name}" gave up waiting and reconnected to ${last.node}`,
+          finding: conclude('watchdogReconnected', name, last.node),
           actor: name,
           causes: findRecords(history, loss.because),
           written: listKeys([name], ['watchdog']),
@@ -175,7 +175,7 @@ export class Conditions {
             createCondition({
               kind: 'stale_leader',
               timeUs: fromUs,
-              sentence: `${node} confirmed nothing either: before RabbitMQ 3.12.5, a new channel first calls the recorded leader, which was still ${on}`,
+              finding: conclude('staleLeader', node, on),
               actor: node,
               rule: 'QQ-10',
               causes: record.causes,
@@ -200,7 +200,7 @@ export class Conditions {
       createCondition({
         kind: 'no_confirm_timeout',
         timeUs: impact.timeUs,
-        sentence: `Publisher "${name}" waits for confirms before it sends more, and has no confirm timeout`,
+        finding: conclude('noConfirmTimeout', name),
         actor: name,
         written: listKeys([name], ['max_in_flight']),
       }),
@@ -228,7 +228,7 @@ export class Conditions {
       createCondition({
         kind: 'unsynchronised_mirror',
         timeUs: start.fromUs,
-        sentence: `${start.node} started an empty mirror of queue "${queue}", which was never ${hasBegun ? 'fully ' : ''}synchronised${isByDefault ? ', because ha-sync-mode is manual by default' : ''}`,
+        finding: conclude('emptyMirror', start.node, queue, hasBegun, isByDefault),
         actor: start.node,
         causes: start.replaces === null ? [] : [start.replaces],
         written: [mode],
@@ -248,7 +248,11 @@ export class Conditions {
     const { history } = this;
     const { type, mirrored, replicas, outages, sightLosses } = history.queue(queue);
     if (type !== 'classic' || !mirrored) return [];
-    const describe = (nodes: readonly string[], atUs: number, sentence: string): readonly Explanation[] => {
+    const explain = (
+      nodes: readonly string[],
+      atUs: number,
+      finding: ChainFinding,
+    ): readonly Explanation[] => {
       const causes = nodes.flatMap(
         (node) =>
           history.vacancies.findDrop(queue, node, atUs)?.record ??
@@ -256,11 +260,11 @@ export class Conditions {
       );
       if (causes.length < nodes.length || !addsFault(causes, known)) return [];
       const sinceUs = Math.max(...causes.map((cause) => cause.timeUs));
-      return [createCondition({ kind: 'missing_replicas', timeUs: sinceUs, sentence, actor: queue, causes })];
+      return [createCondition({ kind: 'missing_replicas', timeUs: sinceUs, finding, actor: queue, causes })];
     };
     if (chain?.condition === 'lost_leader') {
       const { node = '' } = replicas.claimants.all.findLast(({ fromUs }) => fromUs < timeUs) ?? {};
-      return describe([node], timeUs, `Queue "${queue}" lost its leader on ${node}`);
+      return explain([node], timeUs, conclude('lostLeader', queue, node));
     }
     const outage = [...outages, ...sightLosses].find(({ gone }) =>
       known.some(({ number }) => number === gone.number || number === gone.because),
@@ -270,8 +274,7 @@ export class Conditions {
       .filter(({ fromUs }) => fromUs < outage.fromUs)
       .map(({ node }) => node);
     const mirrors = [...new Set(earlier)].filter((node) => node !== outage.gone.node);
-    const lost = `${chooseVerb(mirrors, 'its only mirror', 'all its mirrors')}, on ${list(mirrors)}`;
-    return describe(mirrors, outage.fromUs, `Queue "${queue}" lost ${lost}`);
+    return explain(mirrors, outage.fromUs, conclude('lostMirrors', queue, mirrors));
   }
 
   /** Net ticks queue behind other traffic, so a saturated link can look dead. */
@@ -355,7 +358,7 @@ export class Conditions {
     return new QueueObstacles(history)
       .listLostQuorum(period)
       .map(({ explain }): Explanation => ({
-        ...describeReason(history, explain!(moment)),
+        ...resolveReason(history, explain!(moment)),
         role: 'condition',
       }))
       .filter((loss) => !isOffline || combinesFaults(loss, known));
@@ -394,7 +397,7 @@ export class Conditions {
         timeUs: Math.max(
           ...names.map((name) => history.client(name).connections.at(failure.timeUs)[0]!.fromUs),
         ),
-        sentence: `${formatSubject('consumer', names)} share queue "${queue}"`,
+        finding: conclude('sharedQueue', names, queue),
         actor: queue,
       }),
     ];
@@ -408,13 +411,13 @@ export class Conditions {
         .flatMap(({ name }) => history.waits.list('host', CLIENT_HOST_PREFIX + name))
         .find(({ kind }) => kind === 'blocked');
       if (block === undefined) continue;
-      const sentence = `Service "${service.name}" publishes and consumes on one connection, so the alarm also held back its acknowledgements`;
+      const finding = conclude('sharedConnection', service.name);
       const { fromUs: timeUs, record } = block;
       return [
         createCondition({
           kind: 'shared_connection',
           timeUs,
-          sentence,
+          finding,
           actor: service.name,
           rule: 'BRK-45',
           causes: record.causes,

@@ -5,9 +5,9 @@ import type { Workload } from '../../../scenario/model.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import type { Explanation } from '../evidence/explanation.ts';
 import { createConclusion } from './conclusions.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
 /** The median time that the confirms of a publisher took, in seconds, if it got any. */
 export type ConfirmLatencyLookup = (publisher: string) => number | null | undefined;
@@ -26,13 +26,11 @@ export function explainConfirmWindow(
     );
     if (!seconds || maxInFlight === null || ratePerSecond === null || maxInFlight / seconds >= ratePerSecond)
       continue;
-    const [possible, wanted] = [Number((maxInFlight / seconds).toPrecision(2)), ratePerSecond].map(
-      formatNumber,
-    );
+
     return createConclusion({
       kind: 'confirm_window',
       timeUs: startUs,
-      sentence: `Publisher "${name}" sends ${formatCounted(maxInFlight, 'message')} at a time, and a confirm took ${formatSeconds(seconds)} (median). That limits its rate to about ${possible}/s instead of ${wanted}/s`,
+      finding: conclude('confirmWindow', name, maxInFlight, seconds, ratePerSecond),
       actor: name,
       written: [{ scope: 'workload', subject: name, key: 'max_in_flight', value: '' }],
     });

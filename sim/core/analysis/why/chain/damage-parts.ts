@@ -1,18 +1,15 @@
 /** Splits the messages of each outcome by their recorded cause. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { callTimedOut } from '../../../../model/world/records/applications.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import { sumCounts, type DamageOutcome, type DamagedService } from '../../result/damage-shares.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
 import type { ProblemCause } from '../../result/problems.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findMostProcessed } from '../../../output/words/duplicate-size.ts';
-import { formatSubject, formatNounWithNames, QUEUES_NAMED_MAX } from '../../../output/words/phrases.ts';
-import { listShownSettings, listKeyFaults } from '../../../output/words/why-lines.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type CauseShare, countDistinct, type IdRange } from '../message-fates/cause-index.ts';
 import type { Cause } from '../message-fates/cause.ts';
-import { describeShares, widenToQueues } from './cause-list.ts';
+import { traceShares, widenToQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import {
   type TracedImpact,
@@ -22,13 +19,29 @@ import {
   listShares,
   sumMessages,
 } from './impact-tracer.ts';
-import { findDecidingLink, findOutageCondition, findStatedLink } from './shorten.ts';
+import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
+import type { TracedChain } from './traced-chain.ts';
+import type { ChainSetting } from '../../result/chain.ts';
 
 export type DamageFacts = TracingFacts & Omit<LedgerMetrics, 'causes'> & { readonly explainer: Explainer };
-export type StatedCause = Required<
-  Pick<ProblemCause, 'kind' | 'actor' | 'text' | 'settings' | 'hazard' | 'rule'>
-> &
-  Partial<Pick<ProblemCause, 'is_mixed' | 'decided_by' | 'ended_at' | 'faults'>>;
+
+/** What explains a part of the damage. */
+export type PartTrace =
+  | {
+      readonly kind: 'chain';
+      readonly cause?: Pick<Cause, 'hazard' | 'rule'> | undefined;
+      readonly chain: TracedChain | undefined;
+      /** True if this is only the most frequent cause of the messages. */
+      readonly isMixed?: boolean;
+    }
+  | { readonly kind: 'no_connection'; readonly publisher: string }
+  | {
+      readonly kind: 'handler_interrupted';
+      readonly consumers: readonly string[];
+      readonly settings: readonly ChainSetting[];
+    }
+  /** These messages have no records. */
+  | { readonly kind: 'unroutable' };
 
 interface DamageOrigin {
   readonly cause: Cause | null;
@@ -55,16 +68,8 @@ export interface DamagePart extends Pick<ProblemCause, 'without_confirms' | 'pro
   /** One cause can follow from several steps of the scenario, of which a chain shows one. */
   readonly origins?: readonly DamageOrigin[];
   /** Builds a chain, which is too slow to do for thousands of parts. */
-  readonly state: () => StatedCause;
+  readonly trace: () => PartTrace;
 }
-
-const FINAL_WAITS: ReadonlySet<string> = new Set([
-  'wait_no_reopen',
-  'wait_no_resubscribe',
-  'wait_no_reconnect',
-]);
-
-const NO_CAUSE: StatedCause = { kind: '', actor: '', text: '', settings: [], hazard: '', rule: '' };
 
 export function listDamageParts(facts: DamageFacts): readonly DamagePart[] {
   const byOutcome = groupBy(facts.work.groups, (group) => classifyGroup(group, facts.messages));
@@ -103,19 +108,16 @@ function splitJobs(
       count === countMessages(own) && { processed_max: findMostProcessed(own) }),
     groups: own,
     queues: listQueues(own),
-    state: () => {
-      const traced = trace();
-      return {
-        ...stateCause(traced),
-        ...(outcome === 'parked' && traced.messages === undefined && { is_mixed: true }),
-      };
+    trace: () => {
+      const { cause, chain, messages } = trace();
+      return { kind: 'chain', cause, chain, isMixed: outcome === 'parked' && messages === undefined };
     },
   });
   const recorded = groupByCause(listShares(facts, groups)).map((unsorted) => {
     const alike = unsorted.toSorted((a, b) => b.messages - a.messages);
     const { group } = alike[0]!;
     const messages = countShares(alike);
-    const trace = () => traceJobs(facts, { group, alike, messages, cause: describeShares(alike, group) });
+    const trace = () => traceJobs(facts, { group, alike, messages, cause: traceShares(alike, group) });
     const own = [...new Set(alike.map((share) => share.group))];
     return {
       ...create(own, messages, trace),
@@ -160,20 +162,17 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
     const offline = groupBy(batches, isOffline);
     return [...offline].map(([wasOffline, some]): DamagePart => {
       const count = sumMessages(some);
-      const text = `${formatSubject('publisher', [publisher])} had no connection.`;
-      const state = (): StatedCause => {
-        const plain = { ...NO_CAUSE, kind: 'no_connection', actor: publisher, text };
-
-        const traced = explainer.explainUnsent(
+      const trace = (): PartTrace => {
+        const { chain, messages } = explainer.explainUnsent(
           { ...alone, messages: count },
           some,
           facts.queuesByPublisher.get(publisher),
         );
-        const cause = stateCause(traced);
-        if (wasOffline && (2 * traced.messages < count || cause.text === '')) return plain;
-        return { ...cause, ...(traced.messages < count && { is_mixed: true }) };
+        if (wasOffline && (2 * messages < count || chain.links.length === 0))
+          return { kind: 'no_connection', publisher };
+        return { kind: 'chain', chain, isMixed: messages < count };
       };
-      return { outcome: 'never sent', count, groups: own, queues: [], publisher, state };
+      return { outcome: 'never sent', count, groups: own, queues: [], publisher, trace };
     });
   });
 }
@@ -199,7 +198,7 @@ function addRedeliveries(
     groups: [],
     queues: listQueues(own),
     origins: own,
-    state: () => stateCause(traceRedeliveries(own, explainer)),
+    trace: () => ({ kind: 'chain', ...traceRedeliveries(own, explainer) }),
   });
   const extend = (part: DamagePart, own = byPart.get(part)): DamagePart =>
     own ? { ...part, redeliveries: sumCounts(own), origins: [...part.origins!, ...own] } : part;
@@ -215,7 +214,7 @@ function addRedeliveries(
 export function traceRedeliveries(
   cells: LedgerMetrics['seriesCells'],
   explainer: Explainer,
-): Parameters<typeof stateCause>[0] {
+): { readonly cause?: Cause; readonly chain: TracedChain | undefined } {
   const byOrigin = groupBy(cells, ({ cause }) => `${cause?.key} ${cause?.fault?.line}`);
   const [largest] = [...byOrigin.values()].toSorted((a, b) => sumCounts(b) - sumCounts(a));
   const cause = largest?.[0]!.cause;
@@ -230,49 +229,15 @@ export function traceRedeliveries(
 function listInterruptions({ interruptions, explainer }: DamageFacts): readonly DamagePart[] {
   return [...interruptions].flatMap(([queue, { handlers, workloads }]) => {
     const names = [...workloads];
-    const state = (): StatedCause => ({
-      ...NO_CAUSE,
+    const trace = (): PartTrace => ({
       kind: 'handler_interrupted',
-      actor: names[0]!,
-      text: `The work of ${formatNounWithNames('consumer', names)} was cut short, and began again with the next delivery.`,
+      consumers: names,
       settings: explainer.listWritten(names, ['shutdown']),
     });
     return handlers === 0
       ? []
-      : { outcome: 'interrupted' as const, count: handlers, groups: [], queues: [queue], state };
+      : { outcome: 'interrupted' as const, count: handlers, groups: [], queues: [queue], trace };
   });
-}
-
-function stateCause({
-  cause,
-  chain,
-}: {
-  readonly cause?: Pick<Cause, 'hazard' | 'rule'>;
-  readonly chain: TracedImpact['chain'];
-}): StatedCause {
-  const links = chain?.links ?? [];
-  const link = findStatedLink(links);
-  if (link === undefined) return NO_CAUSE;
-  const { kind, actor, text, ended_at: endedAt } = link;
-  // That a client gave up says nothing about what had happened to it.
-  const before = findOutageCondition(links) ?? (FINAL_WAITS.has(kind) ? findDecidingLink(links) : undefined);
-  // That calls timed out is their outcome, and not yet a cause.
-  const deciding = kind === callTimedOut.name ? findDecidingLink(links) : undefined;
-  return {
-    kind,
-    actor,
-    text: deciding ? `${deciding.text} ${text}` : text,
-    settings: listShownSettings(link, links),
-    ...(before &&
-      before !== link &&
-      before !== deciding && {
-        decided_by: { text: before.text, settings: listShownSettings(before, links) },
-      }),
-    ...(endedAt !== undefined && { ended_at: endedAt }),
-    faults: listKeyFaults(links),
-    hazard: cause?.hazard ?? '',
-    rule: cause?.rule ?? link.rule,
-  };
 }
 
 function listQueues(items: readonly { readonly queue: string }[]): readonly string[] {

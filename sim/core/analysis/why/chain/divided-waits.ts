@@ -13,8 +13,8 @@ import type { DividedWait } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { DescribedPiece, WaitExplainer } from '../../../output/clauses/wait-explainer.ts';
-import { joinPieces, PART_SHARE_MIN } from './wait-parts.ts';
+import type { ResolvedPiece, WaitExplainer } from './wait-explainer.ts';
+import { joinPieces, PART_SHARE_MIN, type TracedWaitPart } from './wait-parts.ts';
 
 /** Shorter waits are not divided. The limit is low, because an election of a few seconds can fail an expectation. */
 const DIVIDED_SECONDS_MIN = 3;
@@ -29,6 +29,12 @@ export type DividedMetrics = Pick<
 
 type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
 
+export interface TracedWait extends Omit<DividedWait, 'parts'> {
+  readonly parts: readonly TracedWaitPart[];
+  /** The clients that waited. */
+  readonly clients: ReadonlySet<string>;
+}
+
 export class WaitDivider {
   constructor(
     private readonly obstacles: WaitExplainer,
@@ -37,15 +43,15 @@ export class WaitDivider {
     private readonly metrics: DividedMetrics,
   ) {}
 
-  list(): readonly DividedWait[] {
+  list(): readonly TracedWait[] {
     return this.metrics.services.nodes
       .filter(({ wait }) => measureWait(wait) >= DIVIDED_SECONDS_MIN)
       .toSorted((a, b) => compareWaits(a.wait, b.wait))
       .slice(0, SERVICES_MAX)
-      .map((node) => this.describe(node));
+      .map((node) => this.trace(node));
   }
 
-  private describe(node: ServiceNode): DividedWait {
+  private trace(node: ServiceNode): TracedWait {
     const { from, until, end } = node.wait!;
     const pieces = this.completeEndless(node, this.divide(node, { from, until, end }));
     const main = findMain(pieces);
@@ -59,12 +65,8 @@ export class WaitDivider {
       from,
       until,
       end,
-      ...joinPieces(
-        pieces,
-        end,
-        this.locate,
-        new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
-      ),
+      ...joinPieces(pieces, end, this.locate),
+      clients: new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
       ...(isInherited && main?.upstream !== undefined && { behind: main.upstream }),
       ...(recurrence && { recurrence }),
     };
@@ -76,8 +78,8 @@ export class WaitDivider {
    */
   private completeEndless(
     { wait, workloads }: ServiceNode,
-    pieces: readonly DescribedPiece[],
-  ): readonly DescribedPiece[] {
+    pieces: readonly ResolvedPiece[],
+  ): readonly ResolvedPiece[] {
     const last = pieces.at(-1)!;
     if (wait!.end !== 'never' || last.reason !== null) return pieces;
     const { reason = null } =
@@ -92,7 +94,7 @@ export class WaitDivider {
    * Divides a wait by what the service waited for: deliveries, confirms or declarations. A caller can wait for a
    * confirm or a reply, so the division that explains more time is used.
    */
-  private divide(node: ServiceNode, wait: WaitPeriod): readonly DescribedPiece[] {
+  private divide(node: ServiceNode, wait: WaitPeriod): readonly ResolvedPiece[] {
     const own = this.findWorkloads(node.workloads);
     const base = { ...toSpan(wait), isLasting: wait.end === 'never', isCutShort: wait.end === 'cut_short' };
     const [shared] = this.metrics.queueWaits
@@ -124,7 +126,7 @@ export class WaitDivider {
         queue: queue ?? '',
         wants: 'delivery',
       });
-    const measureExplainedUs = (pieces: readonly DescribedPiece[]): number =>
+    const measureExplainedUs = (pieces: readonly ResolvedPiece[]): number =>
       measureSpansUs(pieces.filter(({ reason }) => reason));
     return periods
       .map((period) => this.obstacles.divide(period))
@@ -132,7 +134,7 @@ export class WaitDivider {
   }
 
   /** Counts the service's waits that had the same kind of reason as its longest. Undefined if there is no other. */
-  private findRecurrence(node: ServiceNode, main: DescribedPiece): DividedWait['recurrence'] {
+  private findRecurrence(node: ServiceNode, main: ResolvedPiece): DividedWait['recurrence'] {
     const { confirmGaps, queueWaits } = this.metrics;
     const clients = new Set(this.findWorkloads(node.workloads).flatMap(listClientNames));
     const all =
@@ -168,7 +170,7 @@ export class WaitDivider {
 }
 
 /** The longest piece that has a reason. */
-function findMain(pieces: readonly DescribedPiece[]): DescribedPiece | undefined {
+function findMain(pieces: readonly ResolvedPiece[]): ResolvedPiece | undefined {
   return pieces
     .filter(({ reason }) => reason !== null)
     .toSorted((a, b) => measureSpansUs([b]) - measureSpansUs([a]))[0];

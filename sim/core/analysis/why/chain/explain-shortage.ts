@@ -1,18 +1,14 @@
 /** Explains an alarm or a crash that the workload caused: what filled the node, and what followed. */
+import type {
+  ResourceLimitMetrics,
+  AlarmMetrics,
+  NodeResources,
+} from '../../../../model/world/records/resource-metrics.ts';
+import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { HazardId } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
-import type { AlarmMetrics, NodeResources } from '../../../../model/world/records/resource-metrics.ts';
 import { formatDisplayName } from '../../../../model/world/records/resource-name.ts';
-import type { Shortage } from '../../facts/cluster/fact.ts';
-import { listFew, formatMoment, formatSeconds, formatTimes } from '../../../output/words/phrases.ts';
-import {
-  describeFailedBoots,
-  describeFilling,
-  describeLimit,
-  type ShortageContext,
-  describeUnaware,
-} from './shortage-words.ts';
 import type { Answer } from '../../result/answer.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 
@@ -23,7 +19,9 @@ export interface ShortageFacts {
 }
 
 interface ShortageExplanation {
-  readonly text: string;
+  /** That of the shortage itself, or of the crash that began its crash loop. */
+  readonly context: ShortageContext;
+  readonly crashes: readonly Shortage[];
   readonly cited: Pick<Answer, 'hazard' | 'rule'>;
 }
 
@@ -32,15 +30,7 @@ export function explainShortage(shortage: Shortage, facts: ShortageFacts): Short
   const [first = shortage] = crashes;
   const context = buildContext(first, facts);
   const [hazard, rule] = citeShortage(context);
-  const text = joinSentences(
-    `${describeLimit(context)}.`,
-    first.effect === 'alarm' ? describeAlarm(first, facts) : '',
-    describeFilling(context),
-    describeUnaware(context),
-    describeFailedBoots(first, crashes.at(-1) ?? first, Math.max(0, crashes.length - 1)),
-    first.effect === 'alarm' ? describeOtherAlarms(first, facts) : '',
-  );
-  return { text, cited: { hazard, rule } };
+  return { context, crashes, cited: { hazard, rule } };
 }
 
 /** The crash that began a crash loop, and the boots that died of its WAL. Empty if the shortage is no crash. */
@@ -51,33 +41,6 @@ export function listCrashLoop(shortage: Shortage, { shortages }: ShortageFacts):
   const from = own.findLastIndex((each) => beginsLoop(each) && each.number <= shortage.number);
   const until = own.findIndex((each) => beginsLoop(each) && each.number > shortage.number);
   return own.slice(Math.max(0, from), until === -1 ? undefined : until);
-}
-
-function describeAlarm(shortage: Shortage, facts: ShortageFacts): string {
-  const alarm = findAlarm(shortage, facts);
-  const scope = Object.keys(facts.resources).length > 1 ? 'publishers on every node' : 'all publishers';
-  if (alarm === undefined) return `The alarm blocked ${scope}.`;
-  const end = alarm.until === null ? 'never cleared' : `lasted ${formatSeconds(alarm.until - alarm.from)}`;
-  return joinSentences(`The alarm blocked ${scope} and ${end}.`, describeRecurrence(shortage, facts));
-}
-
-function describeRecurrence({ node, resource }: Shortage, { resources }: ShortageFacts): string {
-  const { alarms: listed, alarm_count: count } = resources[node]!;
-  // Only the count is stated if some alarms are not listed, because their total length is then unknown.
-  if (count > listed.length) return `${node} raised an alarm ${formatTimes(count)}.`;
-  const alarms = listed.filter((alarm) => alarm.resource === resource);
-  if (alarms.length < 2) return '';
-  const seconds = alarms.reduce((sum, { from, until }) => sum + (until ?? from) - from, 0);
-  const total = `${alarms.at(-1)!.until === null ? 'more than ' : ''}${formatSeconds(seconds)}`;
-  return `The alarm was raised ${formatTimes(alarms.length)} from ${formatMoment(alarms[0]!.from)} on, for ${total} in all.`;
-}
-
-function describeOtherAlarms({ node, resource }: Shortage, { shortages }: ShortageFacts): string {
-  const alike = shortages.filter(
-    (each) => each.effect === 'alarm' && each.resource === resource && each.node !== node,
-  );
-  const others = [...new Set(alike.map((each) => each.node))].toSorted();
-  return others.length === 0 ? '' : `${listFew(others, 'other nodes')} raised a ${resource} alarm too.`;
 }
 
 /** A follower is only blamed if it holds this many times what another node with a WAL ever held. */
@@ -152,6 +115,14 @@ export function findAlarm(
   );
 }
 
-export function joinSentences(...all: readonly string[]): string {
-  return all.filter((sentence) => sentence !== '').join(' ');
+/** A shortage with what the scenario and the result add to its record. */
+export interface ShortageContext {
+  readonly shortage: Shortage;
+  readonly limits: ResourceLimitMetrics;
+  /** False if a command has changed the limit of the alarm, so that `limits` may be out of date. */
+  readonly isLimitKnown: boolean;
+  /** The consumers of the queue that hold its messages; empty if they are not known. */
+  readonly holders: readonly string[];
+  /** The node holds a copy of each message for each queue, while another node shares the bodies (MEM-10). */
+  readonly isFanoutFollower: boolean;
 }

@@ -3,11 +3,10 @@ import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { faultBegan } from '../../../../model/world/records/cluster.ts';
-import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
-import type { Shortage, StepFact } from '../../facts/cluster/fact.ts';
+import type { ChainSetting } from '../../result/chain.ts';
+import type { StepFact } from '../../facts/cluster/fact.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import { explainFailingHandlers, explainRecord } from '../../../output/clauses/describe-reason.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import type { TracedCause } from './cause-list.ts';
@@ -17,15 +16,14 @@ import type { JobGroup } from '../../result/work.ts';
 import type { BacklogExplainer } from '../stalls/obstacles/backlog.ts';
 import { buildChain, type ChainContext } from './build-chain.ts';
 import type { ConfirmLatencyLookup } from './confirm-window.ts';
-import type { DividedWait } from '../../result/wait-parts.ts';
-import { WaitDivider, type DividedMetrics } from './divided-waits.ts';
+import { WaitDivider, type DividedMetrics, type TracedWait } from './divided-waits.ts';
 import { Conditions } from './conditions.ts';
 import { DECIDED_BY_LEDGER, type JobLeads, JobTracer } from './jobs.ts';
 import { listKeys } from './conclusions.ts';
 import { HoldUpTracer } from './hold-ups.ts';
 import { explainLineageBreak } from './lineage-breaks.ts';
 import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
-import { type PerformedChaos, StepDescriber } from './steps.ts';
+import { type PerformedChaos, StepIndex } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
 import { listOutages } from '../evidence/explanation-source.ts';
 import { findRecords, findStep, listAncestors } from '../evidence/trace.ts';
@@ -38,15 +36,18 @@ import { explainRepeatedWork, explainUnevenLoad } from './lateness.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import { measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import { WaitExplainer } from '../../../output/clauses/wait-explainer.ts';
+import { WaitExplainer } from './wait-explainer.ts';
+import type { TracedChain, TracedLink } from './traced-chain.ts';
+import { explainFailingHandlers, explainRecord } from '../stalls/resolve-reason.ts';
+import type { ShortageFacts } from './explain-shortage.ts';
 
 /** The chain of an impact about which the journal has nothing. */
-const NO_CHAIN: Chain = { links: [], complete: false, confirmed: false };
+const NO_CHAIN: TracedChain = { links: [], complete: false, confirmed: false };
 
 export interface RecurringDisconnects {
   readonly client: string;
   /** The chain behind the first of them. */
-  readonly chain: Chain;
+  readonly chain: TracedChain;
 }
 
 export class Explainer {
@@ -57,13 +58,13 @@ export class Explainer {
   private readonly partitions: PartitionTracer;
   private readonly conditions: Conditions;
 
-  /** `describeShortage` has the metrics of memory and disk, which no record holds. */
+  /** `resources` has the metrics of memory and disk, which no record holds. */
   constructor(
     readonly history: History,
     private readonly reasons: Reasons | null,
     readonly scenario: Scenario,
     performed: PerformedChaos & { readonly durationUs: number },
-    describeShortage: (shortage: Shortage) => string,
+    resources: ShortageFacts['resources'],
     findConfirmSeconds: ConfirmLatencyLookup,
   ) {
     this.backlogs = reasons?.backlogs;
@@ -83,12 +84,9 @@ export class Explainer {
     this.conditions = new Conditions(history, scenario, reasons?.identity);
     this.context = {
       history,
-      steps: new StepDescriber(history, performed),
+      steps: new StepIndex(history, performed),
       locate: createSettingLocator(scenario),
-      elaborate: ({ number }) => {
-        const fact = history.at(number);
-        return fact?.kind === 'shortage' && fact.number === number ? describeShortage(fact) : null;
-      },
+      shortageFacts: { scenario, resources, shortages: history.shortages.all },
     };
   }
 
@@ -107,7 +105,7 @@ export class Explainer {
   explainStall(
     { kind, reason, queues, clients, from, until }: FoundStall,
     conditions: readonly FoundStall[] = [],
-  ): Chain {
+  ): TracedChain {
     if (reason === null) {
       const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
       const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };
@@ -146,7 +144,7 @@ export class Explainer {
   explainCause(
     { explanation, queues, messages }: Pick<TracedCause, 'explanation' | 'queues' | 'messages'>,
     publishers: readonly string[] = [],
-  ): Chain {
+  ): TracedChain {
     if (explanation === undefined) return NO_CHAIN;
     const end = citeDependency(
       this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]),
@@ -157,7 +155,7 @@ export class Explainer {
   }
 
   /** The record of a message that was dropped unconfirmed does not say what had held up its confirm. */
-  explainUnconfirmed(end: Explanation, stall: Explanation, queues: readonly string[]): Chain {
+  explainUnconfirmed(end: Explanation, stall: Explanation, queues: readonly string[]): TracedChain {
     const causes = [...getCauses(end), ...listEntryRecords(stall)];
     return this.build(
       [
@@ -177,7 +175,7 @@ export class Explainer {
     holdUp: Explanation | null,
     { publishers, queue }: JobGroup,
     fromUs: number,
-  ): Chain {
+  ): TracedChain {
     const causes = [...getCauses(end), ...listEntryRecords(holdUp)];
     // The timer that a wait cites is not blamed, because it need not have run out.
     const despite = holdUp?.record?.type === waitBegan ? holdUp.record.settings[0]?.key : undefined;
@@ -192,7 +190,7 @@ export class Explainer {
   }
 
   /** The chain behind jobs that were not simply processed. `cause` is the ledger's for the same messages. */
-  explainJobs(group: JobGroup, leads: JobLeads, cause?: TracedCause): Chain {
+  explainJobs(group: JobGroup, leads: JobLeads, cause?: TracedCause): TracedChain {
     const isDecided =
       cause !== undefined &&
       cause.explanation?.chain?.onlySays !== 'run_ended' &&
@@ -235,7 +233,7 @@ export class Explainer {
   }
 
   /** Null unless the jobs were never sent because a publisher's buffer dropped them. */
-  explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: Chain; messages: number } | null {
+  explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: TracedChain; messages: number } | null {
     if (group.reason !== 'unsent') return null;
     const drop = findBufferDrop(this.history, group, () => this.holdUps.findUnsent(group, leads));
     return (
@@ -251,7 +249,7 @@ export class Explainer {
     group: JobGroup,
     batches: readonly UnsentBatch[],
     targets?: readonly string[],
-  ): { chain: Chain; messages: number } {
+  ): { chain: TracedChain; messages: number } {
     const leads = { episode: this.holdUps.findLargestEpisode(group, batches), targets };
     return (
       this.explainBufferDrop(group, leads) ?? {
@@ -270,7 +268,7 @@ export class Explainer {
   }
 
   /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */
-  explainWait(wait: ClientOutage, queue: string | null): Chain {
+  explainWait(wait: ClientOutage, queue: string | null): TracedChain {
     const end = this.holdUps.findWait(wait, queue);
     return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
   }
@@ -280,7 +278,7 @@ export class Explainer {
     subscriber: MeasuredSubscriber,
     busy: Pick<BusyPeriods, 'listIdleParts'>,
     repeats = 0,
-  ): Chain {
+  ): TracedChain {
     const { queue, clients, lateness: period } = subscriber;
     if (period === null) return NO_CHAIN;
     const workloads = [...new Set(clients.map(({ workload }) => workload))];
@@ -307,7 +305,7 @@ export class Explainer {
   }
 
   /** The longest wait of each service, in its parts. */
-  divideWaits(metrics: DividedMetrics): readonly DividedWait[] {
+  divideWaits(metrics: DividedMetrics): readonly TracedWait[] {
     const { reasons, scenario, context } = this;
     return reasons === null
       ? []
@@ -319,12 +317,12 @@ export class Explainer {
         ).list();
   }
 
-  explainLag(queue: string): Chain {
+  explainLag(queue: string): TracedChain {
     return this.buildFrom(this.holdUps.findLag(queue), [queue]);
   }
 
   /** The chain behind messages that are queued more than once; undefined if no publisher repeated any. */
-  explainRepublishing(): Chain | undefined {
+  explainRepublishing(): TracedChain | undefined {
     const end = this.jobs.findRepublishing();
     return end === null ? undefined : this.buildFrom(end, []);
   }
@@ -347,17 +345,24 @@ export class Explainer {
   }
 
   /** One link for each step that has happened and can be blamed. A nemesis has one for all that it drew. */
-  listFaults(isMeant: (step: StepFact) => boolean = () => true): readonly ChainLink[] {
+  listFaults(isMeant: (step: StepFact) => boolean = () => true): readonly TracedLink[] {
     const { steps } = this.context;
     const drawn = new Set<number>();
     return this.history.steps.all.filter(isMeant).flatMap((step) => {
       const { line, timeUs, isDrawn } = step;
-      const { text, isRepair } = isDrawn ? steps.describeNemesis(step) : steps.describe(step);
-      if (isRepair || steps.isStaging(step) || drawn.has(line)) return [];
+      const stated = isDrawn ? steps.stateNemesis(step) : steps.state(step);
+      if (stated.isRepair || steps.isStaging(step) || drawn.has(line)) return [];
       if (isDrawn) drawn.add(line);
       const time = timeUs / 1_000_000;
-      const link = { time, kind: faultBegan.name, actor: '', text: `${text}.`, rule: '' };
-      return { ...link, fault: { line, time }, settings: [], because: [], key: true };
+      const link = { time, kind: faultBegan.name, actor: '', identity: stated.identity, rule: '' };
+      return {
+        ...link,
+        statement: { type: 'step', step: stated } as const,
+        fault: { line, time },
+        settings: [],
+        because: [],
+        key: true,
+      };
     });
   }
 
@@ -396,11 +401,11 @@ export class Explainer {
     return { ...end, causes: [...backlogs.findChannelError(queue, end), ...causes] };
   }
 
-  private buildFrom(end: Explanation | null, queues: readonly string[]): Chain {
+  private buildFrom(end: Explanation | null, queues: readonly string[]): TracedChain {
     return end === null ? NO_CHAIN : this.build([end], { queues, untilUs: end.timeUs });
   }
 
-  private build(explanations: readonly Explanation[], impact: ImpactPeriod): Chain {
+  private build(explanations: readonly Explanation[], impact: ImpactPeriod): TracedChain {
     const ends = explanations.map((end) => ({
       ...end,
       areOutagesLinked: areOutagesLinked(end, this.history),

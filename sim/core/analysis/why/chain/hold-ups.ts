@@ -6,15 +6,15 @@ import type { Span } from '../../facts/cluster/spans.ts';
 import type { ClientOutage } from '../../result/result.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
-import { findWorkloadName } from '../../../output/words/names.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
-import type { WaitExplainer } from '../../../output/clauses/wait-explainer.ts';
+import type { WaitExplainer } from './wait-explainer.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
 import { createOrigin, listKeys } from './conclusions.ts';
+import { findWorkloadName } from '../../result/client-names.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
 /** Messages that were due one after another, and were never sent. */
 interface UnsentEpisode extends Span {
@@ -133,7 +133,7 @@ export class HoldUpTracer {
 /** Explains a backlog by the speed of its consumers. */
 export function blamePace(group: Pick<JobGroup, 'reason' | 'queue' | 'from' | 'consumers'>): Explanation {
   const { queue, consumers } = group;
-  const text = `Messages reached queue "${queue}" faster than ${formatNounWithNames('consumer', consumers)} processed them`;
+
   const written = listKeys(consumers, ['processing_time', 'prefetch', 'concurrency', 'start']);
-  return createOrigin(group, text, { written });
+  return createOrigin(group, conclude('slowConsumers', queue, consumers), { written });
 }

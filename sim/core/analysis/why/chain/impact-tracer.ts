@@ -3,12 +3,11 @@ import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import { deadLetterRouted } from '../../../../model/world/records/messages.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../ledger.ts';
-import type { Chain } from '../../result/chain.ts';
 import { rateGroup } from '../../result/ordering.ts';
 import type { HeadlineKind } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
-import { describeShares, describeStallCause, type TracedCause } from './cause-list.ts';
+import { traceShares, traceStallCause, type TracedCause } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
 import { findImpactLink, isRooted } from './shorten.ts';
@@ -16,6 +15,7 @@ import { BURST_GAP_US, cutBursts } from '../../result/bursts.ts';
 import { type CauseShare, countDistinct, EVENT_US } from '../message-fates/cause-index.ts';
 import { withholdTimers } from './timers.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import type { TracedChain } from './traced-chain.ts';
 
 export interface TracingFacts
   extends
@@ -48,7 +48,7 @@ export interface ImpactSubject {
 
 export interface TracedImpact {
   readonly cause: TracedCause | undefined;
-  readonly chain: Chain | undefined;
+  readonly chain: TracedChain | undefined;
   /** How many of the messages have this cause; absent if the records do not tell them apart. */
   readonly messages?: number | undefined;
 }
@@ -74,7 +74,7 @@ export function traceImpact(facts: TracingFacts, subject: ImpactSubject): Traced
 }
 
 /** Explains a backlog by uneven load if some consumers were idle, and else by the consumers' pace. */
-function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string): Chain | undefined {
+function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string): TracedChain | undefined {
   const subscriber = subscribers?.find((each) => each.queue === queue);
   const chain = subscriber && busy && explainer?.explainLateness(subscriber, busy);
   return chain?.links.some(({ kind }) => kind === 'found_uneven_load') ? chain : explainer?.explainLag(queue);
@@ -131,10 +131,10 @@ function listOtherRoundsUs(shares: readonly CauseShare[], shownUs: number): read
 
 /** The links follow one round of a repeated fault, and alone would put the whole impact at that time. */
 function addBursts(
-  chain: Chain,
+  chain: TracedChain,
   { workCells = [], explainer }: TracingFacts,
   groups: readonly JobGroup[],
-): Chain {
+): TracedChain {
   const lines = chain.links.flatMap((link) => link.repeated_at ?? []);
   if (explainer === undefined || lines.length === 0) return chain;
   const faultsUs = explainer.history.steps.all
@@ -188,7 +188,7 @@ function findLargestPart(facts: TracingFacts, groups: readonly JobGroup[]): Impa
     return {
       group,
       messages: sumMessages(known),
-      cause: describeShares(known, group),
+      cause: traceShares(known, group),
       alike: shares.filter((each) => identify(each) === identify(known[0]!)),
     };
   // Without a ledger cause, the chain follows the records of one queue, so only that queue counts.
@@ -212,18 +212,18 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
   };
   const publisherStall = findPublisherStall(facts, group, leads);
   const dropped = explainer?.explainBufferDrop(group, leads);
-  if (dropped) return { cause: publisherStall && describeReason(publisherStall), ...dropped };
+  if (dropped) return { cause: publisherStall && traceStallReason(publisherStall), ...dropped };
   const offline = publisherStall && explainer?.findOfflineReason(group, leads, publisherStall);
   if (publisherStall && offline) {
     const stall = { ...publisherStall, reason: offline };
     return {
-      cause: describeReason(stall),
+      cause: traceStallReason(stall),
       chain: explainer?.explainStall(stall),
       messages: leads.episode?.messages,
     };
   }
   const cause = publisherStall
-    ? describeReason(publisherStall)
+    ? traceStallReason(publisherStall)
     : (part.cause ?? findHoldingCause(facts, group));
   // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
   const isCounted =
@@ -268,7 +268,10 @@ export function loopsInQueue({ isLoop, queues }: FoundStall, queue: string): boo
 }
 
 /** For duplicates that a publisher made: the chain that also says why it had no confirms. */
-function traceResends({ stalls, explainer }: TracingFacts, { cause, group }: ImpactPart): Chain | undefined {
+function traceResends(
+  { stalls, explainer }: TracingFacts,
+  { cause, group }: ImpactPart,
+): TracedChain | undefined {
   if (cause?.kind !== 'published_again' || cause.explanation === undefined) return undefined;
   const { explanation, fault } = cause;
   const stall = stalls.findLast(
@@ -294,7 +297,7 @@ function hasOneOrigin(facts: TracingFacts, group: JobGroup): boolean {
 }
 
 /** The chain follows the most frequent failure or dead-lettering, and no record says which messages had another. */
-function hasMixedOrigins(facts: TracingFacts, group: JobGroup, { links }: Chain): boolean {
+function hasMixedOrigins(facts: TracingFacts, group: JobGroup, { links }: TracedChain): boolean {
   if (group.state !== 'parked' && group.state !== 'gone') return false;
   const { records } = facts.explainer!.history;
   const routes = records
@@ -320,7 +323,7 @@ function countBursts({ workCells = [] }: TracingFacts, group: JobGroup): number 
 }
 
 /** True if an earlier step was already holding up the confirms when the first step of the chain came. */
-function precedesChain({ fault, from, until }: FoundStall, { links }: Chain): boolean {
+function precedesChain({ fault, from, until }: FoundStall, { links }: TracedChain): boolean {
   const first = links.find((link) => link.fault !== undefined)?.fault;
   if (fault === undefined || first === undefined || fault.line === first.line) return false;
   return Math.max(fault.time, from) < first.time && first.time <= (until ?? Infinity);
@@ -338,13 +341,13 @@ export function findHoldingCause(
   );
 }
 
-function describeReason(stall: FoundStall): TracedCause | undefined {
-  return stall.reason === null ? undefined : describeStallCause(stall, stall.reason);
+function traceStallReason(stall: FoundStall): TracedCause | undefined {
+  return stall.reason === null ? undefined : traceStallCause(stall, stall.reason);
 }
 
 /** Where no recorded wait explains a stall, the fate of the messages of its clients does. */
 function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
-  const cause = describeReason(stall);
+  const cause = traceStallReason(stall);
   const chain = facts.explainer?.explainStall(stall, findStuckHomes(facts, stall));
   if (chain === undefined) return { cause, chain };
   const { until, clients } = stall;

@@ -11,12 +11,12 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, RecordTexts } from '../../facts/cluster/record-log.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
-import { explainRecord } from '../../../output/clauses/describe-reason.ts';
-import { findWorkloadName } from '../../../output/words/names.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { RecordSequel } from '../evidence/explanation-source.ts';
 import { type Explanation, getCauses } from '../evidence/explanation.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import { explainRecord } from '../stalls/resolve-reason.ts';
+import { findWorkloadName } from '../../result/client-names.ts';
 
 export class JobRecords {
   private readonly isOfConsumers: (fields: RecordTexts) => boolean;

@@ -9,13 +9,6 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import { listOwnRecords } from '../evidence/own-records.ts';
-import { nameLink } from '../../../output/words/names.ts';
-import {
-  capitalise,
-  formatMoment,
-  formatNounWithNames,
-  formatSubject,
-} from '../../../output/words/phrases.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import { findRecords } from '../evidence/trace.ts';
@@ -27,6 +20,7 @@ import { JobRecords, matchWorkloads } from './job-records.ts';
 import { explainMissingRoute } from './unrouted-jobs.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { DEAD_LETTER_PROBE, isCaller } from '../../../scenario/workload-roles.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
 /** Jobs with these reasons take their cause from the ledger, which says more than their own records. */
 export const DECIDED_BY_LEDGER: ReadonlySet<JobReason> = new Set([
@@ -73,7 +67,7 @@ export class JobTracer {
     const { holdUps } = this;
     const records = new JobRecords(this.history, group, affected);
     const { reason, queue, consumers, publishers } = group;
-    const ofConsumers = formatNounWithNames('consumer', consumers);
+
     const fromUs = Math.round(group.from * SECOND_US) - 1;
     switch (reason) {
       case 'expired':
@@ -111,16 +105,16 @@ export class JobTracer {
       case 'processed':
         return records.endWith(records.findRequeue() ?? records.findFailure());
       case 'no_consumer':
-        return createOrigin(group, describeUnconsumed(group));
+        return explainUnconsumed(group);
       case 'unroutable':
       case 'returned':
         return explainMissingRoute(this.history, group);
       case 'unattended':
-        return createOrigin(group, `The scenario stops ${ofConsumers}`, {
+        return createOrigin(group, conclude('stoppedConsumers', consumers), {
           written: listKeys(consumers, ['stop']),
         });
       case 'delayed':
-        return createOrigin(group, `Queue "${queue}" holds each message until its TTL expires`, {
+        return createOrigin(group, conclude('heldUntilTtl', queue), {
           written: listKeys([queue], ['x-message-ttl'], 'queue'),
         });
       case 'growing':
@@ -167,29 +161,29 @@ export class JobTracer {
     const names = this.workloads.flatMap((each) =>
       'republishUnconfirmed' in each && each.republishUnconfirmed ? each.name : [],
     );
-    const who = names.length === 1 ? formatSubject('publisher', names) : 'A publisher';
-    const text = `${who} republished unconfirmed messages`;
+
+    const finding = conclude('republished', names);
     const subject = {
       reason: 'unconfirmed',
       queue: names[0] ?? '',
       from: record.timeUs / SECOND_US,
     } as const;
     const causes = another === undefined ? record.causes : [];
-    return createOrigin(subject, text, { written: listKeys(names, ['republish_unconfirmed']), causes });
+    return createOrigin(subject, finding, { written: listKeys(names, ['republish_unconfirmed']), causes });
   }
 
   private findDeletion(group: JobGroup): Explanation | null {
     const deletion = this.history.queue(group.queue).findDeletionAt(group.from * SECOND_US);
     if (deletion === undefined) return null;
-    const text = `Queue "${group.queue}" was deleted just as these messages were routed to it`;
-    return createOrigin(group, text, { causes: findRecords(this.history, deletion.number) });
+    const finding = conclude('deletedOnArrival', group.queue);
+    return createOrigin(group, finding, { causes: findRecords(this.history, deletion.number) });
   }
 
   /** The ledger counts these messages as delivered, so it has no cause for them. */
   private explainLostPrefetch(group: JobGroup, cause: LoggedRecord): Explanation {
     const { queue, consumers, publishers } = group;
-    const text = `${formatSubject('consumer', consumers)} had received these messages but not processed them, and queue "${queue}" no longer had them to redeliver`;
-    return createOrigin(group, text, {
+    const finding = conclude('lostPrefetch', consumers, queue);
+    return createOrigin(group, finding, {
       written: [...listKeys(publishers, ['persistent']), ...listKeys(consumers, ['ack'])],
       causes: [cause],
     });
@@ -198,9 +192,9 @@ export class JobTracer {
   /** A stream redelivers nothing, so what a consumer had received but not processed goes with its connection. */
   private explainAbandonedDeliveries(group: JobGroup, cause: LoggedRecord): Explanation {
     const { queue, consumers } = group;
-    const text = `${formatSubject('consumer', consumers)} had received these messages but not processed them, and resumed stream "${queue}" after them`;
+    const finding = conclude('abandonedDeliveries', consumers, queue);
     const written = listKeys(consumers, ['track_offset', 'offset', 'arguments.x-stream-offset']);
-    return createOrigin(group, text, { written, causes: [cause] });
+    return createOrigin(group, finding, { written, causes: [cause] });
   }
 
   /** True if the consumers of the jobs get them through a shovel or a federation link. */
@@ -212,9 +206,9 @@ export class JobTracer {
   }
 
   private explainJumpOfLink(group: JobGroup, cause: LoggedRecord | undefined): Explanation {
-    const link = capitalise(nameLink(this.history.queue(group.queue).link!));
-    const text = `${link} stores no offset, and ${cause ? 'resumed' : 'began to read'} stream "${group.queue}" after these messages`;
-    return createOrigin(group, text, { causes: cause ? [cause] : [] });
+    const link = this.history.queue(group.queue).link!;
+    const finding = conclude('linkJumped', link, group.queue, cause !== undefined);
+    return createOrigin(group, finding, { causes: cause ? [cause] : [] });
   }
 
   private findSkippedRedeliveries(group: JobGroup, affected: MessageSet | undefined): Explanation | null {
@@ -227,13 +221,17 @@ export class JobTracer {
       types: [messages.copyRequeued],
       isMeant: (fields) => fields['queue'] === queue,
     });
-    const text = `Consumer "${skipper.name}" takes the redelivered flag as proof of a duplicate, and skips such messages${describeRequeues(requeues)}`;
+    const finding = conclude(
+      'skipsRedelivered',
+      skipper.name,
+      requeues.map(({ timeUs, untilUs }) => ({ fromUs: timeUs, untilUs })),
+    );
     // Without a requeue, the last promotion is the cause, because a new leader also sets the redelivered flag.
     const promotion = this.history
       .queue(queue)
       .promotions.findLast(({ timeUs }) => timeUs <= findBinEndUs(group.from * SECOND_US));
     const flagged = requeues[0] ?? findRecords(this.history, promotion?.number)[0];
-    return createOrigin(group, text, {
+    return createOrigin(group, finding, {
       written: listKeys([skipper.name], ['dedupe']),
       causes: flagged ? [flagged] : [],
     });
@@ -249,7 +247,7 @@ export class JobTracer {
       (workload) => group.consumers.includes(workload.name) && 'ack' in workload && workload.ack === 'never',
     );
     if (holder === undefined) return null;
-    return createOrigin(group, `Consumer "${holder.name}" never acknowledges`, {
+    return createOrigin(group, conclude('neverAcknowledges', holder.name), {
       written: listKeys([holder.name], ['ack']),
     });
   }
@@ -293,31 +291,20 @@ export class JobTracer {
     if (queue !== undefined && servers.length === 0 && this.workloads.every(isCaller))
       return createOrigin(
         { reason: 'timed_out', queue, from: timeUs / SECOND_US },
-        `No server consumes queue "${queue}"`,
+        conclude('noServer', queue),
       );
     if (servers.length === 0 || !(areSlow || (areOverloaded && !wasHeldUp))) return null;
     const names = servers.map(({ name }) => name);
-    const lack = areSlow
-      ? 'took longer than the timeout for each call'
-      : 'could not keep up, so calls queued past their timeout';
+
     const subject = { reason: 'timed_out', queue: names[0]!, from: timeUs / SECOND_US } as const;
-    return createOrigin(subject, `${formatSubject('RPC server', names)} ${lack}`, {
+    return createOrigin(subject, conclude('slowServers', names, areSlow), {
       written: [...listKeys(names, ['processing_time']), ...listKeys(callers, ['timeout'])],
     });
   }
 }
 
-/** Names the times of the requeues if there are exactly two. A single one already has its time in the chain. */
-function describeRequeues(requeues: readonly LoggedRecord[]): string {
-  const moments = new Set(
-    requeues.toSorted((a, b) => a.timeUs - b.timeUs).map(({ timeUs }) => formatMoment(timeUs / SECOND_US)),
-  );
-  const isDated = requeues.every(({ timeUs, untilUs }) => untilUs - timeUs < SECOND_US);
-  return isDated && moments.size === 2 ? `, which were requeued at ${[...moments].join(' and ')}` : '';
-}
-
-function describeUnconsumed({ queue, publishers }: JobGroup): string {
-  return publishers.length > 0 && publishers.every((name) => name.startsWith(DEAD_LETTER_PROBE))
-    ? `Watership put a test message into queue "${queue}", to check that dead letters survive the fault`
-    : `No workload consumes queue "${queue}"`;
+function explainUnconsumed(group: JobGroup): Explanation {
+  const { queue, publishers } = group;
+  const isTest = publishers.length > 0 && publishers.every((name) => name.startsWith(DEAD_LETTER_PROBE));
+  return createOrigin(group, isTest ? conclude('testMessage', queue) : conclude('noConsumer', queue));
 }

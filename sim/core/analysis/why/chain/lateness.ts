@@ -5,10 +5,10 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
-import { chooseVerb, formatNumber, formatSubject } from '../../../output/words/phrases.ts';
 import type { Explanation } from '../evidence/explanation.ts';
 import { measureSpansUs, subtractSpans } from '../stalls/obstacles/obstacle.ts';
 import { createConclusion, listKeys } from './conclusions.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
 /** Null unless the work on `repeats` takes these consumers at least half as long as the period. */
 export function explainRepeatedWork(
@@ -25,7 +25,7 @@ export function explainRepeatedWork(
   const names = consumers.map(({ name }) => name);
   return createConclusion({
     kind: 'repeated_work',
-    sentence: `${formatSubject('consumer', names)} ${chooseVerb(names, 'was', 'were')} busy with repeats`,
+    finding: conclude('repeatedWork', names),
     timeUs: fromUs,
     actor: names[0]!,
   });
@@ -51,11 +51,11 @@ export function explainUnevenLoad(
   if (working.length === 0 || idle.length === 0) return null;
   const { workload } = working[0]!;
   const isUnlimited = isSubscriber(workload) && workload.prefetch === 0 && !workload.globalPrefetch;
-  const lack = isUnlimited ? ' for lack of a prefetch limit' : '';
-  const reason = hasSingleActive ? ' as its single active consumer' : lack;
+  const lack = isUnlimited ? 'no_prefetch_limit' : null;
+  const counts = { present: present.length, working: working.length, idle: idle.length };
   return createConclusion({
     kind: hasSingleActive ? 'single_active' : 'uneven_load',
-    sentence: `${formatNumber(working.length)} of the ${formatNumber(present.length)} consumers of queue "${queue}" held the backlog${reason}, while ${formatNumber(idle.length)} stayed idle`,
+    finding: conclude('unevenLoad', queue, counts, hasSingleActive ? 'single_active' : lack),
     timeUs: period.fromUs,
     actor: queue,
     written: hasSingleActive ? [] : listKeys([workload.name], ['prefetch', 'global_prefetch']),

@@ -2,9 +2,10 @@
 import { SECOND_US } from '../../../../model/time.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatNounWithNames, formatSubject } from '../../../output/words/phrases.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';
-import { type Conclusion, createConclusion, listKeys } from './conclusions.ts';
+import { createConclusion, listKeys } from './conclusions.ts';
+import { conclude } from '../evidence/chain-finding.ts';
+import type { SettingCitation } from '../../facts/cluster/logged-record.ts';
 
 /** `before` explains the last thing that a record shows of the jobs. */
 export function explainLineageBreak(
@@ -17,35 +18,20 @@ export function explainLineageBreak(
     timeUs: Math.max(Math.round(group.from * SECOND_US), before?.timeUs ?? 0),
     actor: group.queue,
     causes: listEntryRecords(before),
-    ...describeBreak(group, found),
+    finding: conclude('lineageBreak', group.queue, group.consumers, found),
+    written: listBreakKeys(group, found),
   });
 }
 
-function describeBreak(
-  { queue, consumers }: JobGroup,
-  found: LineageBreak,
-): Pick<Conclusion, 'sentence' | 'written'> {
-  const ofConsumers = formatNounWithNames('consumer', consumers);
+function listBreakKeys({ queue, consumers }: JobGroup, found: LineageBreak): readonly SettingCitation[] {
   switch (found.kind) {
     case 'misrouted':
       return found.isDeadLetter
-        ? {
-            sentence: `Queue "${queue}" dead-lettered messages for ${ofConsumers} to queue "${found.target}", which serves other consumers`,
-            written: listKeys([queue], ['x-dead-letter-routing-key', 'x-dead-letter-exchange'], 'queue'),
-          }
-        : {
-            sentence: `${formatSubject('consumer', consumers)} republished failed messages to queue "${found.target}", which serves other consumers`,
-            written: listKeys(consumers, ['retry.queue', 'error_queue']),
-          };
+        ? listKeys([queue], ['x-dead-letter-routing-key', 'x-dead-letter-exchange'], 'queue')
+        : listKeys(consumers, ['retry.queue', 'error_queue']);
     case 'retry_never_returns':
-      return {
-        sentence: `Retry queue "${queue}" has no ${found.lacks}, so its messages never return to ${ofConsumers}`,
-        written: listKeys(consumers, ['retry.queue']),
-      };
+      return listKeys(consumers, ['retry.queue']);
     case 'deduplicated_without_output':
-      return {
-        sentence: `Service "${found.service}" discarded the redelivered input as a duplicate, although its output had never been confirmed`,
-        written: listKeys([found.service], ['dedupe']),
-      };
+      return listKeys([found.service], ['dedupe']);
   }
 }

@@ -5,8 +5,9 @@ import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { Explanation } from '../evidence/explanation.ts';
-import { describeMissingRoute } from '../../../output/clauses/missing-route.ts';
 import { createConclusion } from './conclusions.ts';
+import { conclude } from '../evidence/chain-finding.ts';
+import { findMissingRoute } from '../evidence/missing-route.ts';
 
 /** The calls that were open when one of these callers lost its connection, from `fromUs` on; null if none did. */
 export function explainFailedCalls(
@@ -27,13 +28,12 @@ export function explainFailedCalls(
   if (first === undefined) return null;
   const { name, spec, loss } = first;
   // This holds whether or not the calls had reached a server, which the client cannot know.
-  const route =
-    spec.kind === 'rpc' && spec.directReplyTo ? 'direct reply-to address' : 'exclusive reply queue';
-  const sentence = `The ${route} of "${name}" went with its connection, so no reply to its open calls could reach it`;
+
+  const finding = conclude('replyRouteLost', name, spec.kind === 'rpc' && spec.directReplyTo === true);
   return createConclusion({
     kind: 'call_failed',
     timeUs: loss.timeUs,
-    sentence,
+    finding,
     actor: name,
     causes: [loss],
   });
@@ -57,7 +57,7 @@ export function explainLostReplies(
   if (lost === undefined) return null;
   const { client, queue, loss } = lost;
   const route = { exchange: '', keys: [], queue, loss, timeUs };
-  const missing = describeMissingRoute(history, route, `the reply queue of "${client}"`);
-  const sentence = `${missing}, so replies had no route, and its calls timed out`;
-  return createConclusion({ kind: 'timed_out', timeUs, sentence, actor: client, causes: [loss] });
+
+  const finding = conclude('replyQueueMissing', client, findMissingRoute(history, route));
+  return createConclusion({ kind: 'timed_out', timeUs, finding, actor: client, causes: [loss] });
 }

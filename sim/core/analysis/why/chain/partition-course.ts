@@ -15,11 +15,11 @@ import type { Leadership, LostPeer, OutageFact, StepFact } from '../../facts/clu
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
-import { nameQueue } from '../../../output/words/names.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import { areClusterPeers } from '../../../scenario/clusters.ts';
 import { createConclusion, createCondition } from './conclusions.ts';
+import { type ChainFinding, conclude } from '../evidence/chain-finding.ts';
 
 /** A silence ends within this time of the end of its fault or of its connection, unless TCP has backed off. */
 const SLACK_US = 1_000_000;
@@ -28,8 +28,8 @@ const SLACK_US = 1_000_000;
 export interface PartitionAct {
   readonly record: LoggedRecord;
   readonly role: LinkRole;
-  /** Replaces the clause of the record. */
-  readonly text?: string;
+  /** What the act amounts to, if that is more than the record shows. */
+  readonly finding?: ChainFinding;
   /** Settings that the record does not cite itself. */
   readonly settings?: readonly SettingCitation[];
 }
@@ -100,17 +100,17 @@ export class PartitionTracer {
       losses.find(isKnown) ??
       this.findFirst(losses);
     const acts = [
-      ...(failover?.settings ? [] : this.describeDetection(detected)),
+      ...(failover?.settings ? [] : this.explainDetection(detected)),
       ...(failover ? [failover] : []),
-      ...this.describeStrategy(outage, known),
+      ...this.explainStrategy(outage, known),
     ];
     const isDecided =
       losses.length > 0 ||
       outages.length > 0 ||
       known.some(({ number }) => history.at(number)?.kind === 'lost_peer');
     const findings = isDecided
-      ? [...this.describeBridgedGap(silences, losses), ...this.describeEscalation(losses, untilUs)]
-      : this.describeUndetected(silences, known).filter(
+      ? [...this.explainBridgedGap(silences, losses), ...this.explainEscalation(losses, untilUs)]
+      : this.explainUndetected(silences, known).filter(
           ({ timeUs }) => timeUs <= untilUs || ends[0]?.despite !== 'net_ticktime',
         );
     return { acts, findings };
@@ -135,7 +135,7 @@ export class PartitionTracer {
     return losses.toSorted((a, b) => partitions.findNoticedUs(a) - partitions.findNoticedUs(b))[0];
   }
 
-  private describeDetection(lost: LostPeer | undefined): readonly PartitionAct[] {
+  private explainDetection(lost: LostPeer | undefined): readonly PartitionAct[] {
     return findRecords(this.history, lost?.number).map((record) => ({ record, role: 'detection' }));
   }
 
@@ -163,24 +163,21 @@ export class PartitionTracer {
       const promotion = splits.find(isKnown) ?? splits[0] ?? promotions.find(isKnown) ?? promotions[0];
       const [record] = findRecords(history, promotion?.number);
       if (promotion && record)
-        return { record, role: 'failover', ...this.describeFailover(name, promotion, losses) };
+        return { record, role: 'failover', ...this.explainFailover(name, promotion, losses) };
     }
     return undefined;
   }
 
   /** A mirror is promoted by the very act of declaring the leader's node down, unless that leader stopped itself. */
-  private describeFailover(
+  private explainFailover(
     name: string,
     promotion: Leadership,
     losses: readonly LostPeer[],
-  ): Pick<PartitionAct, 'text' | 'settings'> {
+  ): Pick<PartitionAct, 'finding' | 'settings'> {
     const { history } = this;
     const { node, former, why, timeUs } = promotion;
     const { type } = history.queue(name);
-    const queue = nameQueue(name, type);
-    if (type !== 'classic') return { text: `${node} was elected leader of ${queue} in place of ${former}` };
-    const mirror = `its ${promotion.synchronised ? '' : 'unsynchronised '}mirror of ${queue}`;
-    const split = this.isSplitBrain(name, promotion) ? `, while ${former} kept leading: a split-brain` : '';
+    if (type !== 'classic') return { finding: conclude('elected', node, former, { name, type }) };
     const lost = losses.findLast(
       (each) =>
         each.node === node &&
@@ -189,10 +186,14 @@ export class PartitionTracer {
         each.untilUs >= timeUs,
     );
     const [record] = findRecords(history, why === 'failure' ? lost?.number : undefined);
-    if (record === undefined) return { text: `${node} promoted ${mirror}${split}` };
+    const how = {
+      isSynchronised: promotion.synchronised,
+      isSplitBrain: this.isSplitBrain(name, promotion),
+      isByTimeout: record !== undefined,
+    };
     return {
-      text: `${node} declared ${former} down and promoted ${mirror}${split}`,
-      settings: record.settings,
+      finding: conclude('promoted', node, former, name, how),
+      ...(record && { settings: record.settings }),
     };
   }
 
@@ -227,7 +228,7 @@ export class PartitionTracer {
   }
 
   /** The outage, and any attempt of autoheal that failed before it. */
-  private describeStrategy(
+  private explainStrategy(
     outage: OutageFact | undefined,
     known: readonly LoggedRecord[],
   ): readonly PartitionAct[] {
@@ -238,16 +239,16 @@ export class PartitionTracer {
       outage?.number,
       failure?.number ?? (abortRecordNumber < (outage?.number ?? 0) ? abortRecordNumber : 0),
     );
-    const text = outage && this.describeTie(outage);
+    const finding = outage && this.explainTie(outage);
     return records.map((record) => ({
       record,
       role: 'strategy',
-      ...(text && record.number === outage.number && { text }),
+      ...(finding && record.number === outage.number && { finding }),
     }));
   }
 
   /** Undefined unless the node paused with exactly half of its cluster. */
-  private describeTie(outage: OutageFact): string | undefined {
+  private explainTie(outage: OutageFact): ChainFinding | undefined {
     const { history, scenario } = this;
     const { node, how } = outage;
     if (how !== 'paused' || scenario.partitionHandling.kind !== 'pause_minority') return undefined;
@@ -255,11 +256,11 @@ export class PartitionTracer {
     const size = scenario.nodes.filter((each) => each.cluster === cluster).length;
     const lost = new Set(history.peers.between(node, outage).map(({ peer }) => peer));
     if (lost.size * 2 !== size || history.partitions.isPartialPause(outage)) return undefined;
-    return `${node} paused because it could see only ${size / 2} of ${size} nodes, and an even split has no majority`;
+    return conclude('evenSplit', node, size);
   }
 
   /** TCP backs off, so a link that works between two faults may carry nothing, and both count towards one timeout. */
-  private describeBridgedGap(
+  private explainBridgedGap(
     silences: readonly RecordedWait[],
     losses: readonly LostPeer[],
   ): readonly Explanation[] {
@@ -276,15 +277,15 @@ export class PartitionTracer {
         (lost) => lost.node === actor && lost.peer === peer && lost.timeUs >= (next?.fromUs ?? Infinity),
       );
       if (next === undefined || next.fromUs >= untilUs || !hasTimedOut) continue;
-      const sentence = `The fault came back before TCP had recovered from the last one, so the silence between ${actor} and ${peer} went on`;
+      const finding = conclude('bridgedGap', actor, peer);
       const causes = [record, ...findRecords(history, next.number)];
-      return [createCondition({ kind: 'bridged_gap', timeUs: next.fromUs, sentence, actor, causes })];
+      return [createCondition({ kind: 'bridged_gap', timeUs: next.fromUs, finding, actor, causes })];
     }
     return [];
   }
 
   /** `ignore` and `autoheal` turn a partial partition into a full one (PAR-14), which cuts links that still work. */
-  private describeEscalation(losses: readonly LostPeer[], untilUs: number): readonly Explanation[] {
+  private explainEscalation(losses: readonly LostPeer[], untilUs: number): readonly Explanation[] {
     const { history, scenario } = this;
     if (!['ignore', 'autoheal'].includes(scenario.partitionHandling.kind)) return [];
     for (const { timeUs, node, peer, witness } of history.partitions.partial) {
@@ -295,7 +296,7 @@ export class PartitionTracer {
           kind: 'partial_partition',
           role: 'strategy',
           timeUs,
-          sentence: `${node} detected a partial partition (${witness} still reached ${peer}) and deliberately disconnected from ${witness}`,
+          finding: conclude('partialPartition', node, peer, witness),
           actor: node,
           rule: 'PAR-14',
           causes: findRecords(history, lost.number),
@@ -306,7 +307,7 @@ export class PartitionTracer {
   }
 
   /** A silence that ends before net_ticktime leaves no record but its end. */
-  private describeUndetected(
+  private explainUndetected(
     silences: readonly RecordedWait[],
     known: readonly LoggedRecord[],
   ): readonly Explanation[] {
@@ -322,14 +323,14 @@ export class PartitionTracer {
     if (history.peers.all.some(({ number }) => history.behind(number, 'step') === step)) return [];
     const { kind } = scenario.partitionHandling;
     const hasStrategy = kind !== 'ignore' && scenario.nodes[0]!.config.ignoresPartitions !== true;
-    const how = untilUs - step.untilUs > SLACK_US ? 'TCP retransmission succeeded' : 'Traffic resumed';
-    const sentence = `${how} before any net tick timeout${hasStrategy ? `, so ${kind} never acted` : ''}`;
+
+    const finding = conclude('undetected', untilUs - step.untilUs > SLACK_US, hasStrategy ? kind : null);
     return [
       createConclusion({
         kind: 'undetected',
         role: 'detection',
         timeUs: untilUs,
-        sentence,
+        finding,
         actor,
         rule: 'NET-7',
         causes: [record],

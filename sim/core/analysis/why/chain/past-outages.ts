@@ -6,11 +6,12 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
-import { explainRecord } from '../../../output/clauses/describe-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import { listPodDeadlocks } from '../message-fates/causes-of-pods.ts';
 import { createConclusion } from './conclusions.ts';
+import { explainRecord } from '../stalls/resolve-reason.ts';
+import { conclude } from '../evidence/chain-finding.ts';
 
 /** `period` is that of the impact that `ends` explain. */
 export function listOutageConditions(
@@ -66,7 +67,7 @@ function listRefusedPromotions(
     if (!isRefused) return [];
     return createConclusion({
       kind: 'no_promotion',
-      sentence: `Queue "${queue}" had no synchronised mirror, so none was promoted`,
+      finding: conclude('noPromotion', queue),
       timeUs: fromUs,
       actor: queue,
       rule: 'MIR-20',

@@ -1,5 +1,5 @@
 /** Chooses the links of a chain that make up "Why". */
-import type { Chain, ChainLink, LinkRole } from '../../result/chain.ts';
+import type { LinkRole, LinkFacts, Chain } from '../../result/chain.ts';
 
 const KEY_LINKS_MAX = 5;
 
@@ -17,10 +17,10 @@ const ROLE_RANKS: Readonly<Record<LinkRole, number>> = {
  * Unmarks key links until five are left. The impact and the link that decided it always stay. Then come the faults,
  * the mechanism, and links with a setting.
  */
-export function shortenChain(links: readonly ChainLink[]): readonly ChainLink[] {
+export function shortenChain<Link extends LinkFacts>(links: readonly Link[]): readonly Link[] {
   const candidates = links.filter(({ key }) => key);
   const deciding = findDecidingLink(links);
-  const rank = (link: ChainLink): number => {
+  const rank = (link: Link): number => {
     if (link === deciding) return DECIDING_RANK;
     if (link.role !== undefined) return ROLE_RANKS[link.role];
     if (link.fault !== undefined) return FAULT_RANK;
@@ -32,7 +32,7 @@ export function shortenChain(links: readonly ChainLink[]): readonly ChainLink[] 
 }
 
 /** The nearest key link among the main causes of the impact. */
-export function findDecidingLink(links: readonly ChainLink[]): ChainLink | undefined {
+export function findDecidingLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   const line = new Set(findImpactLink(links)?.because.slice(0, 1));
   for (const index of line) for (const cause of links[index]!.because.slice(0, 1)) line.add(cause);
   return [...line].map((index) => links[index]!).find(({ key }) => key);
@@ -48,12 +48,12 @@ const OF_OUTAGES: ReadonlySet<string> = new Set([
 ]);
 
 /** What kept a queue or the cluster down during the impact, if the chain has that as a condition. */
-export function findOutageCondition(links: readonly ChainLink[]): ChainLink | undefined {
+export function findOutageCondition<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   return links.find(({ key, role, kind }) => key && role === 'condition' && OF_OUTAGES.has(kind));
 }
 
 /** The link that a chain explains. Later links only say how the impact ended. */
-export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefined {
+export function findImpactLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   return links.findLast(({ role }) => role === 'impact') ?? links.at(-1);
 }
 
@@ -61,23 +61,26 @@ export function findImpactLink(links: readonly ChainLink[]): ChainLink | undefin
  * The link that states the impact: its own, or the one before it if the impact is a mere detail. Links that only tell
  * the course of a partition are skipped, unless the impact follows from them.
  */
-export function findStatedLink(links: readonly ChainLink[]): ChainLink | undefined {
+export function findStatedLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   const found = findImpactLink(links);
   if (found === undefined || found.key) return found;
   const causes = listCauseLinks(found, links);
-  const bearsOnImpact = (link: ChainLink): boolean =>
+  const bearsOnImpact = (link: Link): boolean =>
     link.role === undefined || link.role === 'condition' || causes.includes(link);
   return links.findLast((link) => link.key && !link.fault && bearsOnImpact(link)) ?? found;
 }
 
 /** The links from which this one follows, directly or not. */
-export function listCauseLinks({ because }: ChainLink, links: readonly ChainLink[]): readonly ChainLink[] {
+export function listCauseLinks<Link extends LinkFacts>(
+  { because }: Link,
+  links: readonly Link[],
+): readonly Link[] {
   const ancestors = new Set(because);
   for (const index of ancestors) for (const cause of links[index]!.because) ancestors.add(cause);
   return [...ancestors].map((index) => links[index]!);
 }
 
 /** True if the chain begins with a fault, or with something that the workload and the settings explain. */
-export function isRooted({ links }: Chain): boolean {
+export function isRooted({ links }: Chain<LinkFacts>): boolean {
   return links.some(({ fault, origin }) => fault !== undefined || origin === true);
 }

@@ -1,16 +1,12 @@
-/** Describes the steps of `chaos` that have happened, including those that a nemesis drew. */
+/** Looks up the steps of `chaos` that have happened, including those that a nemesis drew. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../../../model/time.ts';
-import { formatMoment, formatTimes } from '../../../output/words/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';
 import { describeStep } from '../../../scenario/chaos/step-text.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
-import type { ChaosRow } from '../../../scenario/model.ts';
 import type { OutageFact, StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { PerformedChaos } from '../../facts/ended-run.ts';
-import { describePerformed } from '../../../output/words/step-outcomes.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 import { isStaging } from '../../../scenario/chaos/clients.ts';
 
@@ -22,31 +18,26 @@ function isRepair(action: ChaosAction): boolean {
   return (verb.repairs?.(action) ?? []).length > 0 && verb.breaks(action).length === 0;
 }
 
-/** The step in the past tense, with its duration: `rabbit1 was frozen for 40 s`. */
-function describeRow(row: ChaosRow, chaos: readonly ChaosRow[]): string {
-  return describeStep(row.action, computeDurationUs(row, chaos)).past;
-}
-
-/** Returns a function from the journal's text for the beginning or end of a step to the text that people see. */
-export function createStepWording({ chaos, drawnSteps }: PerformedChaos): (recorded: string) => string {
-  const texts = [...chaos, ...drawnSteps].map(({ action, forUs }) => describeStep(action, forUs));
-  const shownTexts = new Map(
-    texts.flatMap(({ began, ended, shown }) => [
-      [began, shown.began],
-      [ended, shown.ended],
-    ]),
-  );
-  return (recorded) => shownTexts.get(recorded) ?? recorded;
-}
-
-interface StepDescription {
-  readonly text: string;
+export type StatedStep = {
+  /** Equal for the repetitions of a step. */
+  readonly identity: string;
   readonly isRepair: boolean;
   /** The lines of all repetitions, if there are several. */
   readonly repeatedAt?: readonly number[];
-}
+} & (
+  | { readonly kind: 'by_hand'; readonly label: string }
+  | { readonly kind: 'nemesis'; readonly action: ChaosAction; readonly forUs: number | null }
+  | {
+      readonly kind: 'performed';
+      readonly performed: PerformedStep;
+      readonly forUs: number | null;
+      readonly times: number;
+      /** When the first repetition began, unless it is this one. */
+      readonly firstUs?: number;
+    }
+);
 
-export class StepDescriber {
+export class StepIndex {
   private alike: ReadonlyMap<string, readonly StepFact[]> | undefined;
   private readonly byNumber: ReadonlyMap<number, PerformedStep>;
 
@@ -57,18 +48,20 @@ export class StepDescriber {
     this.byNumber = new Map(performed.steps.map((step) => [step.number, step]));
   }
 
-  describe(step: StepFact): StepDescription {
+  state(step: StepFact): StatedStep {
     const found = this.find(step);
-    if (found === null) return { text: `This step was taken: ${step.label}`, isRepair: false };
+    const identity = this.identify(step);
+    if (found === null) return { kind: 'by_hand', identity, label: step.label, isRepair: false };
     const alike = this.listAlike(step);
-    const past = describePerformed(this.byNumber.get(step.number)!, found.forUs);
-    if (alike.length < 2) return { text: past, isRepair: isRepair(found.action) };
-    // A chain may lead to any of the repetitions.
-    const since = alike[0] === step ? '' : `, first at ${formatMoment(alike[0]!.timeUs / SECOND_US)}`;
     return {
-      text: `${past}, ${formatTimes(alike.length)}${since}`,
+      kind: 'performed',
+      identity,
+      performed: this.byNumber.get(step.number)!,
+      forUs: found.forUs,
+      times: alike.length,
       isRepair: isRepair(found.action),
-      repeatedAt: [...new Set(alike.map(({ line }) => line))],
+      ...(alike[0] !== step && { firstUs: alike[0]!.timeUs }),
+      ...(alike.length > 1 && { repeatedAt: [...new Set(alike.map(({ line }) => line))] }),
     };
   }
 
@@ -78,16 +71,23 @@ export class StepDescriber {
     return found !== null && isStaging(found.action);
   }
 
-  /** Equal for the repetitions of a step. */
-  identify(step: StepFact): string {
+  private identify(step: StepFact): string {
     return `${step.label} ${this.find(step)?.forUs}`;
   }
 
   /** The row that drew this step. */
-  describeNemesis(step: StepFact): StepDescription {
+  stateNemesis(step: StepFact): StatedStep {
     const { chaos } = this.performed;
     const row = chaos.find(({ line, action }) => line === step.line && action.verb === 'nemesis');
-    return row === undefined ? this.describe(step) : { text: describeRow(row, chaos), isRepair: false };
+    if (row === undefined) return this.state(step);
+    const { action, line } = row;
+    return {
+      kind: 'nemesis',
+      identity: `nemesis ${line}`,
+      action,
+      forUs: computeDurationUs(row, chaos),
+      isRepair: false,
+    };
   }
 
   /** True if the description of the step says that this outage began. */

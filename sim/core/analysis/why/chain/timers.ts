@@ -2,8 +2,9 @@
  * A record of a wait cites the timers that were running, but the wait may have ended for another reason. So a link
  * holds them in `timers`, and they only join its `settings` if they have ended a part of a wait.
  */
-import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
-import type { Chain, ChainLink, ChainSetting } from '../../result/chain.ts';
+import type { WaitPart } from '../../result/wait-parts.ts';
+import type { Chain, ChainSetting, LinkFacts } from '../../result/chain.ts';
+import type { TracedChain } from './traced-chain.ts';
 
 /** Frameworks have names of their own, and often take a plain number. */
 const TIMER_KEY = /heartbeat|keepalive|ticktime|watchdog|reconnect|timeout|interval|delay/i;
@@ -18,12 +19,14 @@ const DETECTIONS: ReadonlySet<string> = new Set([
   'client_given_up',
 ]);
 
+type EndedPart = Pick<WaitPart, 'kind' | 'settings'>;
+
 function isTimer({ key, value }: ChainSetting): boolean {
   return TIMER_KEY.test(key) && /^\d/.test(value);
 }
 
 /** For a chain whose impact is a wait. */
-export function withholdTimers(chain: Chain): Chain {
+export function withholdTimers(chain: TracedChain): TracedChain {
   const links = chain.links.map((link) => {
     const { kind, settings, because } = link;
     const isOfWait = kind.startsWith('wait_') || (DETECTIONS.has(kind) && because.length > 0);
@@ -35,7 +38,10 @@ export function withholdTimers(chain: Chain): Chain {
 }
 
 /** Moves the timers that ended a part of these waits from `timers` to `settings`, so that "Why" cites them. */
-export function citeTimers(chain: Chain, waits: readonly DividedWait[]): Chain {
+export function citeTimers<Link extends LinkFacts>(
+  chain: Chain<Link>,
+  waits: readonly { readonly parts: readonly EndedPart[] }[],
+): Chain<Link> {
   const parts = waits.flatMap((wait) => wait.parts);
   if (parts.length === 0) return chain;
   const paths = parts.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
@@ -43,10 +49,10 @@ export function citeTimers(chain: Chain, waits: readonly DividedWait[]): Chain {
 }
 
 /** Leaves a `nodedown` out of "Why" if something else ended the wait. */
-function omitIdleDetection(
-  { links, wait_ended: ended }: Chain,
-  parts: readonly WaitPart[],
-): readonly ChainLink[] {
+function omitIdleDetection<Link extends LinkFacts>(
+  { links, wait_ended: ended }: Chain<Link>,
+  parts: readonly EndedPart[],
+): readonly Link[] {
   const hasMattered =
     parts.some(({ kind }) => kind === 'net_tick_timeout') ||
     links.some(({ key, role }) => key && role === 'strategy');
@@ -56,7 +62,7 @@ function omitIdleDetection(
   );
 }
 
-function blameTimers(link: ChainLink, paths: readonly string[]): ChainLink {
+function blameTimers<Link extends LinkFacts>(link: Link, paths: readonly string[]): Link {
   const { timers = [], settings } = link;
   const blamed = timers.filter(({ path }) => paths.includes(path ?? ''));
   if (blamed.length === 0) return link;

@@ -4,10 +4,9 @@ import type { LocateSetting } from '../../../scenario/queries/setting-places.ts'
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
-import { describeWaitEnding } from '../../../output/clauses/wait-endings.ts';
 import { createEnding, extendEnding, identifyEnding, type WaitEnding } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
-import type { DescribedPiece } from '../../../output/clauses/wait-explainer.ts';
+import type { ResolvedPiece } from './wait-explainer.ts';
 
 /** Pieces that are shorter than this share of their wait are merged with their neighbours. */
 export const PART_SHARE_MIN = 0.1;
@@ -37,26 +36,29 @@ const REPEATABLE: ReadonlySet<WaitEnding['kind']> = new Set([
 ]);
 
 /** A piece with the event that ended it. The ending is `unknown` if no record shows it. */
-type EndedPiece = DescribedPiece & { readonly ending: WaitEnding };
+type EndedPiece = ResolvedPiece & { readonly ending: WaitEnding };
+
+/** A part of a wait, with the event that ended it in place of a sentence. */
+export interface TracedWaitPart extends Omit<WaitPart, 'text'> {
+  readonly ending: WaitEnding;
+}
 
 export function joinPieces(
-  pieces: readonly DescribedPiece[],
+  pieces: readonly ResolvedPiece[],
   end: LaneWait['end'],
   locate: LocateSetting,
-  /** The clients that waited, which the texts need not name. */
-  clients: ReadonlySet<string>,
-): Pick<DividedWait, 'parts' | 'recorded_seconds'> {
+): Pick<DividedWait, 'recorded_seconds'> & { readonly parts: readonly TracedWaitPart[] } {
   const ended = joinAlike(endPieces(pieces, end));
   const recordedUs = measureSpansUs(ended.filter(({ ending }) => ending.kind !== 'unknown'));
   const parts = joinUnknown(mergeSmall(ended, PART_SHARE_MIN * measureSpansUs(pieces))).map(
-    (part): WaitPart => {
+    (part): TracedWaitPart => {
       const { fromUs, untilUs, ending, step } = part;
       return {
         from: fromUs / SECOND_US,
         until: untilUs / SECOND_US,
         kind: ending.kind,
         ...((ending.isPlanned || ending.kind === 'successor_started') && { is_planned: true }),
-        text: describeWaitEnding(ending, clients),
+        ending,
         settings: listDecidingTimers(part)
           .map(locate)
           .filter(({ value }) => value !== ''),
@@ -72,7 +74,7 @@ export function joinPieces(
  * Gives each piece its ending. A piece is merged into the next if its obstacle lasts, or if it is brief and
  * unexplained.
  */
-function endPieces(pieces: readonly DescribedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
+function endPieces(pieces: readonly ResolvedPiece[], end: LaneWait['end']): readonly EndedPiece[] {
   const ended: EndedPiece[] = [];
   for (const piece of pieces.toReversed()) {
     const next = ended.at(-1);
@@ -88,7 +90,7 @@ function endPieces(pieces: readonly DescribedPiece[], end: LaneWait['end']): rea
   return ended.toReversed();
 }
 
-function findEnding({ reason, ending }: DescribedPiece, end: LaneWait['end']): WaitEnding {
+function findEnding({ reason, ending }: ResolvedPiece, end: LaneWait['end']): WaitEnding {
   if (reason === null) return createEnding('unknown', []);
   // The earlier reason is added, because the freeze does not say what the work had waited for until then.
   if (ending?.kind === 'client_frozen') return extendEnding(ending, { before: reason });

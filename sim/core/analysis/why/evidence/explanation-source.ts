@@ -1,9 +1,13 @@
-/** What an explanation says, as data. `clauses/describe-reason.ts` words it for the place in which it appears. */
+/** What an explanation says, as data. The output words it for the place in which it appears. */
 import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { NodeOutage } from '../../result/outage.ts';
 import type { ChainEvent } from './chain-event.ts';
 import type { ReasonStatement } from './reason-statement.ts';
+import type { RecordReading } from './records/record-traits.ts';
+import type { FateCauseKind, CauseVariant } from './cause-kinds.ts';
+import type { CauseNames } from './cause-names.ts';
+import type { ChainFinding } from './chain-finding.ts';
 
 /** A fault that made the handlers of a workload fail. */
 export interface FailingHandlers {
@@ -34,6 +38,8 @@ export interface RecordSource {
   readonly record: LoggedRecord;
   readonly statement?: ReasonStatement | undefined;
   readonly sequel?: RecordSequel | undefined;
+  /** What the record showed when it was cited. Causes that are inferred later can change that. */
+  readonly reading?: RecordReading | null;
 }
 
 /** The sources that the search for the reason of a wait can return. */
@@ -44,17 +50,22 @@ export type ObstacleSource =
   /** `obstacle` is the failure that held up the work, and identifies the reason. `first` may be an earlier one. */
   | { readonly type: 'failing_handlers'; readonly first: FailingHandlers; readonly obstacle: LoggedRecord };
 
+/** A row of the tables in `message-fates/`, with the outage and the other earlier event that it tells of. */
+export interface RowSource {
+  readonly type: 'row';
+  readonly row: FateCauseKind | CauseVariant;
+  readonly names: CauseNames;
+  /** That of its cause. */
+  readonly key: string;
+  readonly outage: NodeOutage | undefined;
+  readonly event: ChainEvent | undefined;
+}
+
 export type ExplanationSource =
   | ObstacleSource
-  /** A row of the tables in `message-fates/`, with the outage and the other earlier event that it tells of. */
-  | {
-      readonly type: 'row';
-      readonly outage: NodeOutage | undefined;
-      readonly event: ChainEvent | undefined;
-      readonly describe: (isOutageKnown: boolean) => string;
-    }
-  /** What `chain/` concludes from several records, or from the scenario. The sentence has no full stop. */
-  | { readonly type: 'conclusion'; readonly sentence: string };
+  | RowSource
+  /** What `chain/` concludes from several records, or from the scenario. */
+  | { readonly type: 'conclusion'; readonly finding: ChainFinding };
 
 /** Something that qualifies an explanation. */
 export type ExplanationRemark =

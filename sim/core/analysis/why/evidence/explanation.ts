@@ -5,6 +5,7 @@ import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import type { LoggedRecord, SettingCitation } from '../../facts/cluster/record-log.ts';
 import type { ExplanationRemark, ExplanationSource } from './explanation-source.ts';
+import type { RecordReading } from './records/record-traits.ts';
 
 /** What a chain adds to the records of a cause. */
 export interface PlaceInChain {
@@ -59,10 +60,8 @@ export interface Explanation {
 
 /** An explanation under which impacts are grouped and reported. */
 export interface Reason extends Explanation {
-  /** How it reads outside a chain, without its full stop. */
-  readonly sentence: string;
-  /** The parts of `sentence`, if it begins with the clause of its cause. */
-  readonly clauses?: readonly [cause: string, own: string];
+  /** The record behind it, which a reader needs if there is no chain. */
+  readonly lead?: RecordReading | undefined;
   /** The hazard, such as `HAZ-62`; empty if the registry has none. */
   readonly hazard: CitedHazard;
   /** The kind and the names that identify it. Reasons with the same key are grouped. */

@@ -1,4 +1,4 @@
-/** What the analysis concludes about a wait, as data. `clauses/reason-texts.ts` has the words. */
+/** What the analysis concludes about a wait, as data. `reason-citations.ts` has its hazard and its rule. */
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { ProtocolName } from '../../../../model/world/records/protocols.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
@@ -6,6 +6,7 @@ import type { Workload } from '../../../scenario/model.ts';
 import type { RouteFailure } from './missing-route.ts';
 import type { QueueWithType } from './wait-ending.ts';
 import type { NodeOutage } from '../../result/outage.ts';
+import { type Statement, defineStatements } from '../../result/statement.ts';
 
 export type Citation = readonly [hazard: CitedHazard, rule: string];
 
@@ -118,16 +119,9 @@ export interface ReasonSubjects {
 
 export type ReasonKind = keyof ReasonSubjects;
 
-export type ReasonStatement<Kinds extends ReasonKind = ReasonKind> = {
-  [Kind in Kinds]: { readonly kind: Kind; readonly subjects: ReasonSubjects[Kind] };
-}[Kinds];
+export type ReasonStatement<Kinds extends ReasonKind = ReasonKind> = Statement<ReasonSubjects, Kinds>;
 
-export function state<Kind extends ReasonKind>(
-  kind: Kind,
-  ...subjects: ReasonSubjects[Kind]
-): ReasonStatement<Kind> {
-  return { kind, subjects };
-}
+export const state = defineStatements<ReasonSubjects>();
 
 export function listProtocols(workloads: readonly Workload[]): ClientProtocols {
   return workloads.map(({ protocol }) => protocol?.name);

@@ -1,4 +1,4 @@
-/** Why work had to wait, as data. `clauses/describe-reason.ts` words it. */
+/** Why work had to wait, as data. `resolve-reason.ts` adds its identity and its hazard. */
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
@@ -7,7 +7,7 @@ import type { Reason } from './explanation.ts';
 import type { ReasonKind, ReasonStatement } from './reason-statement.ts';
 import { findRecords, nameKind } from './trace.ts';
 
-/** The fields that it shares with its wording. */
+/** The fields that it shares with its resolved form. */
 type SharedField =
   | 'kind'
   | 'remarks'

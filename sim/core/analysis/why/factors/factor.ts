@@ -3,15 +3,16 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import type { ChainFactor, ChainLink, ChainSetting } from '../../result/chain.ts';
+import type { ChainSetting, LinkFacts } from '../../result/chain.ts';
 import type { JobGroup } from '../../result/work.ts';
+import type { FactorStatement } from './factor-statement.ts';
 
 export interface FactorCase {
   readonly scenario: Scenario;
   readonly history: History;
   readonly locate: LocateSetting;
-  readonly links: readonly ChainLink[];
-  readonly impact: ChainLink;
+  readonly links: readonly LinkFacts[];
+  readonly impact: LinkFacts;
   /** The jobs that the chain explains. A wait and redeliveries have none. */
   readonly groups: readonly JobGroup[];
   readonly queues: readonly string[];
@@ -23,8 +24,13 @@ export interface FactorCase {
   readonly consumers: readonly Extract<Workload, { readonly kind: 'consume' | 'service' }>[];
 }
 
+export interface FoundFactor {
+  readonly statement: FactorStatement;
+  readonly settings: readonly ChainSetting[];
+}
+
 /** Null unless the factor had a part in this case. */
-export type FactorFinder = (facts: FactorCase) => Omit<ChainFactor, 'kind'> | null;
+export type FactorFinder = (facts: FactorCase) => FoundFactor | null;
 
 export function hasLink({ links }: FactorCase, ...kinds: readonly string[]): boolean {
   return links.some(({ kind }) => kinds.includes(kind.replace(/^found_/, '')));

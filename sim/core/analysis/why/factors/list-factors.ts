@@ -2,10 +2,8 @@
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
-import type { ChainFactor } from '../../result/chain.ts';
-import type { ProblemCause } from '../../result/problems.ts';
 import { findImpactLink } from '../chain/shorten.ts';
-import type { FactorCase } from './factor.ts';
+import type { FactorCase, FoundFactor } from './factor.ts';
 import { brokerFactors } from './of-brokers.ts';
 import { consumerFactors } from './of-consumers.ts';
 import { findDroppedInput, publisherFactors } from './of-publishers.ts';
@@ -20,7 +18,7 @@ export function listFactors(
     FactorCase,
     'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop' | 'disconnected'
   >,
-): readonly ChainFactor[] {
+): readonly (FoundFactor & { readonly kind: string })[] {
   const { scenario, links, groups, queues } = subject;
   const impact = findImpactLink(links);
   if (impact === undefined) return [];
@@ -44,18 +42,14 @@ export function listFactors(
 }
 
 /** A nack alone loses no output of a service, so a cause outside the chain also says what ended the retries. */
-export function addDroppedInput(
-  { kind, text, settings }: Pick<ProblemCause, 'kind' | 'text' | 'settings'>,
+export function findDroppedInputFactor(
+  kind: string,
   { groups, queues }: Pick<FactorCase, 'groups' | 'queues'>,
   { scenario, history }: Pick<FactorCase, 'scenario' | 'history'>,
-): Pick<ProblemCause, 'text' | 'settings'> {
+): FoundFactor | null {
   const senders = scenario.workloads
     .filter(isForwarder)
     .filter(({ name }) => groups.some(({ publishers }) => publishers.includes(name)));
-  const factor =
-    senders.length > 0 &&
-    findDroppedInput(kind, { senders, history, queues, locate: createSettingLocator(scenario) });
-  return factor
-    ? { text: `${text} ${factor.text}`, settings: [...settings, ...factor.settings] }
-    : { text, settings };
+  if (senders.length === 0) return null;
+  return findDroppedInput(kind, { senders, history, queues, locate: createSettingLocator(scenario) });
 }

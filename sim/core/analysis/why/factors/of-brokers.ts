@@ -4,6 +4,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import type { JobReason } from '../../result/work.ts';
 import { type FactorFinder, hasLink } from './factor.ts';
+import { stateFactor } from './factor-statement.ts';
 
 const DISCARDS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit'];
 
@@ -14,7 +15,7 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     if (!isUncounted || !consumers.some(({ nacks }) => nacks)) return null;
     const limit = locate({ scope: 'queue', subject: queue, key: 'x-delivery-limit', value: '' });
     return {
-      text: 'From RabbitMQ 4.3, basic.nack does not count towards the delivery limit; basic.reject does.',
+      statement: stateFactor('uncountedNacks'),
       settings: limit.line === null ? [] : [limit],
     };
   },
@@ -22,13 +23,12 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     const { isLoop, history, scenario, queues } = facts;
     if (!isLoop || !hasLink(facts, 'refused_with_requeue')) return null;
     const { name, type } = history.queue(queues[0]!);
-    if (type === 'classic')
-      return { text: `Queue "${name}" is a classic queue, which has no delivery limit.`, settings: [] };
+    if (type === 'classic') return { statement: stateFactor('classicWithoutLimit', name), settings: [] };
     // The value for no limit came together with the default limit.
     const hasDefault = getVersion(scenario.rabbitmq).hasUnlimitedDeliveries;
     const mayHaveLimit =
       hasDefault || new ScenarioQueueSettings(scenario).of(name, 'delivery-limit').length > 0;
-    return mayHaveLimit ? null : { text: `Queue "${name}" has no delivery limit.`, settings: [] };
+    return mayHaveLimit ? null : { statement: stateFactor('noDeliveryLimit', name), settings: [] };
   },
   mirroring_argument: ({ impact, history, scenario, queues, locate }) => {
     const settings = new ScenarioQueueSettings(scenario);
@@ -39,7 +39,7 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     });
     if (queue === undefined) return null;
     return {
-      text: `The argument x-ha-policy has no effect, so queue "${queue}" is not mirrored.`,
+      statement: stateFactor('mirroringArgument', queue),
       settings: [locate({ scope: 'queue', subject: queue, key: 'x-ha-policy', value: '' })],
     };
   },
@@ -49,14 +49,14 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     if (!isUnstated || queue === undefined || scenario.nodes.length < 2) return null;
     const { type, mirrored } = history.queue(queue);
     return type === 'classic' && !mirrored
-      ? { text: `Queue "${queue}" is a classic queue that exists on one node only.`, settings: [] }
+      ? { statement: stateFactor('oneReplica', queue), settings: [] }
       : null;
   },
   no_dead_letter_exchange: ({ groups, scenario, history }) => {
     const queue = groups.find(({ reason }) => DISCARDS.includes(reason))?.queue;
     if (queue === undefined || history.queue(queue).type === 'stream') return null;
     if (new ScenarioQueueSettings(scenario).of(queue, 'dead-letter-exchange').length > 0) return null;
-    return { text: `Queue "${queue}" has no dead-letter exchange.`, settings: [] };
+    return { statement: stateFactor('noDeadLetterExchange', queue), settings: [] };
   },
   no_readiness_probe: ({ scenario, history, links }) => {
     if (scenario.statefulSet?.template.readinessProbe !== null) return null;
@@ -73,7 +73,7 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     const most = Math.max(0, ...outages.map(({ fromUs }) => countDown(fromUs)));
     if (most < 2) return null;
     return {
-      text: `The pods have no readiness probe, so the rollout had ${most} of ${history.pods.all.length} nodes down at once.`,
+      statement: stateFactor('noReadinessProbe', most, history.pods.all.length),
       settings: [],
     };
   },
@@ -83,7 +83,7 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
     );
     if (scenario.statefulSet?.volumes !== 'emptyDir' || !hasLostDisk) return null;
     return {
-      text: 'Each pod keeps its data in an emptyDir volume, which is deleted with the pod.',
+      statement: stateFactor('emptyDir'),
       settings: [],
     };
   },

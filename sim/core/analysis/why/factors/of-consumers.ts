@@ -4,8 +4,8 @@ import { handlerInterrupted } from '../../../../model/world/records/applications
 import { deliveriesLeftOver } from '../../../../model/world/records/messages.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
-import { formatSeconds } from '../../../output/words/phrases.ts';
 import { citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
+import { stateFactor } from './factor-statement.ts';
 
 type FactorConsumer = FactorCase['consumers'][number];
 
@@ -44,17 +44,17 @@ function explainShutdown(facts: FactorCase, consumer: FactorConsumer): ReturnTyp
     const work = citeKey(facts, consumer, 'processing_time');
     if (endedAfter(action.graceUs))
       return {
-        text: `Consumer "${name}" was killed with handlers still running when its grace period of ${formatSeconds(action.graceUs / SECOND_US)} ended.`,
+        statement: stateFactor('graceTooShort', name, action.graceUs),
         settings: work,
       };
     if (endedAfter(0))
       return {
-        text: `Consumer "${name}" does not finish its running handlers on SIGTERM.`,
+        statement: stateFactor('immediateShutdown', name),
         settings: citeKey(facts, consumer, 'shutdown', 'immediate'),
       };
     if (shutdown?.timeoutUs && endedAfter(shutdown.timeoutUs))
       return {
-        text: `Consumer "${name}" waits only ${formatSeconds(shutdown.timeoutUs / SECOND_US)} for its handlers on SIGTERM.`,
+        statement: stateFactor('shortShutdown', name, shutdown.timeoutUs),
         settings: [...citeKey(facts, consumer, 'shutdown_timeout'), ...work],
       };
   }
@@ -80,11 +80,11 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     const work = citeKey(facts, consumer, 'processing_time');
     if ((prefetch || globalPrefetch || Infinity) <= (concurrency || Infinity))
       return {
-        text: `Consumer "${consumer.name}" holds each delivery while it works on it.`,
+        statement: stateFactor('holdsDuringWork', consumer.name),
         settings: work,
       };
     return {
-      text: `The timeout also runs while deliveries wait their turn in the prefetch buffer of "${consumer.name}".`,
+      statement: stateFactor('timeoutInBuffer', consumer.name),
       settings: [...citeKey(facts, consumer, 'prefetch', String(prefetch)), ...work],
     };
   }),
@@ -101,7 +101,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     )
       return null;
     return {
-      text: `No prefetch limit applies then, so whatever "${name}" cannot keep up with piles up in its own memory.`,
+      statement: stateFactor('backlogInClient', name),
       settings: citePace(facts, consumer),
     };
   }),
@@ -117,7 +117,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
       computeLongestWorkUs(consumer) === 0
     )
       return null;
-    return { text: `Consumer "${consumer.name}" did not keep up.`, settings: citePace(facts, consumer) };
+    return { statement: stateFactor('tooSlow', consumer.name), settings: citePace(facts, consumer) };
   }),
   no_backoff: requireSoleConsumer((facts, { name, requeue, retry, handlerModule }) => {
     const isRequeued = hasLink(facts, 'refused_with_requeue') || isCited(facts, 'x-delivery-limit');
@@ -126,7 +126,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
         action.verb === 'dependency_down' && facts.links.some(({ fault }) => fault?.line === line),
     );
     if (!isRequeued || !followsOutage || !requeue || retry || handlerModule) return null;
-    return { text: `Consumer "${name}" requeues a failed message at once, without a backoff.`, settings: [] };
+    return { statement: stateFactor('noBackoff', name), settings: [] };
   }),
   left_over: requireSoleConsumer((facts, consumer) => {
     const { records } = facts.history;
@@ -136,7 +136,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
       .some((each) => records.read(each, deliveriesLeftOver).workload === consumer.name);
     if (!isRepeated || !hadLeftOvers) return null;
     return {
-      text: `The client library of "${consumer.name}" still runs the handler for the prefetched deliveries of a closed channel.`,
+      statement: stateFactor('leftOver', consumer.name),
       settings: citeKey(facts, consumer, 'client'),
     };
   }),
@@ -154,7 +154,7 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     )
       return null;
     return {
-      text: `Consumer "${consumer.name}" acknowledges only after a whole batch.`,
+      statement: stateFactor('batchedAcks', consumer.name),
       settings: citeKey(facts, consumer, 'batch.size'),
     };
   }),
@@ -163,12 +163,12 @@ export const consumerFactors: Readonly<Record<string, FactorFinder>> = {
     if (!facts.groups.some(({ state }) => state === 'processed_repeatedly')) return null;
     if (settings[0]?.value === 'by_flag')
       return {
-        text: `Consumer "${consumer.name}" only recognises copies that have the redelivered flag.`,
+        statement: stateFactor('dedupeByFlag', consumer.name),
         settings,
       };
     if (settings[0]?.value !== 'true') return null;
     return {
-      text: `Each process of "${consumer.name}" only recognises the IDs in its own memory.`,
+      statement: stateFactor('dedupeInMemory', consumer.name),
       settings,
     };
   }),

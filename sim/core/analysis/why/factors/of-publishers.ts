@@ -5,9 +5,9 @@ import { proxyDiscarded } from '../../../../model/world/records/proxies.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
-import { formatSeconds } from '../../../output/words/phrases.ts';
 import { NetworkObstacles } from '../stalls/obstacles/network-obstacles.ts';
 import { citeHeartbeat, citeKey, type FactorCase, type FactorFinder, hasLink, isCited } from './factor.ts';
+import { stateFactor } from './factor-statement.ts';
 
 /** The causes of losses that come before a broker would confirm. */
 const BEFORE_CONFIRM = [
@@ -36,10 +36,10 @@ const SILENCE_MIN_SECONDS = 5;
 const getOutput = (sender: FactorCase['senders'][number]) =>
   sender.kind === 'service' ? sender.publish : sender;
 
-function describeSilence(facts: FactorCase, client: Workload, seconds: number): ReturnType<FactorFinder> {
+function explainSilence(facts: FactorCase, client: Workload, seconds: number): ReturnType<FactorFinder> {
   if (seconds < SILENCE_MIN_SECONDS) return null;
   return {
-    text: `Client "${client.name}" took ${formatSeconds(seconds)} to notice that its connection was dead.`,
+    statement: stateFactor('lateDetection', client.name, seconds),
     settings: wasClosedByProxy(facts, client) ? [] : citeHeartbeat(facts, client),
   };
 }
@@ -71,7 +71,7 @@ export function findDroppedInput(
     if (!service || !failedAttempts.some(({ refusedBy = '' }) => queues.includes(refusedBy))) continue;
     const limit = record.settings.find(({ key }) => key.endsWith('delivery-limit'));
     return {
-      text: `Consumer "${service.name}" requeued its input after each nack, until queue "${queue}" dropped it at its delivery limit.`,
+      statement: stateFactor('inputDropped', service.name, queue),
       settings: limit ? [locate(limit)] : [],
     };
   }
@@ -83,7 +83,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
     if (sender === undefined || !BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
     return {
-      text: `Client "${sender.name}" publishes without confirms, so it never learned of the loss.`,
+      statement: stateFactor('noConfirms', sender.name),
       settings: citeKey(facts, sender, sender.kind === 'service' ? 'publish.confirms' : 'confirms', 'false'),
     };
   },
@@ -99,7 +99,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     );
     if (sender === undefined || !isUnconfirmed || isCited(facts, 'republish_unconfirmed')) return null;
     return {
-      text: `Publisher "${sender.name}" does not send such messages again.`,
+      statement: stateFactor('noRepublishing', sender.name),
       settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
     };
   },
@@ -108,7 +108,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const isNacked = facts.groups.some(({ reason }) => reason === 'nacked');
     if (sender === undefined || !isNacked || isCited(facts, 'republish_nacked')) return null;
     return {
-      text: `Publisher "${sender.name}" does not republish nacked messages.`,
+      statement: stateFactor('noRepublishingOfNacked', sender.name),
       settings: citeKey(facts, sender, 'republish_nacked', 'false'),
     };
   },
@@ -124,7 +124,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       ({ fault, kind, time }) => (fault || kind === 'outage_began') && time <= impact.time,
     );
     const seconds = impact.time - (failure ?? impact).time;
-    return describeSilence(facts, sender, seconds);
+    return explainSilence(facts, sender, seconds);
   },
   // Adds the proxy's reset if the chain lacks it, because no record leads to it from a client that had already left.
   proxy_reset: (facts) => {
@@ -138,7 +138,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       .find(({ client }) => hosts.includes(client));
     if (reset === undefined) return null;
     return {
-      text: `Proxy ${reset.proxy} could not deliver them to ${reset.server}, and discarded them when it reset that connection.`,
+      statement: stateFactor('proxyReset', reset.proxy, reset.server),
       settings: [],
     };
   },
@@ -160,7 +160,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       return null;
     const silentUs = wait.untilUs - wait.fromUs;
     const hasTimedOut = silentUs >= (workload.heartbeatUs ?? Infinity) && !hasLink(facts, 'watchdog');
-    return hasTimedOut ? describeSilence(facts, workload, silentUs / SECOND_US) : null;
+    return hasTimedOut ? explainSilence(facts, workload, silentUs / SECOND_US) : null;
   },
   // A proxy also times out a client that a fault or a blocking handler has silenced, whatever its heartbeat.
   rare_heartbeats: (facts) => {
@@ -184,10 +184,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const proxy = scenario.proxies.find(({ name }) => name === links[timeout]!.actor);
     if (!proxy || (client.heartbeatUs || Infinity) <= Math.min(proxy.clientUs, proxy.serverUs)) return null;
     return {
-      text:
-        client.heartbeatUs === 0
-          ? `Client "${client.name}" sends no heartbeats.`
-          : `The heartbeat of "${client.name}" is longer than the proxy's idle timeout.`,
+      statement: stateFactor(client.heartbeatUs === 0 ? 'noHeartbeats' : 'rareHeartbeats', client.name),
       settings: citeHeartbeat(facts, client),
     };
   },
@@ -207,10 +204,8 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     if (BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
     const isOfSubscriber = groups.every(({ queue }) => queue !== '');
     if (getOutput(sender).mandatory)
-      return isOfSubscriber
-        ? { text: 'Another queue still took these messages, so none was returned.', settings }
-        : null;
+      return isOfSubscriber ? { statement: stateFactor('takenElsewhere'), settings } : null;
     if (isOfSubscriber || isCited(facts, settings[0]!.key)) return null;
-    return { text: `Client "${sender.name}" does not ask for unroutable messages to be returned.`, settings };
+    return { statement: stateFactor('notMandatory', sender.name), settings };
   },
 };

@@ -15,9 +15,6 @@ import {
   findLastForwarding,
   type MessageRange,
 } from '../../facts/messages/message-range.ts';
-import { formatBrokerError } from '../../../output/words/phrases.ts';
-import { findClientWords } from '../../../output/clauses/client-words.ts';
-import { describeUnroutedLetters } from '../../../output/clauses/missing-route.ts';
 import { deadLetterUnrouted } from '../../../../model/world/records/messages.ts';
 import type { IdRange } from './cause-index.ts';
 import { findUnsentCause } from './causes-stuck.ts';
@@ -40,6 +37,9 @@ import {
 import { asDeadLetters, asUnstoredLetters, beforeQueues } from './lost-between-queues.ts';
 import { onTheWay } from './lost-on-the-way.ts';
 import { whileDelayed } from './lost-while-delayed.ts';
+import { findClientDialect } from '../evidence/client-dialects.ts';
+import { type RouteFailure, findMissingRouteOfLetters } from '../evidence/missing-route.ts';
+import type { CauseNames } from '../evidence/cause-names.ts';
 
 /**
  * Rows run from the particular to the general: commands of operators, partition strategies, promotions, content in the
@@ -63,12 +63,10 @@ const unexplained = indexByKind({
   no_record: {
     identity: ['queue'],
     hazard: 'unexplained',
-    text: ({ queue }) => `The journal does not show what happened to these messages in ${queue}`,
   },
   unknown_end: {
     identity: ['node', 'queue'],
     hazard: 'unexplained',
-    text: ({ node, queue }) => `${node} lost messages from ${queue}, and no known hazard explains why`,
   },
 });
 
@@ -148,7 +146,7 @@ export class LossCauses {
     const queue = copy.account.queue.name;
     const forwarded = findLastForwarding(range, decisions);
     const endDecision = this.lastDecision(copy, range, forwarded || publishEnd);
-    const words = findClientWords(this.history, range.publisher.name);
+    const dialect = findClientDialect(this.history, range.publisher.name);
     const publishedUs = range.publisher.sendTimes.of(range.from);
     const knownUs = publishedUs === -1 ? this.estimatePublishUs(range.publisher, range.from) : publishedUs;
     const sentUs = isStored(copy) ? -1 : knownUs;
@@ -161,7 +159,7 @@ export class LossCauses {
         ? this.history.queue(queue).deletions.find(({ timeUs }) => timeUs >= publishedUs)
         : undefined;
     const separation = endDecision === 0 ? this.findSeparation(copy, range) : undefined;
-    const key = `copy ${separation?.number} ${nextDeletion?.number} ${outageFromUs} ${queue} ${words.name} ${range.flags} ${copy.flags} ${endDecision} ${forwarded}`;
+    const key = `copy ${separation?.number} ${nextDeletion?.number} ${outageFromUs} ${queue} ${dialect} ${range.flags} ${copy.flags} ${endDecision} ${forwarded}`;
     const cause = getOrInsert(this.causes, key, () =>
       findLossCause({
         ...this.plainCase(range, endDecision),
@@ -307,7 +305,7 @@ function decidesOver(one: LossOfCopy, other: LossOfCopy): boolean {
 }
 
 /**
- * The cause by the first row of `table` that holds: its kind, hazard, rule and sentence. The rule of the row comes
+ * The cause by the first row of `table` that holds: its kind, hazard and rule. The rule of the row comes
  * before the rule that the record cites. The `fault` of the cause is the step at the end of the chain of `because`.
  */
 function findLossCause(known: KnownCase): Cause {
@@ -326,38 +324,38 @@ function findLossCause(known: KnownCase): Cause {
     names: {
       node: decision?.node ?? '',
       queue: queue?.name ?? (decision?.queue || holdingUp(lost)?.name || ''),
-      leader: (successor ?? findFollowed(lost))?.node ?? 'A mirror',
+      leader: (successor ?? findFollowed(lost))?.node ?? '',
       synchronised: successor?.listed.filter((name) => name !== '' && name !== successor.node) ?? [],
       holders: heldBy,
       client: lost.history.protocols.findSession(queue?.name ?? decision?.queue)?.client ?? '',
-      words: findClientWords(lost.history, lost.publisher),
+      dialect: findClientDialect(lost.history, lost.publisher),
       home: findHomeNode(lost),
       link:
         link?.link ?? queue?.unacknowledgedLink?.link ?? lost.history.queue(decision?.queue ?? '').link ?? '',
       ackMode: link?.ackMode ?? '',
       other: successor?.crashedMirror ?? '',
       target: decision?.target ?? '',
-      missingRoute: describeLetterRoute(lost),
+      missingRoute: findLetterRoute(lost),
       exchange: decision?.exchange ?? '',
       deletedExchange: decision?.deletedExchange ?? '',
       reply:
         decision?.kind === 'publish_dropped'
           ? findCloseReply(lost.publisher, decision.timeUs, lost.history)
-          : '',
+          : null,
     },
     moment: atEnd(lost),
     otherwise: decision === null ? unexplained.no_record : unexplained.unknown_end,
   });
 }
 
-/** Empty unless a dead letter found no queue. */
-function describeLetterRoute({ decision, history }: LostCase): string {
-  if (decision?.kind !== 'letter_unrouted') return '';
+/** Null unless a dead letter found no queue. */
+function findLetterRoute({ decision, history }: LostCase): RouteFailure | null {
+  if (decision?.kind !== 'letter_unrouted') return null;
   const alike = history.records.selectSeries(deadLetterUnrouted, {
     from: decision.queue,
     queue: decision.target,
   });
-  return alike.length === 0 ? '' : describeUnroutedLetters(history, alike);
+  return alike.length === 0 ? null : findMissingRouteOfLetters(history, alike);
 }
 
 /** True if a mirror erased a copy that its leader has. The loss is then due to a later promotion. */
@@ -384,11 +382,11 @@ function findFollowed({ history, decision }: KnownCase): Fact | null {
   return history.at(history.behind(decision?.because ?? 0, 'content_erased')?.leadership ?? 0);
 }
 
-/** The error with which the broker closed the publisher's channel around this time; empty if none is known. */
-function findCloseReply(publisher: string, timeUs: number, history: History): string {
+/** The error with which the broker closed the publisher's channel around this time; null if none is known. */
+function findCloseReply(publisher: string, timeUs: number, history: History): CauseNames['reply'] {
   const errors = history.getWorkload(publisher).troubles.all.filter(({ code }) => code >= 400);
   const error = errors.find(({ lastUs }) => lastUs >= timeUs) ?? errors.at(-1);
-  return error === undefined ? '' : formatBrokerError(error.code, error.text);
+  return error === undefined ? null : { code: error.code, text: error.text };
 }
 
 /**

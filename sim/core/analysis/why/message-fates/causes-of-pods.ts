@@ -5,112 +5,88 @@ import type { PodHistory } from '../../facts/cluster/pod-history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { findCrashCause } from './causes-of-shortages.ts';
-import { type Cause, type CauseWords, createCause, indexByKind } from './cause.ts';
+import { type Cause, type CauseTraits, createCause, indexByKind } from './cause.ts';
 
-const words = indexByKind({
+const traits = indexByKind({
   pods_never_created: {
     identity: ['node'],
     hazard: 'KB-HAZ-1',
     rule: 'KB-2',
-    text: ({ node }) =>
-      `${node} is waiting for the other pods, but Kubernetes does not create them until ${node} is ready (OrderedReady)`,
   },
   pod_is_no_majority: {
     identity: ['node'],
     hazard: 'KB-HAZ-2',
     rule: 'KB-2',
-    text: ({ node }) =>
-      `${node} cannot form a majority alone, but Kubernetes does not create the other pods until ${node} is ready (OrderedReady)`,
   },
   paused_pod_blocks: {
     identity: ['node'],
     hazard: 'KB-HAZ-3',
     rule: 'KB-2',
-    text: ({ node }) =>
-      `${node} has paused until it sees a majority, but Kubernetes does not create the other pods until ${node} is ready (OrderedReady)`,
   },
   unready_pod_blocks: {
     identity: ['node', 'other'],
     hazard: '',
     rule: 'KB-2',
-    text: ({ node, other }) => `${node} is not ready, so Kubernetes does not create ${other} (OrderedReady)`,
   },
   pods_without_names: {
     identity: [],
     hazard: 'KB-HAZ-4',
     rule: 'KB-9',
-    text: () =>
-      'Only ready pods get a DNS record, and no pod becomes ready until it can resolve its peers (publishNotReadyAddresses)',
   },
   machine_not_given_up: {
     identity: ['node'],
     hazard: 'KB-HAZ-9',
     rule: 'KB-28',
-    text: ({ node }) =>
-      `Kubernetes does not replace ${node} until someone confirms that its worker node is shut down`,
   },
   hook_awaits_others: {
     identity: ['node'],
     hazard: 'KB-HAZ-8',
     rule: 'KB-23',
-    text: ({ node }) =>
-      `${node} is stuck in Terminating because its preStop hook waits until the node is safe to stop`,
   },
   startup_probe_in_vain: {
     identity: ['node'],
     hazard: 'KB-HAZ-6',
     rule: 'KB-44',
-    text: ({ node }) => `The startup probe of ${node} failed, so the kubelet restarted its container`,
     covers: 'failed_startup_probe',
   },
   no_room_for_pod: {
     identity: ['node'],
     hazard: 'KB-HAZ-7',
     rule: 'KB-44',
-    text: ({ node }) => `${node} is Pending because no worker node has room for it`,
   },
   volume_in_use: {
     identity: ['node', 'other'],
     hazard: '',
     rule: 'KB-8',
-    text: ({ node, other }) => `${node} is waiting for its volume, which is still attached to ${other}`,
   },
   volume_on_machine: {
     identity: ['node', 'other'],
     hazard: '',
     rule: 'KB-8',
-    text: ({ node, other }) => `${node} is Pending because its volume ties it to ${other}`,
   },
   liveness_probe_in_vain: {
     identity: ['node'],
     hazard: 'KB-HAZ-5',
     rule: 'KB-20',
-    text: ({ node }) => `The liveness probe of ${node} failed, so the kubelet restarted its container`,
     covers: 'failed_liveness_probe',
   },
   alarm_closes_service: {
     identity: ['node'],
     hazard: 'KB-HAZ-10',
     rule: 'KB-20',
-    text: ({ node }) =>
-      `${node} has a resource alarm and fails its readiness probe, so the Service routes no clients to it`,
   },
   readiness_probe_in_vain: {
     identity: ['node'],
     hazard: '',
     rule: 'KB-20',
-    text: ({ node }) => `The readiness probe of ${node} is failing, so the Service routes no clients to it`,
   },
 });
 
 /** A pod whose broker no longer runs is past its hook. */
-const stillTerminating: CauseWords = {
-  ...words.hook_awaits_others,
-  text: ({ node }) => `${node} is stuck in Terminating`,
+const stillTerminating: CauseTraits = {
+  ...traits.hook_awaits_others,
+  variant: 'still_terminating',
 };
-
-const describePastDeadlock: CauseWords['text'] = ({ node }) =>
-  `${node} waited for the other pods, but Kubernetes would not create them until ${node} was ready (OrderedReady)`;
 
 /** A pod that starts or stops for less than this is no problem yet. */
 const USUAL_US = 60_000_000;
@@ -139,10 +115,10 @@ export function listPodDeadlocks(
         (each) => ['booting', 'paused'].includes(each.state) && measureOverlapUs(each, wait) >= LONG_WAIT_US,
       );
     if (!withholdsPods || stuck === undefined) return [];
-    const ofBoot = awaitsTables ? words.pods_never_created : words.pod_is_no_majority;
-    const why = {
-      ...(stuck.state === 'paused' ? words.paused_pod_blocks : ofBoot),
-      text: describePastDeadlock,
+    const ofBoot = awaitsTables ? traits.pods_never_created : traits.pod_is_no_majority;
+    const why: CauseTraits = {
+      ...(stuck.state === 'paused' ? traits.paused_pod_blocks : ofBoot),
+      variant: 'past_pod_deadlock',
     };
     const timeUs = Math.max(stuck.fromUs, wait.fromUs);
     const cause = createCause(history, 'stuck', why, { node }, { timeUs, because });
@@ -160,7 +136,7 @@ export function findPodCause(history: History, untilUs: number): Cause | null {
   );
   if (crashed !== null) return crashed;
   const { awaited, areNameless } = history.pods;
-  const causeFor = (why: CauseWords, pod: PodHistory, other = '', because = pod.because): Cause => {
+  const causeFor = (why: CauseTraits, pod: PodHistory, other = '', because = pod.because): Cause => {
     const { name, troubledSinceUs: unreadySinceUs } = pod;
     const moment: DecisionMoment = {
       timeUs: unreadySinceUs!,
@@ -169,26 +145,29 @@ export function findPodCause(history: History, untilUs: number): Cause | null {
     return createCause(history, 'stuck', why, { node: name, other }, moment);
   };
   if (areNameless && unreadyPods.every(({ state }) => !ABSENT.includes(state)))
-    return causeFor(words.pods_without_names, unreadyPods[0]!);
+    return causeFor(traits.pods_without_names, unreadyPods[0]!);
   const lost = unreadyPods.find(({ deletion }) => deletion === 'its machine is unreachable');
-  if (lost !== undefined) return causeFor(words.machine_not_given_up, lost);
+  if (lost !== undefined) return causeFor(traits.machine_not_given_up, lost);
   // A pod on a machine without power runs no hook and passes no probe, whoever has deleted it since.
   for (const pod of unreadyPods.filter(({ state }) => state === 'terminating' || state === 'unready')) {
     const { outage, states } = history.node(pod.name);
     if (outage?.how === 'powered_off' && states.latest?.state === 'down')
-      return causeFor(words.machine_not_given_up, pod, '', outage.number);
+      return causeFor(traits.machine_not_given_up, pod, '', outage.number);
   }
   const leaving = unreadyPods.find(({ state }) => state === 'terminating');
   if (leaving !== undefined)
-    return causeFor(history.node(leaving.name).runs ? words.hook_awaits_others : stillTerminating, leaving);
+    return causeFor(history.node(leaving.name).runs ? traits.hook_awaits_others : stillTerminating, leaving);
   const homeless = unreadyPods.find(({ state }) => state === 'waiting');
   const holder = history.pods.all.find(({ name }) => name === awaited);
   const missing = unreadyPods.find(({ state, name }) => state === 'gone' && name !== holder?.name);
   if (missing !== undefined && holder !== undefined) {
     const node = history.node(holder.name).states.latest?.state;
-    if (node === 'paused') return causeFor(words.paused_pod_blocks, holder);
-    if (node === 'running') return causeFor(words.unready_pod_blocks, holder, missing.name);
-    const cause = causeFor(holder.awaitsTables ? words.pods_never_created : words.pod_is_no_majority, holder);
+    if (node === 'paused') return causeFor(traits.paused_pod_blocks, holder);
+    if (node === 'running') return causeFor(traits.unready_pod_blocks, holder, missing.name);
+    const cause = causeFor(
+      holder.awaitsTables ? traits.pods_never_created : traits.pod_is_no_majority,
+      holder,
+    );
     // The pod has been unready since it went down, but it waits only once it boots again.
     const downUs = Math.max(cause.timeUs, cause.fault?.timeUs ?? 0);
     const boot = history
@@ -197,20 +176,24 @@ export function findPodCause(history: History, untilUs: number): Cause | null {
     return { ...cause, timeUs: boot?.fromUs ?? cause.timeUs };
   }
   const killed = unreadyPods.find(({ killedBy }) => killedBy.startup > 0);
-  if (killed !== undefined) return causeFor(words.startup_probe_in_vain, killed);
+  if (killed !== undefined) return causeFor(traits.startup_probe_in_vain, killed);
   if (homeless !== undefined) {
     const { volume } = homeless;
-    if (volume === null) return causeFor(words.no_room_for_pod, homeless);
-    return causeFor(volume.isInUse ? words.volume_in_use : words.volume_on_machine, homeless, volume.machine);
+    if (volume === null) return causeFor(traits.no_room_for_pod, homeless);
+    return causeFor(
+      volume.isInUse ? traits.volume_in_use : traits.volume_on_machine,
+      homeless,
+      volume.machine,
+    );
   }
   const shot = unreadyPods.find(({ killedBy }) => killedBy.liveness > 0);
-  if (shot !== undefined) return causeFor(words.liveness_probe_in_vain, shot);
+  if (shot !== undefined) return causeFor(traits.liveness_probe_in_vain, shot);
   const unready = unreadyPods.find(({ name }) => history.node(name).runs);
   if (unready === undefined) return null;
   const alarm = history.alarms.all.find(
     ({ node, untilUs: endUs }) => node === unready.name && endUs >= untilUs,
   );
-  if (alarm === undefined) return causeFor(words.readiness_probe_in_vain, unready);
+  if (alarm === undefined) return causeFor(traits.readiness_probe_in_vain, unready);
   const shortage = history.behind(alarm.because, 'shortage');
-  return causeFor(words.alarm_closes_service, unready, '', shortage?.number ?? alarm.because);
+  return causeFor(traits.alarm_closes_service, unready, '', shortage?.number ?? alarm.because);
 }

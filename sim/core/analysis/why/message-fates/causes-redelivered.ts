@@ -14,20 +14,16 @@ export interface RedeliveredCase {
   readonly again: Decision | null;
 }
 
-const words = indexByKind({
+const traits = indexByKind({
   flagged_after_promotion: {
     identity: ['queue'],
     hazard: 'HAZ-31',
     rule: 'MIR-34',
-    text: ({ queue }) =>
-      `A promoted mirror of ${queue} flagged its backlog, which no consumer had seen, as redelivered`,
   },
   flagged_after_recovery: {
     identity: ['queue'],
     hazard: 'HAZ-33',
     rule: 'BRK-26',
-    text: ({ queue }) =>
-      `Recovery from disk flagged the backlog of ${queue}, which no consumer had seen, as redelivered`,
   },
 });
 
@@ -54,7 +50,7 @@ export function findRedeliveryCause(
   return createCause(
     history,
     'duplicated',
-    isPromoted ? words.flagged_after_promotion : words.flagged_after_recovery,
+    isPromoted ? traits.flagged_after_promotion : traits.flagged_after_recovery,
     { queue: name },
     { timeUs, because: (isPromoted ? promotion : outage?.gone)?.number ?? 0 },
   );

@@ -8,8 +8,7 @@ import type { Decision } from '../../facts/messages/decisions.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
-import type { Vocabulary } from '../../../output/words/vocabulary.ts';
+import type { Dialect } from '../../result/dialects.ts';
 
 export interface ReorderedCase {
   readonly timeUs: number;
@@ -37,49 +36,42 @@ export interface ReorderedCase {
    * The publisher lost the connection over which it published this message, and published the later one over another.
    */
   readonly overtakenByReconnection: boolean;
-  /** The words of the publisher's protocol. */
-  readonly words: Vocabulary;
+  /** That of the publisher's protocol. */
+  readonly dialect: Dialect;
   readonly queue: QueueHistory;
   readonly history: History;
 }
 
-/** Words for causes that no row has, or several. */
+/** Causes that no row has, or several. */
 const shared = indexByKind({
   late: {
     identity: ['queue'],
     hazard: 'unexplained',
-    text: ({ queue }) => `${capitalise(queue)} delivered these messages out of order`,
   },
   priorities: {
     identity: ['queue'],
     hazard: 'HAZ-44',
     rule: 'BRK-51',
-    text: ({ queue }) => `${capitalise(queue)} delivers higher-priority messages first`,
   },
   late_by_takeover: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-41',
     rule: 'MIR-33',
-    text: ({ node, queue, words }) =>
-      `${node} became the leader of ${queue}, and a failover does not preserve the order between ${words.channel}s`,
     covers: 'promotion',
   },
   late_by_return: {
     identity: ['queue'],
     hazard: 'HAZ-40',
-    text: ({ queue }) => `Messages were requeued in ${queue} and then delivered after newer ones`,
   },
   quicker_consumer: {
     identity: ['queue'],
     hazard: 'HAZ-40',
     rule: 'BRK-50',
-    text: ({ queue }) => `${capitalise(queue)} has competing consumers, between which it keeps no order`,
   },
   earlier_channel: {
     identity: ['queue'],
     hazard: 'HAZ-40',
     rule: 'QQ-12',
-    text: ({ queue }) => `These messages reached ${queue} after newer ones of their publisher`,
   },
 });
 
@@ -113,7 +105,6 @@ const laterThanOthers: ReorderingCauses = [
     when: (message) => (message.id & IdFlag.delayed) !== 0 && !putBack(message) && !message.severalConsumers,
     hazard: 'HAZ-44',
     rule: 'DM-4',
-    text: ({ queue }) => `Delayed messages reach ${queue} in the order in which their nodes find them due`,
   },
   {
     kind: 'late_after_retained',
@@ -121,7 +112,6 @@ const laterThanOthers: ReorderingCauses = [
     when: ({ isLaterRetained }) => isLaterRetained === true,
     hazard: '',
     rule: 'MQ-15',
-    text: ({ queue }) => `The subscriber got the retained message first, and then older ones from ${queue}`,
   },
   {
     kind: 'late_by_link',
@@ -130,8 +120,6 @@ const laterThanOthers: ReorderingCauses = [
     at: dateForwarding,
     hazard: 'HAZ-40',
     rule: 'BRK-50',
-    text: ({ queue }) =>
-      `A shovel or federation link forwarded messages to ${queue} after newer ones had arrived`,
   },
   {
     kind: 'late_by_retry',
@@ -140,7 +128,6 @@ const laterThanOthers: ReorderingCauses = [
     at: dateRepublish,
     hazard: 'HAZ-32',
     rule: 'CLI-19',
-    text: ({ queue }) => `A publisher republished messages, which reached ${queue} after newer ones`,
   },
 ];
 
@@ -151,8 +138,6 @@ const ofClassic: ReorderingCauses = [
     when: (message) => otherLeader(message) && bothLead(message),
     hazard: 'HAZ-12',
     rule: 'MIR-48',
-    text: ({ other, node, queue }) =>
-      `${other} and ${node} both led ${queue}, each with its own message order`,
   },
   {
     kind: 'late_dead_letter',
@@ -160,7 +145,6 @@ const ofClassic: ReorderingCauses = [
     when: ({ copy, laterCopy }) => ((copy | laterCopy) & CopyFlag.deadLetter) !== 0,
     hazard: 'HAZ-44',
     rule: 'BRK-40',
-    text: ({ queue }) => `Dead-lettered messages reached ${queue} after newer ones`,
   },
   {
     ...shared.priorities,
@@ -185,8 +169,6 @@ const ofClassic: ReorderingCauses = [
     at: ({ overtakenOn }) => overtakenOn!,
     hazard: 'HAZ-42',
     rule: 'NET-13',
-    text: ({ node, queue }) =>
-      `Messages for several queues on ${node} went through a delegate process, and messages sent directly to ${queue} overtook them`,
   },
   {
     ...shared.quicker_consumer,
@@ -198,8 +180,6 @@ const ofClassic: ReorderingCauses = [
     when: ({ overtakenByReconnection }) => overtakenByReconnection,
     hazard: 'HAZ-40',
     rule: 'BRK-50',
-    text: ({ queue }) =>
-      `A publisher reconnected, and the last messages from its old connection reached ${queue} after those from the new one`,
   },
   {
     ...shared.late_by_takeover,
@@ -215,8 +195,6 @@ const deadInOrder: ReorderingCauses = [
     when: ({ copy }) => (copy & CopyFlag.deadLetter) !== 0,
     hazard: 'HAZ-44',
     rule: 'BRK-40',
-    text: ({ queue }) =>
-      `${capitalise(queue)} received messages in the order they were dead-lettered, not the order they were published`,
   },
 ];
 
@@ -230,7 +208,6 @@ const ofQuorum: ReorderingCauses = [
     at: dateRequeue,
     hazard: 'HAZ-43',
     rule: 'QQ-23',
-    text: ({ queue }) => `Rejected messages were requeued at the back of ${queue}`,
   },
   {
     ...shared.late_by_return,
@@ -264,13 +241,13 @@ const ofStream: ReorderingCauses = [
 ];
 
 export function findDisorderCause(message: ReorderedCase): Cause {
-  const { queue, from, laterFrom, history, words } = message;
+  const { queue, from, laterFrom, history, dialect } = message;
   const rows = { classic: ofClassic, quorum: ofQuorum, stream: ofStream }[queue.type];
   return lookUpCause(rows, {
     outcome: 'reordered',
     message,
     history,
-    names: { node: from, queue: queue.name, other: laterFrom, words },
+    names: { node: from, queue: queue.name, other: laterFrom, dialect },
     moment: now(message),
     otherwise: shared.late,
   });

@@ -7,7 +7,7 @@ import {
   createCause,
   type Cause,
   type CauseRow,
-  type CauseWords,
+  type CauseTraits,
   lookUpCause,
   indexByKind,
 } from './cause.ts';
@@ -17,11 +17,10 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { Followed } from '../../facts/messages/stays.ts';
-import { capitalise, list } from '../../../output/words/phrases.ts';
 import type { ProtocolName } from '../../../../model/world/records/protocols.ts';
-import { chooseVocabulary } from '../../../output/words/vocabulary.ts';
 import { addProtocolRows } from './repeated-in-protocols.ts';
 import { requestRefused } from '../../../../model/world/records/cluster.ts';
+import { findDialect } from '../../result/dialects.ts';
 
 export interface RepeatedCase {
   readonly id: number;
@@ -45,42 +44,31 @@ export interface RepeatedCase {
   readonly endUs: number;
 }
 
-/** Words for causes that no row has, or several. */
-const words = indexByKind({
+/** Causes that no row has, or several. */
+const traits = indexByKind({
   handed_out_again: {
     identity: ['node', 'queue'],
     hazard: 'unexplained',
-    text: ({ queue, node }) => `The leader of ${queue} on ${node} redelivered messages`,
   },
   consumer_moved: {
     identity: ['client', 'queue', 'source'],
     hazard: 'HAZ-30',
     rule: 'BRK-36',
-    text: ({ client, source, queue }) =>
-      `Consumer "${client}" moved to another cluster before its acknowledgements reached ${source}, so the messages followed it to ${queue}`,
   },
   published_again_elsewhere: {
     identity: ['client', 'queue', 'source'],
     hazard: 'HAZ-32',
     rule: 'CLI-19',
-    text: ({ client, source, queue, words }) =>
-      `A publisher got no ${words.confirms} from ${source} and republished the messages to ${queue}, so consumer "${client}" received both copies`,
   },
   published_again: {
     identity: ['queue'],
     hazard: 'HAZ-32',
     rule: 'CLI-19',
-    text: ({ queue, words }) =>
-      `${capitalise(queue)} delivered further copies of messages that a publisher had republished for lack of ${words.aConfirm}`,
   },
   refused_with_requeue: {
     identity: ['queue', 'refusedBy'],
     chain: { follows: 'rejections' },
     hazard: 'HAZ-34',
-    text: ({ queue, refusedBy }) =>
-      refusedBy === ''
-        ? `A consumer of ${queue} rejected messages and requeued them`
-        : `Queue "${refusedBy}" did not accept a service's output, so the service requeued its input in ${queue}`,
     covers: 'requeue',
   },
   dead_letter_returned: {
@@ -88,31 +76,25 @@ const words = indexByKind({
     chain: { follows: 'rejections' },
     hazard: 'HAZ-34',
     rule: 'BRK-40',
-    text: ({ queue }) => `Messages were dead-lettered back into ${queue}, which had already held them`,
   },
   channel_lost: {
     identity: ['node', 'queue'],
     chain: { follows: 'channel_loss', dependsOn: 'prefetch' },
     hazard: 'HAZ-30',
-    text: ({ node, queue, consumerWords }) =>
-      `A consumer of ${queue} lost its ${consumerWords.channel}, so ${node} requeued its unacknowledged messages`,
   },
   took_over: {
     identity: ['node', 'queue'],
     chain: { dependsOn: 'prefetch' },
     hazard: 'HAZ-31',
     rule: 'MIR-33',
-    text: ({ node, queue }) =>
-      `${node} became the leader of ${queue} and redelivered messages for which it had no acknowledgement`,
     covers: 'promotion',
   },
 });
 
-const publishedAfterTimeout: CauseWords = {
-  ...words.published_again,
+const publishedAfterTimeout: CauseTraits = {
+  ...traits.published_again,
   chain: { dependsOn: 'confirm_timeout' },
-  text: ({ queue }) =>
-    `${capitalise(queue)} delivered further copies of messages that a publisher had republished after its confirm timeout`,
+  variant: 'published_after_timeout',
 };
 
 type DuplicateCauses = readonly CauseRow<RepeatedCase>[];
@@ -206,8 +188,6 @@ const delayReplayed: CauseRow<RepeatedCase> = {
   at: (message) => getBasis(message)!,
   hazard: 'D-HAZ-3',
   rule: 'DM-5',
-  text: ({ queue }) =>
-    `The delayed message plugin had not yet recorded on disk that it had routed these messages, so it sent them to ${queue} again after the boot`,
 };
 /** Rows for messages that a queue or the delayed message plugin sent again, to a classic queue or a quorum queue. */
 const sentAgain: DuplicateCauses = [
@@ -218,8 +198,6 @@ const sentAgain: DuplicateCauses = [
     when: putBackBy('QQ-47'),
     hazard: 'HAZ4-Q-59',
     rule: 'QQ-47',
-    text: ({ source, queue }) =>
-      `${capitalise(source)} replayed the last seconds of its log, and dead-lettered the same messages to ${queue} again`,
   },
   {
     kind: 'dead_letter_sent_again',
@@ -227,8 +205,6 @@ const sentAgain: DuplicateCauses = [
     when: (message) => getBasis(message)?.kind === 'sent_again',
     hazard: 'HAZ-36',
     rule: 'QQ-25',
-    text: ({ source, queue }) =>
-      `${capitalise(source)} got no confirm for the messages it had dead-lettered to ${queue}, so it sent them again`,
   },
 ];
 /** Rows for messages that a link forwarded twice, unless their publisher had sent them twice. */
@@ -243,8 +219,6 @@ const forwardedAgain: DuplicateCauses = [
       getBasis(message) === null,
     at: ({ forwarded }) => forwarded!,
     hazard: 'HAZ-36',
-    text: ({ link, source, queue }) =>
-      `${capitalise(link)} got messages from ${source} again, and forwarded them to ${queue} again`,
   },
 ];
 /** The last row of a table: a link brought the message once, nothing was put back, and its publisher sent it once. */
@@ -255,8 +229,6 @@ const joinedByLink: CauseRow<RepeatedCase> = {
   at: ({ forwarded }) => ({ timeUs: forwarded!.timeUs, because: 0 }),
   hazard: 'HAZ-100',
   rule: 'BRK-53',
-  text: ({ link, source, queue }) =>
-    `${capitalise(link)} forwarded messages from ${source} to ${queue}, which also got them by another route`,
 };
 const refusedElsewhere: DuplicateCauses = [
   {
@@ -266,8 +238,6 @@ const refusedElsewhere: DuplicateCauses = [
     at: dateRepublish,
     hazard: 'HAZ-69',
     rule: 'MIR-30',
-    text: ({ queue, target }) =>
-      `Messages ${target === '' ? 'for several queues' : `that queue "${target}" had not accepted`} were nacked and republished, so ${queue} delivered further copies`,
   },
 ];
 /** Rows for consumers whose channel or connection the broker ended, because it timed out. */
@@ -279,8 +249,6 @@ const givenUpByBroker: DuplicateCauses = [
     when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message)?.rule === 'BRK-35',
     hazard: 'HAZ-38',
     rule: 'BRK-35',
-    text: ({ other, queue, consumerWords }) =>
-      `A consumer of ${queue} did not acknowledge its deliveries within consumer_timeout, so ${other} closed the ${consumerWords.channel} and the messages were redelivered`,
     covers: 'consumer_timeout',
   },
   {
@@ -290,8 +258,6 @@ const givenUpByBroker: DuplicateCauses = [
     when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message) !== null,
     hazard: 'HAZ-38',
     rule: (message) => findGivenUp(message)!.rule,
-    text: ({ other, queue }) =>
-      `${other} considered a consumer of ${queue} dead, so its unacknowledged messages were requeued`,
   },
 ];
 const ackedOnNewChannel: DuplicateCauses = [
@@ -301,14 +267,12 @@ const ackedOnNewChannel: DuplicateCauses = [
     chain: { follows: 'channel_loss' },
     when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && followsStaleAnswer(message),
     hazard: 'HAZ-30',
-    text: ({ queue }) =>
-      `A consumer of ${queue} used the delivery tags of a closed channel on its new one, so the broker closed that too and requeued its messages`,
   },
 ];
 const publishedAgain: DuplicateCauses = [
   { ...publishedAfterTimeout, when: timedOut, at: dateRepublish },
   {
-    ...words.published_again,
+    ...traits.published_again,
     when: republished,
     at: dateRepublish,
   },
@@ -318,14 +282,14 @@ const ofClassic: DuplicateCauses = [
   ...sentAgain,
   ...forwardedAgain,
   {
-    ...words.refused_with_requeue,
+    ...traits.refused_with_requeue,
     when: putBackBy('BRK-32', 'BRK-31'),
     at: dateRejection,
     rule: 'BRK-32',
   },
   ...refusedElsewhere,
   {
-    ...words.dead_letter_returned,
+    ...traits.dead_letter_returned,
     when: (message) => cameBack(message) && arrivedAgain(message),
     at: dateRedelivery,
   },
@@ -339,8 +303,6 @@ const ofClassic: DuplicateCauses = [
     at: dateRedelivery,
     hazard: 'HAZ-37',
     rule: 'MIR-38',
-    text: ({ node, queue }) =>
-      `${node} became the leader of ${queue} without knowing that these messages had already been consumed`,
     covers: 'promotion',
   },
   {
@@ -349,7 +311,7 @@ const ofClassic: DuplicateCauses = [
     at: dateRepublish,
   },
   {
-    ...words.published_again,
+    ...traits.published_again,
     when: (message) => republished(message) && arrivedAgain(message),
     at: dateRepublish,
   },
@@ -360,7 +322,6 @@ const ofClassic: DuplicateCauses = [
     at: dateSplitLeadership,
     hazard: 'HAZ-12',
     rule: 'MIR-48',
-    text: ({ holders, queue }) => `${list(holders)} both led ${queue}, and each delivered these messages`,
   },
   {
     kind: 'acked_on_paused',
@@ -369,24 +330,20 @@ const ofClassic: DuplicateCauses = [
     at: datePause,
     hazard: 'HAZ-14',
     rule: 'MIR-41',
-    text: ({ other, node, queue }) =>
-      `${node} had no acknowledgement for messages of ${queue} that ${other} had delivered before it paused, and redelivered them`,
   },
   {
-    ...words.took_over,
+    ...traits.took_over,
     when: (message) => otherLeader(message) || putBackBy('MIR-33', 'MIR-34', 'MIR-41')(message),
   },
   ...givenUpByBroker,
   ...ackedOnNewChannel,
   {
-    ...words.channel_lost,
+    ...traits.channel_lost,
     kind: 'consumer_unreachable',
     identity: ['node', 'other', 'queue'],
     when: (message) => findUnreachableHost(message) !== undefined,
-    text: ({ node, other, queue }) =>
-      `${node} lost contact with a consumer of ${queue} on ${other}, and requeued its unacknowledged messages`,
   },
-  { ...words.channel_lost, when: putBackBy('MIR-40', 'BRK-36') },
+  { ...traits.channel_lost, when: putBackBy('MIR-40', 'BRK-36') },
   {
     kind: 'recovered',
     identity: ['node', 'queue'],
@@ -394,11 +351,9 @@ const ofClassic: DuplicateCauses = [
     at: dateRedelivery,
     hazard: 'HAZ-33',
     rule: 'BRK-26',
-    text: ({ node, queue }) =>
-      `${node} had recovered ${queue} from disk without acknowledgements for these messages, and redelivered them`,
   },
   {
-    ...words.took_over,
+    ...traits.took_over,
     when: (message) => hadState(message, Again.promoted),
     at: dateRedelivery,
   },
@@ -410,7 +365,7 @@ const ofQuorum: DuplicateCauses = [
   ...sentAgain,
   ...forwardedAgain,
   {
-    ...words.refused_with_requeue,
+    ...traits.refused_with_requeue,
     when: putBackBy('QQ-22', 'QQ-23', 'Q4-26'),
     at: dateRejection,
   },
@@ -420,8 +375,6 @@ const ofQuorum: DuplicateCauses = [
     chain: { dependsOn: 'prefetch' },
     when: putBackBy('QQ-20', 'Q4-32'),
     hazard: 'HAZ-35',
-    text: ({ queue }) =>
-      `${capitalise(queue)} lost contact with a consumer's node and requeued that consumer's unacknowledged messages`,
   },
   {
     kind: 'held_too_long',
@@ -430,8 +383,6 @@ const ofQuorum: DuplicateCauses = [
     when: putBackBy('Q4-30'),
     hazard: 'HAZ-38',
     rule: 'Q4-30',
-    text: ({ queue }) =>
-      `A consumer of ${queue} did not acknowledge its deliveries within the consumer timeout, so they were requeued`,
   },
   ...givenUpByBroker,
   ...ackedOnNewChannel,
@@ -442,11 +393,9 @@ const ofQuorum: DuplicateCauses = [
     when: putBackBy('BRK-36'),
     hazard: 'HAZ-30',
     rule: 'BRK-36',
-    text: ({ queue, consumerWords }) =>
-      `A consumer of ${queue} lost its ${consumerWords.channel}, so its unacknowledged messages were requeued`,
   },
   {
-    ...words.dead_letter_returned,
+    ...traits.dead_letter_returned,
     when: cameBack,
   },
   ...refusedElsewhere,
@@ -458,8 +407,6 @@ const ofQuorum: DuplicateCauses = [
     at: ({ queue }) => ({ timeUs: queue.formerBackUs!, because: queue.deletions.at(-1)?.number ?? 0 }),
     hazard: 'HAZ4-Q-1',
     rule: 'Q4-40',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was declared anew, but a member of the former queue replayed its log into it, including messages that had been consumed`,
   },
   joinedByLink,
 ];
@@ -475,12 +422,10 @@ const ofStream: DuplicateCauses = [
     at: dateRedelivery,
     hazard: 'HAZ4-Q-26',
     rule: 'S4-11',
-    text: ({ client, queue, offset }) =>
-      `Consumer "${client}" resubscribed to ${queue} at offset ${offset} and received the same messages again`,
   },
   ...forwardedAgain,
   {
-    ...words.dead_letter_returned,
+    ...traits.dead_letter_returned,
     when: cameBack,
   },
   ...refusedElsewhere,
@@ -497,8 +442,6 @@ const ofStream: DuplicateCauses = [
     at: (message) => findRenumbering(message)!,
     hazard: 'HAZ4-Q-57',
     rule: 'S4-26',
-    text: ({ queue }) =>
-      `Before RabbitMQ 4.0, a channel that also publishes elsewhere resends to a new leader with sequence numbers that are too high, so ${queue} stored messages that it already had`,
   },
 ];
 
@@ -527,10 +470,10 @@ export function findRepeatCause(message: RepeatedCase): Cause {
         (back && queue.failedAttempts.findLast(({ timeUs }) => timeUs <= back.timeUs)?.refusedBy) ?? '',
       client: again?.consumer ?? '',
       offset: again?.offset ?? '',
-      words: chooseVocabulary([message.publisherProtocol]),
+      dialect: findDialect([message.publisherProtocol]),
     },
     moment: dateRequeue(message),
-    otherwise: words.handed_out_again,
+    otherwise: traits.handed_out_again,
   });
 }
 
@@ -553,7 +496,7 @@ export function findMoveCause(
   return createCause(
     history,
     'duplicated',
-    isPublishedAgain ? words.published_again_elsewhere : words.consumer_moved,
+    isPublishedAgain ? traits.published_again_elsewhere : traits.consumer_moved,
     { queue: queue.name, source: former, client },
     { timeUs: move.timeUs, because },
   );

@@ -4,175 +4,138 @@
  */
 import { getCauses } from '../evidence/explanation.ts';
 import { findRecords } from '../evidence/trace.ts';
-import { type Cause, type CauseNames, type CauseWords, createCause, indexByKind } from './cause.ts';
+import { type Cause, type CauseTraits, createCause, indexByKind } from './cause.ts';
 import type { DecisionMoment, OtherFact } from '../../facts/cluster/fact.ts';
 import { findPodCause } from './causes-of-pods.ts';
 import { findCrashCause } from './causes-of-shortages.ts';
 import type { Decision } from '../../facts/messages/decisions.ts';
-import { classicWords } from './lost-in-classic-queues.ts';
-import { quorumWords } from './lost-in-quorum-queues.ts';
-import { streamWords } from './lost-in-streams.ts';
+import { classicTraits } from './lost-in-classic-queues.ts';
+import { quorumTraits } from './lost-in-quorum-queues.ts';
+import { streamTraits } from './lost-in-streams.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
-import { findClientWords } from '../../../output/clauses/client-words.ts';
 import { findQuorumLossUs } from '../../facts/cluster/states.ts';
 import { listLostQuorums, type LostQuorum } from '../../facts/cluster/lost-quorum.ts';
+import type { CauseNames } from '../evidence/cause-names.ts';
+import { findClientDialect } from '../evidence/client-dialects.ts';
 
-const words = indexByKind({
+const traits = indexByKind({
   overtaken_by_retention: {
     identity: ['client', 'queue'],
     hazard: 'HAZ4-Q-8',
     rule: 'S4-15',
-    text: ({ client, queue }) =>
-      `Consumer "${client}" fell behind, and retention deleted the oldest messages in ${queue} before it read them`,
   },
   began_behind: {
     identity: ['offset', 'client', 'queue'],
     hazard: 'HAZ4-Q-26',
     rule: 'S4-10',
-    text: ({ client, queue, offset }) =>
-      `Consumer "${client}" resubscribed to ${queue} at offset ${offset || 'next'}, skipping messages it had not read`,
   },
   no_majority_at_end: {
     identity: ['queue'],
     hazard: 'HAZ-62',
     rule: 'QQ-3',
-    text: ({ queue }) => `${capitalise(queue)} lost quorum: too few of its replicas are available`,
   },
   transfer_pending: {
     identity: ['node', 'queue'],
     hazard: '',
     rule: 'QQ-53',
-    text: ({ node, queue }) => `The leader of ${queue} was still waiting for ${node} to take over`,
   },
   members_too_old: {
     identity: ['queue'],
     hazard: 'U-HAZ-34',
     rule: 'U-36',
-    text: ({ queue }) =>
-      `The nodes that host ${queue} were downgraded. The queue runs a newer state machine version, so none of them can become its leader`,
   },
   erased_and_leader_gone: {
     identity: ['node', 'queue'],
     chain: { condition: 'lost_leader' },
     hazard: 'HAZ-7',
     rule: 'MIR-49',
-    text: ({ node, queue }) =>
-      `${node} started while the leader of ${queue} was down, and discarded its own mirror. The leader is still down`,
   },
   leader_back_in_vain: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-48',
     rule: 'MIR-20',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} has no mirror that it can promote. Its last leader's node, ${node}, is running, but has not restarted the queue`,
   },
   waits_for_old_leader: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-48',
     rule: 'MIR-20',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} has no mirror that it can promote, and its last leader, on ${node}, is unavailable`,
   },
   home_away: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-48',
     rule: 'BRK-14',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} exists only on ${node || 'one node'}, which is still unreachable`,
   },
   home_emptied: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-48',
     rule: 'BRK-14',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} existed only on ${node}, which came back with an empty disk`,
   },
   locked_up: {
     identity: ['node', 'queue'],
     hazard: 'HAZ4-Q-40',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} elected a new leader while ${node} was unreachable, and lost track of the consumers on that node. Their unacknowledged messages are never requeued`,
   },
   left_out: {
     identity: ['node', 'queue'],
     hazard: 'HAZ4-Q-40',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} elected a new leader while ${node} was unreachable, and no longer delivers to the consumers on that node`,
   },
   never_handed_over: {
     identity: ['queue'],
     hazard: 'HAZ4-Q-56',
     rule: 'QQ-23',
-    text: ({ queue }) =>
-      `A higher-priority consumer of ${queue} is waiting to take over, but the active consumer requeued its messages instead of acknowledging them. Before RabbitMQ 4.3, the queue then delivers to neither`,
   },
   awaited_in_vain: {
     identity: ['node', 'queue'],
     hazard: 'HAZ4-Q-56',
     rule: 'Q4-34',
-    text: ({ queue, node }) =>
-      `A higher-priority consumer subscribed to ${queue} while the active consumer, on ${node}, was unreachable. The handover is still waiting for the active consumer's acknowledgements`,
   },
   everybody_late: {
     identity: ['queue'],
     hazard: 'HAZ4-Q-54',
     rule: 'Q4-31',
-    text: ({ queue }) =>
-      `Every consumer of ${queue} exceeded the consumer timeout, and gets no more deliveries until it settles the overdue ones`,
   },
   still_synchronising: {
     identity: ['queue'],
     hazard: 'HAZ-51',
     rule: 'MIR-28',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was still synchronising its mirrors when the run ended, and synchronisation blocks the queue`,
   },
   blocked: {
     identity: ['client'],
     chain: { onlySays: 'alarm' },
     hazard: 'HAZ-55',
     rule: 'BRK-45',
-    text: ({ client }) =>
-      `A resource alarm blocked the connection of "${client}", so the broker never read its messages`,
   },
   unread_at_end: {
     identity: ['queue'],
     chain: { onlySays: 'run_ended' },
     hazard: 'HAZ-48',
     rule: 'BRK-14',
-    text: ({ queue }) =>
-      `${capitalise(queue)} still had these messages when the run ended, but the final drain could not read them`,
   },
   unconfirmed_at_end: {
     identity: ['client'],
     chain: { onlySays: 'run_ended' },
     hazard: 'HAZ-45',
     rule: 'MIR-47',
-    text: ({ client, words }) =>
-      `Publisher "${client}" was still waiting for ${words.confirms} when the run ended`,
   },
   unsent: {
     identity: ['client'],
     chain: { onlySays: 'run_ended' },
     hazard: 'HAZ-45',
     rule: 'MIR-47',
-    text: ({ client }) => `The broker had not yet read the last messages from "${client}" when the run ended`,
   },
 });
 
-const onlyReplicaAway: CauseWords = {
-  ...words.no_majority_at_end,
-  text: ({ queue }) => `${capitalise(queue)} has only one replica, which is unavailable`,
+const onlyReplicaAway: CauseTraits = {
+  ...traits.no_majority_at_end,
+  variant: 'only_replica_away',
 };
 
 /** The cause for a queue that is unavailable at the end, although no record shows why. */
-const unavailableAtEnd: CauseWords = {
-  ...words.unread_at_end,
+const unavailableAtEnd: CauseTraits = {
+  ...traits.unread_at_end,
   hazard: '',
   rule: '',
-  text: ({ queue }) => `No record shows why ${queue} was unavailable when the run ended`,
+  variant: 'unavailable_at_end',
 };
 
 /**
@@ -185,18 +148,18 @@ export function findWaitingCause(
   history: History,
   endUs: number,
 ): Cause {
-  const stuck = (why: CauseWords, at: DecisionMoment, more: Partial<CauseNames> = {}): Cause =>
+  const stuck = (why: CauseTraits, at: DecisionMoment, more: Partial<CauseNames> = {}): Cause =>
     createCause(history, 'stuck', why, { node: queue.leader ?? '', queue: queue.name, ...more }, at);
   const moment = attributeToCrash(dateQueueLoss(queue, history, endUs), history);
   const ofPods = history.pods.all.length === 0 ? null : findPodCause(history, endUs);
   if (ofPods !== null) return ofPods;
-  if (queue.wedged !== null) return stuck(streamWords.writer_never_chosen, queue.wedged);
-  if (queue.brokenSinceUs !== null) return stuck(quorumWords.ignored_by_old_machine, moment);
-  if (queue.outdated.size > 1) return stuck(words.members_too_old, moment);
+  if (queue.wedged !== null) return stuck(streamTraits.writer_never_chosen, queue.wedged);
+  if (queue.brokenSinceUs !== null) return stuck(quorumTraits.ignored_by_old_machine, moment);
+  if (queue.outdated.size > 1) return stuck(traits.members_too_old, moment);
   const transfer = history.waits.list('queue', queue.name).findLast(({ kind }) => kind === 'transfer');
   if (transfer?.untilUs === Infinity && findLastingLoss(queue, history) === null)
     return stuck(
-      words.transfer_pending,
+      traits.transfer_pending,
       { timeUs: transfer.fromUs, because: transfer.record.causes[0]?.number ?? 0 },
       { node: transfer.on },
     );
@@ -205,32 +168,32 @@ export function findWaitingCause(
   if (queue.type === 'quorum' && queue.members.lists.latest?.members.length === 1)
     return stuck(onlyReplicaAway, moment);
   if (queue.type !== 'classic') {
-    const why = { ...words.no_majority_at_end, ...(queue.type === 'stream' && { rule: 'S4-18' }) };
+    const why = { ...traits.no_majority_at_end, ...(queue.type === 'stream' && { rule: 'S4-18' }) };
     const loss = findLastingLoss(queue, history);
     if (loss === null) return stuck(why, moment);
     const cause = stuck(why, attributeToCrash(loss.at, history));
     return { ...cause, causes: [...new Set([...getCauses(cause), ...findRecords(history, ...loss.causes)])] };
   }
   if (erased?.why === 'leader_away') {
-    const cause = stuck(words.erased_and_leader_gone, erased, { node: erased.node });
+    const cause = stuck(traits.erased_and_leader_gone, erased, { node: erased.node });
     return { ...cause, causes: [...getCauses(cause), ...findRecords(history, moment.because)] };
   }
   const { overruled } = history.node(queue.leader ?? '');
   if (overruled !== null) {
     const { timeUs, number, node } = overruled;
-    return stuck(classicWords.metadata_overruled, { timeUs, because: number }, { home: node });
+    return stuck(classicTraits.metadata_overruled, { timeUs, because: number }, { home: node });
   }
   const { mirrored } = queue;
   const home = history.node(queue.leader ?? '');
-  if (!mirrored && home.diskLoss !== null && home.runs) return stuck(words.home_emptied, moment);
+  if (!mirrored && home.diskLoss !== null && home.runs) return stuck(traits.home_emptied, moment);
   const isCutOff = history.peers
     .of(home.name, Number.MAX_VALUE)
     .some(({ number }) => history.behind(number, 'step')?.untilUs === Infinity);
-  if (mirrored && home.runs && !isCutOff) return stuck(words.leader_back_in_vain, moment);
+  if (mirrored && home.runs && !isCutOff) return stuck(traits.leader_back_in_vain, moment);
   // A node that was reset runs outside its former cluster, which still waits for it.
   const isApart = home.wasMovedByCommand || history.peers.of(home.name, Number.MAX_VALUE).length > 0;
   if (home.runs && !isApart) return unexplained();
-  return stuck(mirrored ? words.waits_for_old_leader : words.home_away, moment);
+  return stuck(mirrored ? traits.waits_for_old_leader : traits.home_away, moment);
 }
 
 /** True if the queue ends without a majority, or with one that clients cannot reach in its zone. */
@@ -270,23 +233,23 @@ export function findLockingCause(queue: QueueHistory, locked: Decision, history:
   return createCause(
     history,
     'stuck',
-    locked.rule === 'Q4-34' ? words.awaited_in_vain : words.locked_up,
+    locked.rule === 'Q4-34' ? traits.awaited_in_vain : traits.locked_up,
     names,
     locked,
   );
 }
 
 /** Why a queue gives its messages to nobody, by the rule that keeps the messages from consumers. */
-const starving: Readonly<Record<string, CauseWords>> = {
-  'Q4-31': words.everybody_late,
-  'Q4-34': words.awaited_in_vain,
-  'QQ-23': words.never_handed_over,
+const starving: Readonly<Record<string, CauseTraits>> = {
+  'Q4-31': traits.everybody_late,
+  'Q4-34': traits.awaited_in_vain,
+  'QQ-23': traits.never_handed_over,
 };
 
 /** The cause of messages that a queue does not give to its consumers, although the consumers are there. */
 export function findStarvingCause(queue: QueueHistory, leftOut: OtherFact, history: History): Cause {
   const names = { node: leftOut.node, queue: queue.name };
-  return createCause(history, 'stuck', starving[leftOut.rule] ?? words.left_out, names, leftOut);
+  return createCause(history, 'stuck', starving[leftOut.rule] ?? traits.left_out, names, leftOut);
 }
 
 /**
@@ -298,7 +261,7 @@ export function findGapCause(jump: Decision, queue: string, history: History): C
   return createCause(
     history,
     'missed',
-    jump.rule === 'S4-15' ? words.overtaken_by_retention : words.began_behind,
+    jump.rule === 'S4-15' ? traits.overtaken_by_retention : traits.began_behind,
     names,
     jump,
   );
@@ -311,7 +274,7 @@ export function findResumptionCause(
   at: DecisionMoment,
   history: History,
 ): Cause {
-  const cause = createCause(history, 'missed', words.began_behind, { queue, client }, at);
+  const cause = createCause(history, 'missed', traits.began_behind, { queue, client }, at);
   const cite = (key: string, value = '') => ({ scope: 'workload', subject: client, key, value }) as const;
   return {
     ...cause,
@@ -327,13 +290,13 @@ export function findResumptionCause(
 export function findSynchronisingCause(queue: QueueHistory, history: History, endUs: number): Cause {
   const names = { node: queue.leader ?? '', queue: queue.name };
   const moment = { timeUs: endUs, because: queue.refilled?.number ?? 0 };
-  return createCause(history, 'stuck', words.still_synchronising, names, moment);
+  return createCause(history, 'stuck', traits.still_synchronising, names, moment);
 }
 
 /** The same cause as `unconfirmed_at_end`, for a publisher that may not use confirms. */
-const inFlightAtEnd: CauseWords = {
-  ...words.unconfirmed_at_end,
-  text: ({ client }) => `Messages from publisher "${client}" were still in flight when the run ended`,
+const inFlightAtEnd: CauseTraits = {
+  ...traits.unconfirmed_at_end,
+  variant: 'in_flight_at_end',
 };
 
 /** The cause of messages that the run left undecided. `later` is what became of them during the drain. */
@@ -354,8 +317,8 @@ export function findCauseAtEnd(
   endUs: number,
 ): Cause {
   const blocked = isConfirmed ? null : history.blockedSince(publisher);
-  const unanswered = hasConfirms ? words.unconfirmed_at_end : inFlightAtEnd;
-  const ofPublisher = blocked === null ? unanswered : words.blocked;
+  const unanswered = hasConfirms ? traits.unconfirmed_at_end : inFlightAtEnd;
+  const ofPublisher = blocked === null ? unanswered : traits.blocked;
   const moment = blocked ?? {
     timeUs: endUs,
     because: history.behind(later.decision.because, 'step')?.number ?? 0,
@@ -363,7 +326,7 @@ export function findCauseAtEnd(
   return createCause(
     history,
     'stuck',
-    isConfirmed ? words.unread_at_end : ofPublisher,
+    isConfirmed ? traits.unread_at_end : ofPublisher,
     { queue, client: publisher },
     moment,
   );
@@ -379,7 +342,7 @@ export function findUnsentCause(
   history: History,
   endUs: number,
 ): Cause {
-  const names = { client, words: findClientWords(history, client) };
+  const names = { client, dialect: findClientDialect(history, client) };
   // A client of a node that fell silent goes on sending until its heartbeats are missed.
   const server = history.node(history.getWorkload(client).nodeAt(endUs) ?? '');
   const moment =
@@ -390,7 +353,7 @@ export function findUnsentCause(
   return createCause(
     history,
     'stuck',
-    blocked === null ? words.unsent : words.blocked,
+    blocked === null ? traits.unsent : traits.blocked,
     names,
     blocked ?? moment,
   );

@@ -12,7 +12,7 @@ import { DelegateOvertaking } from '../../facts/messages/delegate-overtaking.ts'
 import type { History } from '../../facts/cluster/history.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
-import { findClientWords } from '../../../output/clauses/client-words.ts';
+import { findClientDialect } from '../evidence/client-dialects.ts';
 
 const OPEN_MAX = 100_000;
 
@@ -57,7 +57,7 @@ export class Disorder {
       ),
       severalConsumers: copies.severalConsumers,
       overtakenByReconnection: sequence <= (publisher.connectionsLost.at(-1)?.highest ?? -1),
-      words: findClientWords(this.history, publisher.name),
+      dialect: findClientDialect(this.history, publisher.name),
       queue: this.history.queue(queue.name),
       history: this.history,
     });

@@ -20,7 +20,6 @@ import {
   gone,
   UNFLUSHED,
 } from './lost-case.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
 
 /** A link does not notice that its destination queue is down. Otherwise the messages went with its connection. */
 const atLossBehindLink = ({ decision, history }: LostCase): DecisionMoment => {
@@ -50,7 +49,6 @@ export const beforeQueues: LossCauseRows = [
     when: ({ queue }) => queue?.name === DIRECT_REPLY_TO,
     hazard: 'HAZ4-Q-10',
     rule: 'B4-12',
-    text: () => 'These replies never reached their caller, and Direct Reply-To does not queue them',
   },
   {
     kind: 'routed_nowhere_by_link',
@@ -58,7 +56,6 @@ export const beforeQueues: LossCauseRows = [
     when: all(endedAs('forwarded'), ({ idFlags }) => (idFlags & IdFlag.unroutable) !== 0),
     hazard: 'HAZ-1',
     rule: 'BRK-10',
-    text: ({ link }) => `${capitalise(link)} published messages to an exchange that routes them to no queue`,
   },
   {
     kind: 'too_large_for_link',
@@ -66,8 +63,6 @@ export const beforeQueues: LossCauseRows = [
     when: all(endedAs('forwarded'), cites('V44-3')),
     hazard: '',
     rule: 'V44-3',
-    text: ({ link }) =>
-      `${capitalise(link)} dropped messages that exceeded the max_message_size of its destination`,
   },
   {
     kind: 'sent_by_link',
@@ -76,8 +71,6 @@ export const beforeQueues: LossCauseRows = [
     at: atLossBehindLink,
     hazard: 'HAZ-67',
     rule: citedOr(''),
-    text: ({ link, ackMode }) =>
-      `${capitalise(link)} acknowledged messages to their source (${ackMode}), but they never reached the destination`,
   },
   {
     kind: 'unsafe_behind_link',
@@ -89,8 +82,6 @@ export const beforeQueues: LossCauseRows = [
     ),
     hazard: 'HAZ-67',
     rule: ({ forwarded }) => forwarded!.rule!,
-    text: ({ queue, link, ackMode }) =>
-      `${capitalise(link)} acknowledged messages before ${queue} had stored them safely (${ackMode}). They were lost when the queue's node went down`,
   },
   {
     kind: 'taken_by_link',
@@ -98,8 +89,6 @@ export const beforeQueues: LossCauseRows = [
     when: (message) => autoAcked(message) && (message.queue?.unacknowledgedLink ?? null) !== null,
     hazard: 'HAZ-67',
     rule: ({ queue }) => queue!.unacknowledgedLink!.rule,
-    text: ({ queue, link }) =>
-      `${capitalise(link)} consumed messages from ${queue} without acknowledgements and never republished them`,
   },
 ];
 
@@ -111,8 +100,6 @@ export const asDeadLetters: LossCauseRows = [
     when: all(endedAs('dead_lettered'), ({ idFlags }) => (idFlags & IdFlag.circled) !== 0),
     hazard: 'HAZ-74',
     rule: 'BRK-40',
-    text: ({ queue }) =>
-      `Messages dead-lettered from ${queue} would have returned to a queue that they had been in. The broker drops messages in such a cycle unless a consumer has rejected them`,
   },
   {
     kind: 'dead_letter_unrouted',
@@ -120,10 +107,6 @@ export const asDeadLetters: LossCauseRows = [
     when: endedAs('dead_lettered', 'letter_unrouted'),
     hazard: 'HAZ-27',
     rule: (message) => (isQuorum(message) && !cites('QQ-25')(message) ? 'QQ-16' : message.decision!.rule!),
-    text: ({ queue, missingRoute }) =>
-      missingRoute === ''
-        ? `Messages dead-lettered from ${queue} are not routed to any queue`
-        : `${missingRoute}, so messages dead-lettered from ${queue} were dropped`,
     covers: 'target_deletion',
   },
 ];
@@ -136,8 +119,6 @@ export const asUnstoredLetters: LossCauseRows = [
     when: all(isDeadLetter, endedAs('refused')),
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was at its length limit and rejected the messages dead-lettered to it`,
   },
   {
     kind: 'dead_letter_home_out_of_reach',
@@ -150,7 +131,6 @@ export const asUnstoredLetters: LossCauseRows = [
     at: whenUnreachable,
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue, node, home }) => `Messages that ${node} dead-lettered never reached ${queue} on ${home}`,
   },
   {
     kind: 'dead_letter_never_arrived',
@@ -159,6 +139,5 @@ export const asUnstoredLetters: LossCauseRows = [
     at: whenUnreachable,
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue }) => `Messages dead-lettered to ${queue} never arrived`,
   },
 ];

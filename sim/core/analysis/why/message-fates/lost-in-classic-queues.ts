@@ -1,8 +1,7 @@
 /** Causes of losses in classic queues, mirrored or not. */
 import { syncCrashed } from '../../../../model/world/records/cluster.ts';
 import type { LeaderLost, Leadership, DecisionMoment, QueueGone } from '../../facts/cluster/fact.ts';
-import { capitalise, list, chooseVerb } from '../../../output/words/phrases.ts';
-import { type CauseNames, type CauseRow, indexByKind } from './cause.ts';
+import { type CauseRow, indexByKind } from './cause.ts';
 import {
   all,
   atEnd,
@@ -68,25 +67,21 @@ function atRefusedPromotion(message: LostCase): DecisionMoment {
   return gone(outage?.gone ?? null) ?? atEnd(message);
 }
 
-/** Words for causes that several rows have, here or in other tables. */
-export const classicWords = indexByKind({
+/** Causes that several rows have, here or in other tables. */
+export const classicTraits = indexByKind({
   expired_with_queue: {
     identity: ['queue'],
     chain: { follows: 'absence' },
     hazard: 'HAZ-24',
-    text: ({ queue }) => `${capitalise(queue)} went unused and expired, along with the messages in it`,
   },
   unused_queue_deleted: {
     identity: ['queue'],
     hazard: 'HAZ-24',
-    text: ({ queue }) => `${capitalise(queue)} is auto-delete, so it was deleted when its last consumer left`,
   },
   metadata_overruled: {
     identity: ['home', 'queue'],
     hazard: 'HAZ4-15',
     rule: 'K-19',
-    text: ({ queue, home }) =>
-      `${home} was forced to form a single-node cluster. When its former peers started, it lost the definition of ${queue}`,
   },
 });
 
@@ -97,8 +92,6 @@ const promotedWhileEmptied: CauseRow<LostCase> = {
   at: atSuccession,
   hazard: 'HAZ-6',
   rule: 'MIR-29',
-  text: ({ queue, leader }) =>
-    `${leader} became the leader of ${queue} before its mirror had finished resynchronising`,
   covers: 'promotion',
 };
 
@@ -111,8 +104,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(inOutage('stopped'), cites('U-41')),
     hazard: 'U-HAZ-38',
     rule: 'U-41',
-    text: ({ node, queue }) =>
-      `${node} still hosted mirrors when it shut down. After the upgrade, the storage conversion left ${queue} empty`,
   },
   {
     kind: 'lost_in_conversion',
@@ -120,8 +111,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, cites('U-41')),
     hazard: 'U-HAZ-37',
     rule: 'U-41',
-    text: ({ node, queue }) =>
-      `${node} was not shut down gracefully. After the upgrade, the storage conversion left ${queue} empty`,
   },
   {
     kind: 'deleted_while_away',
@@ -131,8 +120,6 @@ export const inClassicQueues: LossCauseRows = [
     at: (message) => gone(deletedWhileAway(message)!)!,
     hazard: 'HAZ4-12',
     rule: 'C4-13',
-    text: ({ queue, home }) =>
-      `${capitalise(queue)} was deleted while its only node, ${home}, was unavailable`,
     covers: 'deletion',
   },
   {
@@ -142,12 +129,10 @@ export const inClassicQueues: LossCauseRows = [
     at: ({ history, decision }) => history.behind(decision!.because, 'replica_ended')!,
     hazard: 'HAZ4-11',
     rule: 'C4-14',
-    text: ({ queue, node, words }) =>
-      `${capitalise(queue)} still exists in the cluster's metadata but has no running process, so ${node} ${words.nacked} new messages`,
   },
   // Partitions.
   {
-    ...classicWords.metadata_overruled,
+    ...classicTraits.metadata_overruled,
     when: all(
       lostBy('queue_unknown'),
       ({ history, decision }) => history.node(decision!.node).overruled !== null,
@@ -166,8 +151,6 @@ export const inClassicQueues: LossCauseRows = [
     at: (message) => gone(findRivalDeletion(message)!)!,
     hazard: 'HAZ-99',
     rule: 'MIR-61',
-    text: ({ queue }) =>
-      `The new leader of ${queue} deleted it on a late synchronisation request from the old leader`,
     covers: 'deletion',
   },
   {
@@ -177,8 +160,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-19',
     rule: (message) => (cites('MIR-51')(message) ? 'MIR-51' : 'MIR-25'),
-    text: ({ queue, leader }) =>
-      `The leader of ${queue} was moved to ${leader}, whose mirror was not yet synchronised`,
   },
   {
     kind: 'moved_to_nobody',
@@ -186,8 +167,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, cites('MIR-51'), ({ successor }) => successor === null),
     hazard: 'HAZ-19',
     rule: 'MIR-51',
-    text: ({ queue, node }) =>
-      `The leader of ${queue} on ${node} was stopped to move the queue, but no mirror could be promoted`,
   },
   {
     ...promotedWhileEmptied,
@@ -204,8 +183,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-5',
     rule: 'MIR-21',
-    text: ({ queue, leader, synchronised }) =>
-      `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised)}`,
     covers: 'promotion',
   },
   {
@@ -216,8 +193,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-4',
     rule: 'MIR-17',
-    text: ({ queue, leader, synchronised }) =>
-      `${leader} became the leader of ${queue} with an unsynchronised mirror${describeDespite(synchronised)}`,
     covers: 'promotion',
   },
   {
@@ -228,7 +203,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-3',
     rule: 'MIR-18',
-    text: ({ queue, leader }) => `${leader} became the leader of ${queue} with an unsynchronised mirror`,
     covers: 'promotion',
   },
   {
@@ -237,8 +211,6 @@ export const inClassicQueues: LossCauseRows = [
     when: lostBy('purged_for_sync', 'sync_interrupted'),
     hazard: 'HAZ-6',
     rule: 'MIR-29',
-    text: ({ node, queue }) =>
-      `${node} had cleared its mirror of ${queue} for a synchronisation that never completed`,
   },
   {
     kind: 'booted_without_leader',
@@ -247,8 +219,6 @@ export const inClassicQueues: LossCauseRows = [
     when: lostBy('leader_away'),
     hazard: 'HAZ-7',
     rule: 'MIR-49',
-    text: ({ node, queue }) =>
-      `${node} started while the leader of ${queue} was down, and discarded its own mirror`,
   },
   {
     kind: 'outdated',
@@ -257,8 +227,6 @@ export const inClassicQueues: LossCauseRows = [
       ((wasReplaced(message) || steppedDown(message)) && wasSplit(message)) || yieldedToRival(message),
     hazard: 'HAZ-9',
     rule: 'CLU-11',
-    text: ({ node, queue }) =>
-      `The split-brain of ${queue} ended in favour of the other leader, so ${node} replaced its copy, discarding the messages that only its side had`,
   },
   {
     kind: 'became_empty_mirror',
@@ -266,8 +234,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, cites('MIR-23')),
     hazard: 'HAZ-3',
     rule: 'MIR-23',
-    text: ({ node, queue, leader }) =>
-      `${leader} was leading ${queue} without these messages, and ${node} discarded its own copy to become a mirror`,
   },
   {
     kind: 'promotion_refused',
@@ -275,8 +241,6 @@ export const inClassicQueues: LossCauseRows = [
     when: lostBy('promotion_refused'),
     hazard: 'HAZ-2',
     rule: 'MIR-17',
-    text: ({ node, queue }) =>
-      `The mirror of ${queue} on ${node} was not eligible for promotion and was discarded`,
   },
   {
     kind: 'other_side',
@@ -286,8 +250,6 @@ export const inClassicQueues: LossCauseRows = [
     at: (message) => message.successor ?? partedBy(message) ?? atEnd(message),
     hazard: 'HAZ-10',
     rule: 'MIR-48',
-    text: ({ holders, queue }) =>
-      `${list(holders)} ${chooseVerb(holders, 'holds', 'hold')} a separate copy of ${queue}, which clients can no longer reach`,
   },
   // The state of the message or the queue: transient, not flushed, deleted.
   {
@@ -296,8 +258,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(isDeadLetter, destroyed, cites('MIR-50')),
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ queue }) =>
-      `The process of ${queue} had not yet written the newly dead-lettered messages to disk`,
   },
   {
     kind: 'dead_letter_unflushed',
@@ -305,8 +265,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(isDeadLetter, destroyed, UNFLUSHED),
     hazard: 'HAZ-27',
     rule: 'BRK-40',
-    text: ({ node, queue }) =>
-      `${node} had not yet written the newly dead-lettered messages in ${queue} to disk`,
   },
   {
     kind: 'transient_queue_deleted',
@@ -315,7 +273,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atRefusedPromotion,
     hazard: 'HAZ-25',
     rule: 'BRK-15',
-    text: ({ queue }) => `${capitalise(queue)} is not durable, so its messages ended with it`,
   },
   {
     kind: 'exclusive_queue_deleted',
@@ -323,15 +280,13 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, cites('BRK-16')),
     hazard: 'HAZ-24',
     rule: 'BRK-16',
-    text: ({ queue }) =>
-      `${capitalise(queue)} is exclusive, so it was deleted when its owner's connection closed`,
   },
   {
-    ...classicWords.expired_with_queue,
+    ...classicTraits.expired_with_queue,
     when: all(lostBy('expired'), cites('BRK-17')),
   },
   {
-    ...classicWords.unused_queue_deleted,
+    ...classicTraits.unused_queue_deleted,
     when: all(destroyed, cites('BRK-17')),
   },
   {
@@ -352,7 +307,6 @@ export const inClassicQueues: LossCauseRows = [
     at: atDeletion,
     hazard: 'HAZ-29',
     rule: citedOr('BRK-52'),
-    text: ({ queue }) => `${capitalise(queue)} was deleted or purged before these messages were processed`,
     covers: 'deletion',
   },
   {
@@ -364,8 +318,6 @@ export const inClassicQueues: LossCauseRows = [
       ({ replica, outage }) => replica !== null && outage === null,
     ),
     hazard: 'HAZ-2',
-    text: ({ node, queue }) =>
-      `Transient messages in ${queue} did not survive the end of its process on ${node}`,
   },
   {
     kind: 'transient',
@@ -373,7 +325,6 @@ export const inClassicQueues: LossCauseRows = [
     chain: { dependsOn: 'persistent' },
     when: all(destroyed, cites('BRK-19', 'BRK-21')),
     hazard: 'HAZ-2',
-    text: ({ node, queue }) => `Transient messages in ${queue} did not survive ${node} going down`,
   },
   {
     kind: 'unflushed',
@@ -381,7 +332,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, not(confirmed), UNFLUSHED),
     hazard: 'HAZ-22',
     rule: (message) => (cites('C4-5', 'BRK-88')(message) ? message.decision!.rule! : 'BRK-23'),
-    text: ({ node, queue }) => `${node} had not yet written the latest messages in ${queue} to disk`,
   },
   {
     kind: 'not_on_disk',
@@ -389,14 +339,12 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, confirmed, cites('C4-5')),
     hazard: 'HAZ4-1',
     rule: 'C4-4',
-    text: describeUnsynced,
   },
   {
     kind: 'not_on_disk',
     identity: ['node', 'queue'],
     when: all(destroyed, confirmed, cites('BRK-88')),
     hazard: 'HAZ-98',
-    text: describeUnsynced,
   },
   {
     kind: 'memory_of_the_last',
@@ -404,7 +352,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, confirmed, UNFLUSHED),
     hazard: 'HAZ-2',
     rule: 'BRK-19',
-    text: ({ node, queue }) => `${node} had not written these messages in ${queue} to disk`,
   },
   {
     kind: 'gone_before_mirrors_knew',
@@ -412,8 +359,6 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, not(confirmed), ({ successor }) => successor !== null),
     hazard: 'HAZ-21',
     rule: 'MIR-53',
-    text: ({ node, queue, leader }) =>
-      `${node} lost its copy of these messages, and ${leader} led ${queue} without them`,
   },
   {
     kind: 'unconfirmed',
@@ -421,16 +366,5 @@ export const inClassicQueues: LossCauseRows = [
     when: all(destroyed, not(confirmed)),
     hazard: 'HAZ-21',
     rule: citedOr('BRK-42'),
-    text: ({ node, queue, words }) =>
-      `${node} lost these messages of ${queue} before they were ${words.confirmed}`,
   },
 ];
-
-function describeUnsynced({ node, queue, words }: CauseNames): string {
-  return `${capitalise(queue)} ${words.confirmed} messages before ${node} had synced them to disk`;
-}
-
-function describeDespite(nodes: readonly string[]): string {
-  if (nodes.length === 0) return '';
-  return `, although ${list(nodes)} ${chooseVerb(nodes, 'was', 'were')} listed as synchronised`;
-}

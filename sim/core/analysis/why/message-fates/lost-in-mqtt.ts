@@ -1,7 +1,6 @@
 /** Causes of losses that follow from MQTT: from its QoS, its sessions and wills, and from MQTT.js. */
 import { IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   atLossOfRecipient,
@@ -19,8 +18,6 @@ import {
   wasStored,
 } from './lost-case.ts';
 import { onTheWay } from './lost-on-the-way.ts';
-
-const ALLOWED = 'QoS 0 allows this loss';
 
 const speaks =
   (...names: readonly string[]): Test =>
@@ -66,7 +63,6 @@ const ofPublishers: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('MQ-16')),
     hazard: '',
     rule: 'MQ-16',
-    text: ({ node }) => `Only ${node} knew the wills of its MQTT clients, so they were never published`,
   },
   {
     kind: 'discarded_without_session',
@@ -76,15 +72,12 @@ const ofPublishers: LossCauseRows = [
     at: (message) => findDiscard(message)!,
     hazard: 'P-HAZ-3',
     rule: 'MJ-4',
-    text: () =>
-      'RabbitMQ keeps no session for a client that only publishes. When CONNACK said so, MQTT.js discarded the messages that had no PUBACK instead of resending them',
   },
   {
     kind: 'mqtt_publish_failed',
     identity: ['node'],
     when: all(endedAs('publish_dropped'), cites('MQ-1', 'MQ-8', 'MQ-23')),
     hazard: '',
-    text: ({ node }) => `${node} dropped these messages, and closed the MQTT connection each time`,
   },
   {
     kind: 'full_without_puback',
@@ -92,8 +85,6 @@ const ofPublishers: LossCauseRows = [
     when: all(speaks('mqtt'), not(hasQos0), endedAs('refused')),
     hazard: 'HAZ-66',
     rule: 'MQ-6',
-    text: ({ queue }) =>
-      `${capitalise(queue)} reached its length limit. MQTT 3.1.1 cannot refuse a message, so the publisher got no PUBACK`,
     covers: 'length_limit',
   },
   {
@@ -102,7 +93,6 @@ const ofPublishers: LossCauseRows = [
     when: all(speaks('mqtt5'), not(hasQos0), endedAs('refused')),
     hazard: 'HAZ-66',
     rule: 'MQ-6',
-    text: ({ queue }) => `${capitalise(queue)} reached its length limit, so their PUBACKs had an error code`,
     covers: 'length_limit',
   },
   {
@@ -111,8 +101,6 @@ const ofPublishers: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('MQ-6')),
     hazard: 'P-HAZ-4',
     rule: 'MQ-6',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} was unavailable. MQTT 3.1.1 cannot refuse a message, so ${node} dropped these and sent no PUBACK`,
   },
   {
     kind: 'puback_with_error',
@@ -120,7 +108,6 @@ const ofPublishers: LossCauseRows = [
     when: all(speaks('mqtt5'), refused, not(confirmed)),
     hazard: 'P-HAZ-4',
     rule: 'MQ-6',
-    text: ({ queue, node }) => `${node} refused messages for ${queue} with an error code in PUBACK`,
   },
 ];
 
@@ -134,8 +121,6 @@ const ofSubscribers: LossCauseRows = [
     at: whenSubscriberWasAway,
     hazard: 'P-HAZ-1',
     rule: 'MQ-14',
-    text: ({ client }) =>
-      `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. Publishers got a successful PUBACK all the same. ${ALLOWED}`,
   },
   {
     kind: 'qos_0_subscriber_away',
@@ -144,8 +129,7 @@ const ofSubscribers: LossCauseRows = [
     at: whenSubscriberWasAway,
     hazard: 'P-HAZ-1',
     rule: 'MQ-14',
-    text: ({ client }) =>
-      `Subscriber "${client}" has a clean session with QoS 0, so nothing stores its messages. ${ALLOWED}`,
+    variant: 'qos_0_subscriber_away_unacknowledged',
   },
   {
     kind: 'qos_0_delivery',
@@ -154,8 +138,6 @@ const ofSubscribers: LossCauseRows = [
     at: atLossOfRecipient,
     hazard: 'P-HAZ-1',
     rule: 'MQ-9',
-    text: ({ client }) =>
-      `Messages for subscriber "${client}" were sent with QoS 0, and its connection ended before it had processed them. ${ALLOWED}`,
   },
   {
     kind: 'session_expired',
@@ -166,7 +148,6 @@ const ofSubscribers: LossCauseRows = [
         (endedAs('unroutable')(message) && findDeletion(message)?.why === 'expired')),
     hazard: 'P-HAZ-6',
     rule: 'MQ-4',
-    text: ({ client }) => `The session of subscriber "${client}" expired with its subscriptions and messages`,
     covers: 'expiry',
   },
   {
@@ -179,8 +160,6 @@ const ofSubscribers: LossCauseRows = [
     at: (message) => (message.decision === null ? whenSubscriberWasAway(message) : message.decision),
     hazard: 'P-HAZ-6',
     rule: 'MQ-3',
-    text: ({ client }) =>
-      `The session of subscriber "${client}" ends with its connection, so nothing kept its messages, as MQTT allows`,
   },
 ];
 
@@ -195,7 +174,7 @@ export const inMqtt: LossCauseRows = [
       identity: ['queue'],
       chain: undefined,
       when: all(hasQos0, row.when),
-      text: ({ queue }) =>
-        `Messages with QoS 0 never reached ${queue}, and the publisher cannot know. ${ALLOWED}`,
+      variant: undefined,
+      narrows: row.variant ?? row.kind,
     })),
 ];

@@ -2,8 +2,6 @@
 import type { OutageKind } from '../../../../model/world/records/cluster.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { findSplit } from '../../facts/cluster/first-causes.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
-import type { CauseNames } from './cause.ts';
 import {
   all,
   atEnd,
@@ -62,8 +60,6 @@ export const inPartitions: LossCauseRows = [
     when: all(lostBy('queue_unknown'), not(wasDeleted)),
     hazard: 'HAZ-11',
     rule: ({ outage }) => (outage?.how === 'autoheal' ? 'PAR-26' : 'CLU-11'),
-    text: ({ node, queue }) =>
-      `${node} adopted its peers' metadata, which did not include ${queue}, and deleted the queue`,
   },
   {
     kind: 'crashed_mirror_restarted',
@@ -72,8 +68,6 @@ export const inPartitions: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-88',
     rule: 'MIR-54',
-    text: ({ queue, leader }) =>
-      `The mirror of ${queue} on ${leader} crashed when a mirror that the old leader had dropped returned, and restarted as an empty leader`,
   },
   {
     kind: 'dropped_mirror_promoted',
@@ -82,8 +76,6 @@ export const inPartitions: LossCauseRows = [
     at: atSuccession,
     hazard: 'HAZ-88',
     rule: 'MIR-54',
-    text: ({ queue, leader, other }) =>
-      `${leader} became the leader of ${queue} with an outdated mirror that the old leader had dropped, after the up-to-date mirror on ${other} crashed`,
     covers: 'promotion',
   },
   {
@@ -92,10 +84,7 @@ export const inPartitions: LossCauseRows = [
     when: all(inOutage('autoheal'), hadRivalLeader),
     hazard: 'HAZ-8',
     rule: 'PAR-26',
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} had a leader on each side of the partition (split-brain). Autoheal then restarted ${node} and discarded its side`,
     after: 'autoheal',
-    rest: describeDiscardedSide,
   },
   {
     kind: 'autoheal',
@@ -104,7 +93,7 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-8',
     rule: 'PAR-26',
     after: 'autoheal',
-    text: describeNotDurable,
+    variant: 'autoheal_transient',
   },
   {
     kind: 'autoheal',
@@ -113,7 +102,7 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-8',
     rule: 'PAR-26',
     after: 'autoheal',
-    text: ({ node, queue }) => `${node} discarded its copy of these messages in ${queue}`,
+    variant: 'autoheal_copy',
   },
   {
     kind: 'paused_transient',
@@ -122,7 +111,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-13',
     rule: 'PAR-9',
     after: 'paused',
-    text: describeNotDurable,
   },
   {
     kind: 'paused_unconfirmed',
@@ -131,8 +119,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-14',
     rule: 'PAR-10',
     after: 'paused',
-    text: ({ node, queue, words }) =>
-      `${node} discarded its copy of ${queue}, which held these ${words.unconfirmed} messages`,
   },
   {
     kind: 'paused_after_releasing',
@@ -141,7 +127,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-70',
     rule: 'NET-11',
     after: 'paused',
-    text: describeDiscardedConfirmed,
   },
   {
     kind: 'paused_after_links_returned',
@@ -150,8 +135,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-89',
     rule: 'PAR-40',
     after: 'paused',
-    text: ({ node, queue, words }) =>
-      `${node} discarded its copy of ${queue}, although it had sent withheld ${words.confirms} when the links returned`,
   },
   {
     kind: 'paused_after_new_channel',
@@ -160,8 +143,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-90',
     rule: 'PAR-41',
     after: 'paused',
-    text: ({ node, queue, words }) =>
-      `${node} discarded its copy of ${queue}, although it had confirmed messages on a new ${words.channel} after losing its peers`,
   },
   {
     kind: 'paused_after_confirming_alone',
@@ -170,7 +151,6 @@ export const inPartitions: LossCauseRows = [
     hazard: 'HAZ-15',
     rule: 'PAR-12',
     after: 'paused',
-    text: describeDiscardedConfirmed,
   },
   {
     kind: 'restarted_after_split',
@@ -183,8 +163,6 @@ export const inPartitions: LossCauseRows = [
     ),
     hazard: 'HAZ-9',
     rule: 'CLU-11',
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} had a leader on each side of the partition (split-brain). ${node} was then restarted and discarded its side`,
   },
   {
     kind: 'woke_up',
@@ -192,19 +170,5 @@ export const inPartitions: LossCauseRows = [
     when: all(inOutage('frozen'), not(promotedUnsynchronised)),
     hazard: 'HAZ-64',
     rule: 'NET-21',
-    text: ({ node, queue }) =>
-      `After it had been unresponsive, ${node} discarded its copy of these messages in ${queue}`,
   },
 ];
-
-function describeDiscardedSide({ node, queue }: CauseNames): string {
-  return `${node} discarded the messages that only its side of ${queue} had`;
-}
-
-function describeDiscardedConfirmed({ node, queue, words }: CauseNames): string {
-  return `${node} discarded its copy of ${queue}, although these messages had been ${words.confirmed}`;
-}
-
-function describeNotDurable({ node, queue }: CauseNames): string {
-  return `${node} discarded messages of ${queue}: only persistent messages in a durable queue survive a stop`;
-}

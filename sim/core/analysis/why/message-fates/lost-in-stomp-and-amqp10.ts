@@ -1,7 +1,6 @@
 /** Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients are those of AMQP 0-9-1. */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { ClientProtocol } from '../../facts/cluster/protocol-history.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   atEnd,
@@ -28,8 +27,6 @@ export const inStompAndAmqp10: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('SP-3', 'A1-15')),
     hazard: 'P-HAZ-9',
     rule: citedOr('SP-3'),
-    text: ({ node, words }) =>
-      `These messages ended with the connection to ${node}, without ${words.aConfirm}, and were not sent again`,
   },
   {
     kind: 'refused_with_connection',
@@ -37,7 +34,7 @@ export const inStompAndAmqp10: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('SP-10')),
     hazard: '',
     rule: 'SP-10',
-    text: ({ node }) => `${node} discarded these oversized messages`,
+    variant: 'oversized_frame',
   },
   {
     kind: 'sent_on_ended_link',
@@ -45,7 +42,6 @@ export const inStompAndAmqp10: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('A1-6', 'A1-8')),
     hazard: 'HAZ-23',
     rule: citedOr('A1-8'),
-    text: ({ node }) => `${node} detached the sender's link, and dropped the messages that were still on it`,
   },
   {
     kind: 'deleted_with_subscription',
@@ -54,7 +50,6 @@ export const inStompAndAmqp10: LossCauseRows = [
     at: (message) => gone(findDeletion(message) ?? null) ?? atEnd(message),
     hazard: '',
     rule: 'SP-11',
-    text: ({ queue }) => `${capitalise(queue)} was deleted with its messages`,
     covers: 'deletion',
   },
   {
@@ -68,8 +63,6 @@ export const inStompAndAmqp10: LossCauseRows = [
     at: atLossOfRecipient,
     hazard: 'HAZ-20',
     rule: 'MIR-42',
-    text: ({ queue, consumerWords }) =>
-      `A consumer of ${queue} ${consumerWords.autoAcks[0]}, so the broker deletes each message as it sends it. The consumer never processed these messages`,
   },
   {
     kind: 'covered_by_later_ack',
@@ -83,7 +76,5 @@ export const inStompAndAmqp10: LossCauseRows = [
     ),
     hazard: 'P-HAZ-10',
     rule: 'SP-4',
-    text: ({ queue }) =>
-      `With ack:client, the ACK of a later message had already removed these messages from ${queue}, and the consumer never finished processing them`,
   },
 ];

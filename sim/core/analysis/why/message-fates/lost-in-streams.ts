@@ -3,7 +3,7 @@
  */
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { indexByKind } from './cause.ts';
-import { quorumWords } from './lost-in-quorum-queues.ts';
+import { quorumTraits } from './lost-in-quorum-queues.ts';
 import {
   all,
   atLastDeletion,
@@ -24,7 +24,6 @@ import {
   wasStored,
   whileLeaderWasLost,
 } from './lost-case.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
 
 const isStream: Test = ({ queue }) => queue?.type === 'stream';
 const hasConfirms: Test = (message) => message.hasConfirms;
@@ -46,14 +45,12 @@ const atWriterLost = (message: LostCase): DecisionMoment => {
   return gone(lost) ?? atLossOfMajority(message);
 };
 
-/** Words for causes that other tables have, too. */
-export const streamWords = indexByKind({
+/** Causes that other tables have, too. */
+export const streamTraits = indexByKind({
   writer_never_chosen: {
     identity: ['queue'],
     hazard: 'HAZ4-Q-53',
     rule: 'S4-20',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was restarted while its last leader was waiting for the other replicas, and has had no leader since`,
   },
 });
 
@@ -65,8 +62,6 @@ export const inStreams: LossCauseRows = [
     when: lostBy('ignored'),
     hazard: 'HAZ-27',
     rule: 'S4-25',
-    text: ({ queue }) =>
-      `Before RabbitMQ 3.12, a stream ignores at-most-once dead letters, so ${queue} never stored these messages`,
   },
   {
     kind: 'sent_to_deleted_stream',
@@ -79,12 +74,10 @@ export const inStreams: LossCauseRows = [
     at: ({ queue }) => queue!.deletedWriterUses[0]!,
     hazard: 'HAZ4-Q-60',
     rule: 'S4-38',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was redeclared before a channel had heard of its deletion, which waits for every replica. The channel kept publishing to the deleted leader`,
     covers: 'deletion',
   },
   {
-    ...quorumWords.deleted_while_published,
+    ...quorumTraits.deleted_while_published,
     when: (message) =>
       isStream(message) &&
       wasDeleted(message) &&
@@ -102,8 +95,6 @@ export const inStreams: LossCauseRows = [
     at: ({ queue }) => queue!.renumberings[0]!,
     hazard: 'HAZ4-Q-57',
     rule: 'S4-26',
-    text: ({ queue }) =>
-      `Before RabbitMQ 4.0, a channel that also publishes elsewhere resends to a new leader with sequence numbers that are too high. The leader of ${queue} then treated the next messages as duplicates and confirmed them without storing them`,
   },
   {
     kind: 'taken_for_repeat',
@@ -112,11 +103,9 @@ export const inStreams: LossCauseRows = [
     at: atWriterLost,
     hazard: 'HAZ4-Q-52',
     rule: 'S4-3',
-    text: ({ queue }) =>
-      `The leader of ${queue} treated these messages as duplicates and confirmed them without storing them`,
   },
   {
-    ...quorumWords.last_member_removed,
+    ...quorumTraits.last_member_removed,
     when: all(isStream, lostBy('removed')),
     rule: 'S4-16',
   },
@@ -126,8 +115,6 @@ export const inStreams: LossCauseRows = [
     when: all(isStream, confirmed, destroyed, cites('S4-2')),
     hazard: 'HAZ4-Q-4',
     rule: 'S4-2',
-    text: ({ queue }) =>
-      `Streams confirm without an fsync, and no node had yet flushed these messages in ${queue} to disk`,
   },
   {
     kind: 'chosen_by_deleted_replica',
@@ -140,8 +127,6 @@ export const inStreams: LossCauseRows = [
     at: ({ queue }) => queue!.chosenByRevived!,
     hazard: 'HAZ4-Q-55',
     rule: 'S4-21',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was restarted while one of its replicas was being deleted. That replica came back and helped elect a leader that did not have every message`,
   },
   {
     kind: 'left_behind',
@@ -150,8 +135,6 @@ export const inStreams: LossCauseRows = [
     at: atWriterLost,
     hazard: 'HAZ4-Q-5',
     rule: 'S4-7',
-    text: ({ queue }) =>
-      `A former leader of ${queue} had not committed these messages, and the new leader carried on without them`,
   },
   {
     kind: 'not_sent_again',
@@ -160,22 +143,20 @@ export const inStreams: LossCauseRows = [
     at: atWriterLost,
     hazard: 'HAZ4-Q-5',
     rule: 'S4-3',
-    text: ({ queue }) =>
-      `${capitalise(queue)} never committed these messages, and they are not resent unless the publisher uses confirms`,
   },
   {
-    ...quorumWords.never_committed,
+    ...quorumTraits.never_committed,
     when: all(neverShared, endedAs('connection_lost')),
     at: whileLeaderWasLost,
     rule: 'S4-2',
   },
   {
-    ...streamWords.writer_never_chosen,
+    ...streamTraits.writer_never_chosen,
     when: all(neverShared, ({ queue }) => queue!.wedged !== null),
     at: ({ queue }) => queue!.wedged!,
   },
   {
-    ...quorumWords.no_majority,
+    ...quorumTraits.no_majority,
     when: all(neverShared, ({ queueIsReadable }) => !queueIsReadable),
     at: atLossOfMajority,
     rule: 'S4-18',
@@ -187,10 +168,9 @@ export const inStreams: LossCauseRows = [
     at: atWriterLost,
     hazard: 'HAZ4-Q-41',
     rule: 'S4-8',
-    text: ({ queue }) => `The current leader of ${queue} never stored these messages`,
   },
   {
-    ...quorumWords.not_on_majority,
+    ...quorumTraits.not_on_majority,
     when: all(isStream, not(confirmed), destroyed, cites('S4-2')),
     rule: 'S4-2',
   },

@@ -2,7 +2,7 @@
 import { closeMissed } from '../../../../model/world/records/messages.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
-import { type CauseNames, indexByKind } from './cause.ts';
+import { indexByKind } from './cause.ts';
 import {
   type LostCase,
   type LossCauseRows,
@@ -25,7 +25,6 @@ import {
   gone,
 } from './lost-case.ts';
 import { asUnroutable } from './lost-unroutable.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
 
 /** The moment of the decision or, if the decision names no cause, at which the queue's leader came to lead. */
 const underLeader = ({ decision, queue }: LostCase): DecisionMoment => {
@@ -114,13 +113,12 @@ const whenConnectionEnded = ({ decision, history, publisher }: LostCase): Decisi
 const isMirrored: Test = ({ queue }) => queue?.mirrored === true;
 const isAlone: Test = ({ queue }) => queue?.type === 'classic' && !queue.mirrored;
 
-/** Words for causes that several rows have. */
-const preventionTexts = indexByKind({
+/** Causes that several rows have. */
+const shared = indexByKind({
   held_up_without_majority: {
     identity: ['node', 'queue'],
     hazard: 'HAZ-62',
     rule: 'QQ-14',
-    text: heldUp,
   },
 });
 
@@ -131,8 +129,6 @@ export const onTheWay: LossCauseRows = [
     when: all(endedAs('refused'), ({ idFlags }) => (idFlags & IdFlag.nacked) === 0),
     hazard: 'HAZ-66',
     rule: 'BRK-41',
-    text: ({ queue, words }) =>
-      `${capitalise(queue)} reached its length limit and rejected new messages without ${words.aNack}`,
     covers: 'length_limit',
   },
   {
@@ -142,8 +138,6 @@ export const onTheWay: LossCauseRows = [
     when: endedAs('refused'),
     hazard: 'HAZ-66',
     rule: 'BRK-41',
-    text: ({ queue, words }) =>
-      `${capitalise(queue)} reached its length limit and ${words.nacked} new messages`,
   },
   {
     kind: 'discarded_by_library',
@@ -151,8 +145,6 @@ export const onTheWay: LossCauseRows = [
     when: all(endedAs('delivery_lost'), cites('CLI-30')),
     hazard: 'HAZ-20',
     rule: 'CLI-30',
-    text: ({ queue }) =>
-      `When a consumer of ${queue} lost its channel, its client library discarded deliveries that were acknowledged but not yet processed`,
   },
   {
     kind: 'auto_acked',
@@ -160,8 +152,6 @@ export const onTheWay: LossCauseRows = [
     when: all(endedAs('delivery_lost'), ({ copyFlags }) => (copyFlags & CopyFlag.acked) !== 0),
     hazard: 'HAZ-20',
     rule: citedOr('MIR-42'),
-    text: ({ queue }) =>
-      `A consumer of ${queue} acknowledged messages before it had processed them, so the broker could not redeliver the interrupted ones`,
   },
   {
     kind: 'auto_acked',
@@ -170,8 +160,7 @@ export const onTheWay: LossCauseRows = [
     at: atLossOfRecipient,
     hazard: 'HAZ-20',
     rule: citedOr('MIR-42'),
-    text: ({ queue }) =>
-      `A consumer of ${queue} uses automatic acknowledgement, so the broker deletes each message as it sends it. The consumer never processed these messages`,
+    variant: 'acked_on_delivery',
   },
   {
     kind: 'skipped_by_flag',
@@ -180,7 +169,6 @@ export const onTheWay: LossCauseRows = [
     at: underLeader,
     hazard: 'HAZ-39',
     rule: 'CLI-20',
-    text: ({ queue }) => `A consumer of ${queue} acknowledged these messages without processing them`,
   },
   {
     kind: 'acked_by_mistake',
@@ -189,8 +177,6 @@ export const onTheWay: LossCauseRows = [
     at: underLeader,
     hazard: 'HAZ-65',
     rule: 'MIR-39',
-    text: ({ queue, node }) =>
-      `Acknowledgements of other deliveries removed these messages from ${queue} on ${node}`,
   },
   ...asUnroutable,
   {
@@ -200,22 +186,18 @@ export const onTheWay: LossCauseRows = [
     at: (message) => ({ timeUs: message.decision!.timeUs, because: findMissedClose(message)!.number }),
     hazard: 'HAZ-23',
     rule: 'CLI-31',
-    text: ({ node }) =>
-      `A publisher did not read that ${node} had closed its channel or connection, and went on sending. Each send returned normally, and ${node} discarded the message`,
   },
   {
     kind: 'channel_closed',
     identity: ['node', 'reply'],
     when: all(endedAs('publish_dropped'), cites('BRK-8'), missedTransientExchange),
     hazard: 'HAZ-25',
-    text: describeClosedChannel,
   },
   {
     kind: 'channel_closed',
     identity: ['node', 'reply'],
     when: all(endedAs('publish_dropped'), cites('BRK-8', 'BRK-47')),
     hazard: 'HAZ-23',
-    text: describeClosedChannel,
   },
   {
     kind: 'uncommitted_transaction',
@@ -223,7 +205,6 @@ export const onTheWay: LossCauseRows = [
     when: all(endedAs('publish_dropped'), cites('BRK-43')),
     hazard: 'HAZ-23',
     rule: 'BRK-43',
-    text: ({ node }) => `A channel on ${node} closed before its transaction was committed`,
   },
   {
     kind: 'blocked_to_the_end',
@@ -236,8 +217,6 @@ export const onTheWay: LossCauseRows = [
     at: ({ blocked }) => blocked!,
     hazard: 'HAZ-55',
     rule: 'BRK-45',
-    text: ({ node }) =>
-      `A resource alarm blocked publishers until the end of the run, so ${node} never read their last messages`,
   },
   {
     kind: 'held_up_by_old_leader',
@@ -246,8 +225,6 @@ export const onTheWay: LossCauseRows = [
     at: (message) => holdingUp(message)!.leaderAskedOnce!,
     hazard: 'HAZ-77',
     rule: 'QQ-30',
-    text: ({ queue, node }) =>
-      `${node} was still waiting for the old leader of ${queue} when the run ended, so it never read its publishers' last messages`,
   },
   {
     kind: 'blocked_after_resend',
@@ -257,8 +234,6 @@ export const onTheWay: LossCauseRows = [
     at: (message) => findRenumbering(message)!,
     hazard: 'HAZ4-Q-57',
     rule: 'S4-26',
-    text: ({ queue, node }) =>
-      `${node} resent messages to the new leader of ${queue} with the wrong sequence numbers. It got no confirms for them, and never read its publishers' last messages`,
   },
   {
     kind: 'forgotten_by_stream',
@@ -271,16 +246,14 @@ export const onTheWay: LossCauseRows = [
     at: (message) => whenPeerLost(message)!,
     hazard: 'HAZ4-Q-41',
     rule: 'S4-8',
-    text: ({ queue, node }) =>
-      `${capitalise(queue)} lost track of its publishers on ${node} when another node went away. ${node} got no more confirms for them, and never read their last messages`,
   },
   {
-    ...preventionTexts.held_up_without_majority,
+    ...shared.held_up_without_majority,
     when: all(heldUpToTheEnd, (message) => holdingUp(message)!.type === 'quorum'),
     at: whenHeldUp,
   },
   {
-    ...preventionTexts.held_up_without_majority,
+    ...shared.held_up_without_majority,
     when: all(heldUpToTheEnd, (message) => holdingUp(message)!.type === 'stream'),
     at: whenHeldUp,
     rule: 'S4-18',
@@ -292,7 +265,6 @@ export const onTheWay: LossCauseRows = [
     at: whenHeldUp,
     hazard: 'HAZ-45',
     rule: 'MIR-47',
-    text: heldUp,
   },
   {
     kind: 'connection_ended',
@@ -302,10 +274,6 @@ export const onTheWay: LossCauseRows = [
     at: whenConnectionEnded,
     hazard: 'HAZ-23',
     rule: citedOr('BRK-37'),
-    text: ({ node, target }) =>
-      target === ''
-        ? `A connection closed, and ${node} dropped the publishes from it that it had not yet processed`
-        : `Queue "${target}" held a connection in flow control until it closed, so ${node} dropped the publishes that it had not yet read`,
   },
   {
     kind: 'queue_went_with_user',
@@ -313,8 +281,6 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, refusedFor('auto_delete', 'expired', 'exclusive_owner_down')),
     hazard: 'HAZ-24',
     rule: 'BRK-16',
-    text: ({ queue, node, words }) =>
-      `${capitalise(queue)} was deleted, and ${node} ${words.nacked} the messages in flight to it`,
     covers: 'deletion',
   },
   {
@@ -323,8 +289,6 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, ({ queue }) => queue?.durable === false, refusedFor('vm_died', 'shutdown')),
     hazard: 'HAZ-25',
     rule: 'MIR-30',
-    text: ({ queue, node, words }) =>
-      `${capitalise(queue)} went down with its node, and ${node} ${words.nacked} the messages in flight to it`,
     covers: 'deletion',
   },
   {
@@ -333,8 +297,6 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isMirrored, hadNoLeader, refusedFor('shutdown')),
     hazard: 'HAZ-48',
     rule: 'MIR-21',
-    text: ({ queue, node, words }) =>
-      `Mirrored ${queue} had no leader, so ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'no_mirror_after_shutdown',
@@ -342,8 +304,7 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isMirrored, refusedFor('shutdown')),
     hazard: 'HAZ-48',
     rule: 'MIR-21',
-    text: ({ queue, node, words }) =>
-      `A replica of mirrored ${queue} went down, and ${node} ${words.nacked} these messages`,
+    variant: 'replica_shut_down',
   },
   {
     kind: 'no_mirror_after_death',
@@ -351,8 +312,6 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isMirrored, hadNoLeader, refusedFor('vm_died', 'not_synchronised')),
     hazard: 'HAZ-48',
     rule: 'MIR-20',
-    text: ({ queue, node, words }) =>
-      `Mirrored ${queue} had no leader, so ${node} ${words.nacked} these messages`,
   },
   {
     kind: 'no_mirror_after_death',
@@ -360,8 +319,7 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isMirrored, refusedFor('vm_died', 'not_synchronised')),
     hazard: 'HAZ-48',
     rule: 'MIR-20',
-    text: ({ queue, node, words }) =>
-      `A replica of mirrored ${queue} went down, and ${node} ${words.nacked} these messages`,
+    variant: 'replica_died',
   },
   {
     kind: 'home_refused',
@@ -370,8 +328,6 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isAlone, ({ idFlags }) => (idFlags & IdFlag.confirmed) !== 0),
     hazard: 'HAZ-48',
     rule: 'MIR-30',
-    text: ({ queue, home, words }) =>
-      `${capitalise(queue)} exists only on ${home}, which was unavailable. Its ${words.nacked} messages were republished, routed without it, and ${words.confirmed}`,
   },
   {
     kind: 'home_refused',
@@ -379,8 +335,7 @@ export const onTheWay: LossCauseRows = [
     when: all(refused, isAlone, refusedFor('vm_died', 'shutdown')),
     hazard: 'HAZ-48',
     rule: 'MIR-30',
-    text: ({ queue, node, home, words }) =>
-      `${capitalise(queue)} exists only on ${home}, which went down, so ${node} ${words.nacked} these messages`,
+    variant: 'home_went_down',
   },
   {
     kind: 'home_out_of_reach',
@@ -392,8 +347,6 @@ export const onTheWay: LossCauseRows = [
     }),
     hazard: 'HAZ-48',
     rule: 'MIR-30',
-    text: ({ queue, node, home, words }) =>
-      `${capitalise(queue)} exists only on ${home}. ${node} could not reach that node and ${words.nacked} these messages`,
   },
   {
     kind: 'process_ended',
@@ -401,8 +354,6 @@ export const onTheWay: LossCauseRows = [
     when: refused,
     hazard: 'HAZ-48',
     rule: 'MIR-30',
-    text: ({ queue, node, words }) =>
-      `${node} lost contact with ${queue}, and ${words.nacked} the messages in flight to it`,
   },
   {
     kind: 'cut_off_from_replicas',
@@ -413,7 +364,6 @@ export const onTheWay: LossCauseRows = [
     hazard: 'HAZ-14',
     rule: 'PAR-11',
     after: 'cut_off',
-    text: ({ queue }) => `New messages for ${queue} never reached the other side of the partition`,
   },
   {
     kind: 'never_reached_home',
@@ -423,7 +373,6 @@ export const onTheWay: LossCauseRows = [
     at: whileHomeWasDown,
     hazard: 'HAZ-21',
     rule: 'MIR-8',
-    text: ({ queue }) => `Messages that were routed to ${queue} never reached it`,
   },
   {
     kind: 'never_reached_replicas',
@@ -432,7 +381,6 @@ export const onTheWay: LossCauseRows = [
     at: whileQueueWasDown,
     hazard: 'HAZ-21',
     rule: 'MIR-8',
-    text: ({ queue }) => `Messages that were routed to ${queue} never reached a replica`,
   },
   {
     kind: 'unread',
@@ -441,7 +389,6 @@ export const onTheWay: LossCauseRows = [
     at: whileNodeWasSilent,
     hazard: 'HAZ-21',
     rule: 'BRK-37',
-    text: ({ node }) => `Messages were still in flight when the connection to ${node} was lost`,
   },
 ];
 
@@ -468,15 +415,7 @@ function findMissedClose({ decision, history, publisher }: LostCase) {
   });
 }
 
-function heldUp({ queue, node }: CauseNames): string {
-  return `${capitalise(queue)} held its publishers in flow control until the end of the run, so ${node} never read their last messages`;
-}
-
 function missedTransientExchange({ history, decision }: LostCase): boolean {
   const loss = history.behind(decision!.because, 'exchange_lost');
   return loss !== null && history.at(loss.because)?.kind === 'outage';
-}
-
-function describeClosedChannel({ node, reply, words }: CauseNames): string {
-  return `${node} closed the publisher's ${words.channel}${reply && ` (${reply})`}, so these messages never reached a queue`;
 }

@@ -1,5 +1,4 @@
 /** Causes of the loss of messages for which routing found no queue. */
-import { capitalise } from '../../../output/words/phrases.ts';
 import {
   all,
   citedOr,
@@ -11,7 +10,6 @@ import {
   type Test,
 } from './lost-case.ts';
 import { indexByKind } from './cause.ts';
-import { missingRouteTexts } from '../../../output/clauses/missing-route.ts';
 import { findRecords, listMainLine } from '../evidence/trace.ts';
 import { linkCleanedUp } from '../../../../model/world/records/links.ts';
 
@@ -79,16 +77,12 @@ export const unnoticedDeletions = indexByKind({
     identity: ['queue'],
     hazard: 'HAZ4-29',
     rule: 'K-40',
-    text: ({ queue }) =>
-      `The non-durable ${queue} had been deleted, because its node did not answer the check that follows each new connection between nodes`,
     covers: 'deletion',
   },
   deleted_by_late_removal: {
     identity: ['queue'],
     hazard: 'HAZ4-28',
     rule: 'K-39',
-    text: ({ queue }) =>
-      `${capitalise(queue)} had been redeclared while a node was still trying to delete the old queue, and that node deleted the new one`,
     covers: 'deletion',
   },
 });
@@ -100,8 +94,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, cites('B4-18')),
     hazard: 'HAZ4-27',
     rule: 'B4-18',
-    text: ({ deletedExchange }) =>
-      `Exchange "${deletedExchange}" was deleted while it was bound to a consistent-hash exchange. Its bucket stayed in the hash ring, so its share of the messages reached no queue`,
   },
   {
     kind: 'deleted_in_partition',
@@ -109,8 +101,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => findDeletionReason(message) === 'node_unreachable'),
     hazard: 'HAZ4-26',
     rule: 'V40-6',
-    text: ({ queue }) =>
-      `The majority deleted the non-durable ${queue} and its bindings while its node was unreachable, so new messages reached no queue`,
   },
   {
     ...unnoticedDeletions.deleted_while_silent,
@@ -126,8 +116,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => findDeletionReason(message) === 'namesake_died'),
     hazard: 'HAZ-71',
     rule: 'BRK-57',
-    text: ({ queue }) =>
-      `${capitalise(queue)} was redeclared while a node was still cleaning up after a failed peer, and the cleanup deleted the new queue too`,
   },
   {
     kind: 'not_imported',
@@ -135,8 +123,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => whenNotImported(message) !== null),
     at: (message) => whenNotImported(message)!,
     hazard: 'HAZ4-20',
-    text: ({ queue }) =>
-      `A definitions import stopped before it created ${queue} or its bindings, so new messages were unroutable`,
   },
   {
     kind: 'queue_went_with_link',
@@ -146,8 +132,6 @@ export const asUnroutable: LossCauseRows = [
       history.links.findLastEnd(history.queue(decision!.queue).link!, decision!.timeUs) ?? decision!,
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue, link }) =>
-      `${capitalise(link)} lost its temporary ${queue}, so ${node} dropped new messages as unroutable`,
   },
   {
     kind: 'queue_deleted_by_link',
@@ -155,8 +139,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, wasDeletedByLink),
     hazard: 'HAZ-91',
     rule: 'BRK-54',
-    text: ({ node, queue }) =>
-      `Without the federation link's ${queue}, ${node} dropped new messages as unroutable`,
     covers: 'deletion',
   },
   {
@@ -165,8 +147,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => findDeletionReason(message) === 'expired'),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} went unused and expired, so ${node} dropped new messages as unroutable`,
     covers: 'expiry',
   },
   {
@@ -175,8 +155,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, isStreamWithoutRecord),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} had gone down and was missing from the metadata, so ${node} dropped new messages as unroutable`,
   },
   {
     kind: 'queue_down_unroutable',
@@ -189,8 +167,6 @@ export const asUnroutable: LossCauseRows = [
     ),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} went down with its node, so ${node} dropped its messages as unroutable`,
   },
   {
     kind: 'queue_gone',
@@ -198,8 +174,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, wentWithNode, missedDurable),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `The node that hosts ${queue} was unreachable, so ${node} had no route to the queue and dropped new messages as unroutable`,
   },
   {
     kind: 'unbound',
@@ -207,8 +181,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => findDeletionReason(message) !== undefined, wasDeclaredAgain),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue, exchange }) =>
-      `${capitalise(queue)} was declared again without its binding to exchange "${exchange}", so ${node} dropped its messages as unroutable`,
   },
   {
     kind: 'transient_unroutable',
@@ -216,8 +188,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, wentWithNode, not(missedDurable)),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} is not durable, so it was deleted with its node, and ${node} dropped later messages as unroutable`,
     covers: 'deletion_with_node',
   },
   {
@@ -226,8 +196,7 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, (message) => findDeletionReason(message) !== undefined),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${missingRouteTexts.deleted(queue)}, so ${node} dropped new messages as unroutable`,
+    variant: 'queue_deleted',
   },
   {
     kind: 'not_heard_of',
@@ -235,8 +204,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, cites('K-6')),
     hazard: 'HAZ4-3',
     rule: 'K-6',
-    text: ({ node }) =>
-      `${node} had not yet learned of a new queue or binding, so it dropped the messages as unroutable`,
   },
   {
     kind: 'cut_off_from_metadata',
@@ -244,8 +211,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, cites('K-32')),
     hazard: 'HAZ4-4',
     rule: 'K-32',
-    text: ({ node }) =>
-      `${node} missed the queues and bindings that the other nodes created in the meantime, so it dropped new messages as unroutable`,
   },
   {
     kind: 'queue_on_other_side',
@@ -258,8 +223,6 @@ export const asUnroutable: LossCauseRows = [
     },
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${capitalise(queue)} was created on the other side of the split-brain, so ${node} did not know it and dropped its messages as unroutable`,
   },
   {
     kind: 'unbound_by_duplicate_link',
@@ -267,8 +230,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, wasUnboundByDuplicateLink),
     hazard: 'HAZ-93',
     rule: 'BRK-54',
-    text: ({ node, queue }) =>
-      `The federation link's ${queue} was no longer bound, so ${node} dropped its messages as unroutable`,
   },
   {
     kind: 'unroutable',
@@ -276,8 +237,6 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, hasNeverJoined),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) =>
-      `${node} never joined the cluster that has ${queue}, so it dropped its messages as unroutable`,
   },
   {
     kind: 'unbound',
@@ -285,8 +244,7 @@ export const asUnroutable: LossCauseRows = [
     when: all(wasMissed, ({ decision }) => decision!.queue !== '' && decision!.exchange !== ''),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue, exchange }) =>
-      `${missingRouteTexts.unbound(queue, exchange)}, so ${node} dropped its messages as unroutable`,
+    variant: 'binding_removed',
   },
   {
     kind: 'queue_gone',
@@ -295,7 +253,7 @@ export const asUnroutable: LossCauseRows = [
     at: (message) => ({ timeUs: message.decision!.timeUs, because: lastOutage(message)!.number }),
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, queue }) => `${node} had no route to ${queue}, so it dropped new messages as unroutable`,
+    variant: 'no_route_after_outage',
   },
   {
     kind: 'unroutable',
@@ -303,7 +261,6 @@ export const asUnroutable: LossCauseRows = [
     when: wasMissed,
     hazard: 'HAZ-1',
     rule: citedOr('BRK-10'),
-    text: ({ node, exchange }) =>
-      `${missingRouteTexts.unmatched(exchange)}, so ${node} dropped them as unroutable`,
+    variant: 'no_binding_matched',
   },
 ];

@@ -2,7 +2,7 @@
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Decision } from '../../facts/messages/decisions.ts';
-import { type Cause, type CauseWords, createCause } from './cause.ts';
+import { type Cause, type CauseTraits, createCause } from './cause.ts';
 import { all, cites, endedAs, type LossCauseRows, type LostCase } from './lost-case.ts';
 
 /** The moment at which the messages were due. Its cause is what kept them from their queue. */
@@ -26,50 +26,38 @@ export const whileDelayed: LossCauseRows = [
     at: whenOutOfReach,
     hazard: 'D-HAZ-1',
     rule: 'DM-4',
-    text: ({ node, exchange, queue }) =>
-      `The delayed messages that ${node} held for exchange "${exchange}" did not reach ${queue} when they were due. The plugin sends each only once, without a confirm`,
   },
   {
     kind: 'delay_unsynced',
     identity: ['exchange', 'node'],
     when: all(endedAs('delay_lost'), cites('DM-5')),
     hazard: 'D-HAZ-2',
-    text: ({ node, exchange }) =>
-      `${node} had not yet written the latest delayed messages of exchange "${exchange}" to disk, and no other node had them`,
   },
   {
     kind: 'delay_plugin_disabled',
     identity: ['exchange', 'node'],
     when: all(endedAs('delay_lost'), cites('DM-7')),
     hazard: 'D-HAZ-4',
-    text: ({ node, exchange }) =>
-      `Disabling the plugin deleted the delayed messages that ${node} held for exchange "${exchange}"`,
   },
   {
     kind: 'delay_table_migrated',
     identity: ['exchange', 'node'],
     when: all(endedAs('delay_lost'), cites('DM-8')),
     hazard: 'U-HAZ-10',
-    text: ({ node, exchange }) =>
-      `The migration to Khepri deleted the Mnesia table in which ${node} held the delayed messages of exchange "${exchange}"`,
   },
   {
     kind: 'delay_table_wiped',
     identity: ['exchange', 'node'],
     when: endedAs('delay_lost'),
     hazard: 'D-HAZ-4',
-    text: ({ node, exchange }) =>
-      `The delayed messages of exchange "${exchange}" that ${node} held were erased with its data, and no other node had them`,
   },
 ];
 
-const stranded: CauseWords = {
+const stranded: CauseTraits = {
   kind: 'delay_node_away',
   identity: ['exchange', 'node'],
   hazard: 'D-HAZ-4',
   rule: 'DM-2',
-  text: ({ node, exchange }) =>
-    `The delayed messages that ${node} took for exchange "${exchange}" exist only on that node, where the plugin is no longer running`,
 };
 
 /** The cause of messages that are still on the disk of a node that does not route them. */

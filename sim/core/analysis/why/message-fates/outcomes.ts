@@ -64,7 +64,7 @@ export class Outcomes {
   readonly index = new CauseIndex();
   /**
    * The affected messages, in one group for each cause and queue. `Ledger.close` returns them as `groups`, the worst
-   * first, and `describeCauses` makes the causes of the run from them.
+   * first, and `traceCauses` makes the causes of the run from them.
    */
   readonly groups = new CauseTally(this.index);
   /** Causes of messages that no queue was meant to take. */

@@ -1,4 +1,4 @@
-/** Causes of duplicates for clients of other protocols than AMQP 0-9-1, in the words of these protocols. */
+/** Causes of duplicates for clients of other protocols than AMQP 0-9-1. */
 import type { CauseRow } from './cause.ts';
 import type { RepeatedCase } from './causes-repeated.ts';
 import { isMqtt } from '../../../../model/world/records/protocols.ts';
@@ -11,8 +11,6 @@ const retainedAgain: RepeatRow = {
   when: ({ wasRetained }) => wasRetained === true,
   hazard: '',
   rule: 'MQ-15',
-  text: ({ queue }) =>
-    `Each SUBSCRIBE gets the retained message, even if the subscriber of ${queue} also receives it in another way`,
 };
 
 /** The special case of the row `published_again`. */
@@ -23,8 +21,8 @@ function narrowToMqtt(row: RepeatRow): RepeatRow {
     identity: ['queue'],
     when: (message) => isMqtt(message.publisherProtocol) && row.when(message),
     rule: 'MQ-7',
-    text: ({ queue }) =>
-      `An MQTT publisher had resent messages for which it had no PUBACK, and ${queue} delivered each copy. QoS 1 allows duplicates`,
+    variant: undefined,
+    narrows: row.variant ?? row.kind,
   };
 }
 

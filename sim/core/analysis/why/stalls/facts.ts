@@ -19,7 +19,7 @@ export interface StallFacts {
   /** The state at the end; null if a limit ended the run early. */
   readonly observation: Observation | null;
   readonly reasons: Reasons;
-  /** What tells a reason from others. The row that words a record also has its identity and its hazard. */
+  /** What tells a reason from others.  */
   readonly identify: (reason: WaitReason) => ReasonIdentity;
   readonly endUs: number;
   /**

@@ -7,7 +7,7 @@ import type { GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { MeasuredQueueWait } from '../../facts/waits/settle-waits.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
 import type { QueueWait } from '../../result/outage.ts';
-import type { ClientOutage, Stall } from '../../result/result.ts';
+import type { ClientOutage, MeasuredStall } from '../../result/result.ts';
 import { measureWait, isEndlessOutage } from '../../result/waits.ts';
 import type { QueueHistories } from '../../facts/cluster/queue-histories.ts';
 import type { ClientWait } from './waits.ts';
@@ -17,9 +17,9 @@ import { isFinalConsumer } from '../../../scenario/workload-roles.ts';
 /** True if the wait is only the beginning of one of these stalls, which last to the end. */
 function isOngoing(
   { isLast, queue, consumers, reader, upstream }: MeasuredQueueWait,
-  lasting: readonly Stall[],
+  lasting: readonly MeasuredStall[],
 ): boolean {
-  const concerns = ({ kind, queues, clients }: Stall): boolean => {
+  const concerns = ({ kind, queues, clients }: MeasuredStall): boolean => {
     const isNamed = consumers.some(({ name }) => clients.includes(name));
     const isOfOtherReaders = reader !== undefined && clients.length > 0 && !isNamed;
     const isUpstream =
@@ -98,7 +98,7 @@ export function findBacklogWait(
 /** The waits as results have them, the longest first. */
 export function describeQueueWaits(
   waits: readonly MeasuredQueueWait[],
-  stalls: readonly Stall[],
+  stalls: readonly MeasuredStall[],
   endUs: number,
   queues: QueueHistories,
 ): readonly QueueWait[] {

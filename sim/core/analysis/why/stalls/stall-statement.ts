@@ -1,9 +1,10 @@
-/** What stalled, as data. `clauses/stall-texts.ts` has the words. */
+/** What stalled, as data.  The output has the words. */
 import type { ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import type { PodState } from '../../../../model/world/records/pods.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { ClientWait } from './waits.ts';
+import { type Statement, defineStatements } from '../../result/statement.ts';
 
 /** What kept publishers from making progress: an alarm, nacks, or anything else. */
 export type HeldUp = 'blocked' | 'nacked' | 'stalled';
@@ -71,16 +72,12 @@ export interface StallSubjects {
   ];
 }
 
-export type StallStatement<Kinds extends keyof StallSubjects = keyof StallSubjects> = {
-  [Kind in Kinds]: { readonly kind: Kind; readonly subjects: StallSubjects[Kind] };
-}[Kinds];
+export type StallStatement<Kinds extends keyof StallSubjects = keyof StallSubjects> = Statement<
+  StallSubjects,
+  Kinds
+>;
 
-export function stateStall<Kind extends keyof StallSubjects>(
-  kind: Kind,
-  ...subjects: StallSubjects[Kind]
-): StallStatement<Kind> {
-  return { kind, subjects };
-}
+export const stateStall = defineStatements<StallSubjects>();
 
 /** Undefined if the publishers sent all their messages. */
 export function countUnsentMessages(waits: readonly ClientWait[]): UnsentMessages | undefined {

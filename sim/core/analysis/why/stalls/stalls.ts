@@ -2,7 +2,6 @@
  * Finds stalls of a run: clusters, queues, consumers or publishers that stalled, even if no message was lost.
  * Stalls are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
  */
-import type { Stall } from '../../result/result.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import {
@@ -26,17 +25,18 @@ import {
   findUnservedQueues,
 } from './of-queues.ts';
 import { addQueueWaits } from './overdue.ts';
+import type { MeasuredStall } from '../../result/result.ts';
+import type { StallStatement } from './stall-statement.ts';
 
 /** A stall in words, with its reason; null if no record shows the reason. */
-export interface FoundStall extends Stall {
-  /** The parts of `sentence`: its first sentence, and the rest, which may be empty. */
-  readonly lead: string;
-  readonly detail: string;
+export interface FoundStall extends MeasuredStall {
+  readonly statement: StallStatement;
+  /** By client: the reasons of its own wait, in the order in which they held. */
+  readonly courses?: ReadonlyMap<string, readonly Reason[]>;
   readonly reason: Reason | null;
   /** True if the sentence itself says that nodes ran out of memory or disk space. */
   readonly statesCrash?: boolean;
-  /** The sentence for a place where its messages have been counted already. */
-  readonly withoutCount?: string;
+
   /** True if its publishers had finished, and only wait for confirms that never come. */
   readonly isAfterStop?: boolean;
   /** True for a redelivery loop. */

@@ -7,7 +7,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import { listClientNames, type WaitSpan } from '../../facts/messages/availability.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import type { ClientOutage, RunResult, Stall } from '../../result/result.ts';
+import type { ClientOutage, RunResult, MeasuredStall } from '../../result/result.ts';
 import {
   compareWaits,
   type WaitedResult,
@@ -50,7 +50,7 @@ export function listWorkloadWaits(
   const measured = listMeasuredWaits({ ...measurements, confirmGaps }, result);
   const byOwner = groupBy(measured, findOwner);
   // A stall spans the waits of all its clients, so a client's own measurements come first.
-  const isMeasured = (wait: WorkloadWait, stall: Stall): boolean => {
+  const isMeasured = (wait: WorkloadWait, stall: MeasuredStall): boolean => {
     const owner = owners.get(wait.client);
     if (wait.end === 'never') return false;
     if (!wait.isDue && owner !== undefined && isPublisher(owner) && owner.confirms) return true;
@@ -123,7 +123,7 @@ function listBlocks(history: History, duration: number): readonly WorkloadWait[]
 }
 
 /** Only a stall has the wait of a publisher without confirms, or of a caller. */
-function findShare(stall: Stall, client: string, duration: number): WorkloadWait {
+function findShare(stall: MeasuredStall, client: string, duration: number): WorkloadWait {
   const { kind, from, until, client_waits: own, longest_wait: longest } = stall;
   const whole = createWait(client, { from, until: until ?? duration }, until === null);
   if (isEndlessOutage(stall)) return { ...whole, end: 'never' };

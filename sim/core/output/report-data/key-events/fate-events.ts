@@ -9,7 +9,6 @@ import {
   quote,
   quoteFew,
   list,
-  QUEUES_NAMED_MAX,
 } from '../../words/phrases.ts';
 import type { Vocabulary } from '../../words/vocabulary.ts';
 import type {
@@ -22,6 +21,7 @@ import type {
   RowGroup,
 } from '../format/run-report.ts';
 import { LANE_TITLES, nameLane } from '../result-lanes.ts';
+import { QUEUES_NAMED_MAX } from '../../../analysis/result/substantial.ts';
 
 const FATES_MAX = 4;
 /** Lines for the later bursts of all fates together. A fate with more bursts shows its first, and sums up. */

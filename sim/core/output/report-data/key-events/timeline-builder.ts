@@ -21,14 +21,15 @@ import {
   formatSubject,
   chooseVerb,
 } from '../../words/phrases.ts';
-import { findWorkloadName } from '../../words/names.ts';
 import { clientRefused, clientStopped } from '../../../../model/world/records/applications.ts';
 import { linkRunning, linkTerminated } from '../../../../model/world/records/links.ts';
 import { proxyRefused, proxyServerDown, proxyServerUp } from '../../../../model/world/records/proxies.ts';
-import { createStepWording, type PerformedChaos } from '../../../analysis/why/chain/steps.ts';
+import type { PerformedChaos } from '../../../analysis/why/chain/steps.ts';
 import { findClientWords } from '../../clauses/client-words.ts';
 import type { GapSpan } from '../../../analysis/facts/messages/gap-meter.ts';
 import type { QueueWait } from '../../../analysis/result/outage.ts';
+import { findWorkloadName } from '../../../analysis/result/client-names.ts';
+import { createStepWording } from '../../clauses/step-clauses.ts';
 
 /** Shorter waits of consumers are part of any failover, and would crowd out other events. */
 const QUEUE_WAIT_MIN_SECONDS = 3;

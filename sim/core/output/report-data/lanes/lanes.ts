@@ -18,7 +18,7 @@ import type {
 } from '../format/run-report.ts';
 import { boundSpans, boundStates, CUTS_MAX, selectSpans } from './spans.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';
-import { createStepWording, type PerformedChaos } from '../../../analysis/why/chain/steps.ts';
+import type { PerformedChaos } from '../../../analysis/why/chain/steps.ts';
 import { describeStep } from '../../../scenario/chaos/step-text.ts';
 import { listZones } from '../../../scenario/zones.ts';
 import { describePerformed } from '../../words/step-outcomes.ts';
@@ -31,6 +31,7 @@ import {
   findInitiator,
   findSide,
 } from '../../../analysis/facts/cluster/states.ts';
+import { createStepWording } from '../../clauses/step-clauses.ts';
 
 /** One lane for each node, in the scenario's order. */
 export function buildNodeLanes(history: History, nodes: readonly string[], endUs: number): NodeLane[] {

@@ -5,6 +5,8 @@ import type { RowFate, OutcomeTable } from '../../../analysis/facts/jobs/outcome
 import type { JobReason } from '../../../analysis/result/work.ts';
 import type { ExplainedRange } from '../../../analysis/why/message-fates/explained-table.ts';
 import type { RowGroup, TimelineCause } from '../format/run-report.ts';
+import type { Cause } from '../../../analysis/why/message-fates/cause.ts';
+import { describeReason } from '../../clauses/describe-reason.ts';
 
 type GroupFilters = RowGroup['furtherUnder'];
 
@@ -13,6 +15,7 @@ export class RowGroups {
   readonly all: (Omit<RowGroup, 'messages' | 'redeliveries'> & { messages: number; redeliveries: number })[] =
     [];
   private readonly causeIndexes = new Map<string, number>();
+  private readonly sentences = new Map<Cause, string>();
   private readonly groupIndexes = new Map<string, number>();
   /** Most ranges repeat the fate and the cause of an earlier one. */
   private readonly known = new WeakMap<RowFate, { readonly cause: unknown; readonly index: number }>();
@@ -35,7 +38,12 @@ export class RowGroups {
     return known.index;
   }
 
-  internCause({ sentence = '', hazard = '', rule = '', ofAnyQueue }: Partial<TimelineCause>): number {
+  internCause(cause: Cause | Partial<TimelineCause>): number {
+    const { hazard = '', rule = '', ofAnyQueue } = cause;
+    const sentence =
+      'source' in cause
+        ? getOrInsert(this.sentences, cause, () => describeReason(cause))
+        : (cause.sentence ?? '');
     return getOrInsert(
       this.causeIndexes,
       `${rule} ${sentence}`,
@@ -55,7 +63,7 @@ export class RowGroups {
       homes: job ? this.table.listHomes(job) : [],
       clients: job ? listClients(job) : [],
       furtherUnder: this.findSharedFilters(fate),
-      cause: this.internCause(cause ?? describeReason(fate, queue)),
+      cause: this.internCause(cause ?? describeJobReason(fate, queue)),
     } as const;
     return getOrInsert(
       this.groupIndexes,
@@ -94,7 +102,7 @@ function listSharedFilters(
   );
 }
 
-export function describeReason(
+export function describeJobReason(
   { outcome, group }: Pick<RowFate, 'outcome' | 'group'>,
   queue: string,
 ): Partial<TimelineCause> {

@@ -7,7 +7,7 @@ import { roundToUs, RowListings } from '../format/row-listings.ts';
 import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
 import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
-import { RowGroups, describeReason } from './row-groups.ts';
+import { RowGroups, describeJobReason } from './row-groups.ts';
 import type { DamageCells } from '../key-events/fate-events.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { WITHOUT_LEDGER_CAUSE } from '../../../analysis/facts/jobs/job-sources.ts';
@@ -104,7 +104,7 @@ export function tabulateDamage(
       if (isFurther) return [];
       const recorded =
         carrier && !WITHOUT_LEDGER_CAUSE.has(reason) ? causeIndex.find(group, carrier) : undefined;
-      const cause = interned.internCause(recorded ?? describeReason({ outcome, group }, queue));
+      const cause = interned.internCause(recorded ?? describeJobReason({ outcome, group }, queue));
       return { kind, atUs, count, queue, client: publisher, example, cause, group: index };
     },
   );

@@ -14,6 +14,7 @@ import { StepLog } from './step-log.ts';
 import { beginnings, getLifeStepKind, stepTypes, describeStepRecord } from './step-words.ts';
 import { findMessageUs } from '../../../analysis/why/message-fates/group-bursts.ts';
 import { republished } from '../../../../model/world/records/applications.ts';
+import { describeReason } from '../../clauses/describe-reason.ts';
 
 /** A log of all steps that lives are made from. Create the log before anything is written to the journal. */
 export function logSteps(journal: Journal): StepLog {
@@ -47,7 +48,8 @@ export function traceLives(
   // the tour scenario with its report.
   const known = new Map<string, StepInWords>();
   return ids.slice(0, MESSAGE_LIVES_MAX).map(({ publisher, sequence, id, confirmed, group }) => {
-    const { outcome, hazard, rule, sentence, ofAnyQueue } = group.cause;
+    const { outcome, hazard, rule, ofAnyQueue } = group.cause;
+    const sentence = describeReason(group.cause);
     const own = steps.of(publisher, sequence);
     const stepsLeftOut = Math.max(0, own.length - LIFE_STEPS_MAX);
     own.splice(LIFE_STEPS_MAX / 2, stepsLeftOut);

@@ -19,6 +19,7 @@ import type { StepKinds } from './step-kinds.ts';
 import type { StepLog } from './step-log.ts';
 import { describeStepRecord } from './step-words.ts';
 import { type GroupBurst, listGroupBursts } from '../../../analysis/why/message-fates/group-bursts.ts';
+import { describeReason } from '../../clauses/describe-reason.ts';
 
 /** Units of time, each with the highest number of steps for which it is used. */
 const QUANTA = [
@@ -146,7 +147,8 @@ function toFlowFate(
   lostIds: IdSet,
   listTraced: (ranges: readonly IdRange[]) => FlowFate['ranges'],
 ): FlowFate {
-  const { outcome, hazard, rule, sentence, ofAnyQueue } = group.cause;
+  const { outcome, hazard, rule, ofAnyQueue } = group.cause;
+  const sentence = describeReason(group.cause);
   const { fromUs, toUs, count: messages, confirmed, nacked } = burst;
   const ranges = burst.listRanges();
   const lost = outcome === 'lost' ? ranges.reduce((sum, range) => sum + lostIds.countWithin(range), 0) : 0;

@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { Ledger } from '../../../../../sim/core/analysis/why/ledger.ts';
+import { describeReason } from '../../../../../sim/core/output/clauses/describe-reason.ts';
 import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import * as messages from '../../../../../sim/model/world/records/messages.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
@@ -144,7 +145,7 @@ test('messages that a full queue refused are lost by HAZ-66, with or without a n
   expect(causes.map(({ hazard, rule, messages: count }) => [hazard, rule, count])).toEqual([
     ['HAZ-66', 'BRK-41', 2],
   ]);
-  expect(groups.map(({ cause }) => cause.sentence).join()).toContain('without a nack');
+  expect(groups.map(({ cause }) => describeReason(cause)).join()).toContain('without a nack');
 });
 
 test('BRK-40: retries that 3.10 takes for an endless cycle count as dropped, not as handled', () => {

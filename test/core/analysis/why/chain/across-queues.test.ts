@@ -4,15 +4,17 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { CauseGroup } from '../../../../../sim/core/analysis/why/message-fates/cause-tally.ts';
-import { listCauseSentences } from '../../../../../sim/core/analysis/why/chain/cause-list.ts';
+import { NO_NAMES } from '../../../../../sim/core/analysis/why/message-fates/cause.ts';
+import { describeReason } from '../../../../../sim/core/output/clauses/describe-reason.ts';
 import { describeFates } from '../../../../../sim/core/output/report-data/key-events/fate-events.ts';
 import { readVocabulary } from '../../../../../sim/core/output/words/vocabulary.ts';
+import { listCauseSentences } from '../../../../../sim/core/output/causes/describe-causes.ts';
 
 /** 37 lost messages in each queue, all by the same decision. */
 function wiped(queues: number): CauseGroup[] {
   return Array.from({ length: queues }, (_, index) => {
     const queue = `orders.${index}`;
-    const sentence = `rabbit1 paused; what ${queue} had taken there was thrown away`;
+
     return {
       cause: {
         kind: 'paused_unconfirmed',
@@ -21,8 +23,15 @@ function wiped(queues: number): CauseGroup[] {
         rule: 'PAR-10',
         actor: 'rabbit1',
         timeUs: 9_000_000 + index,
-        source: { type: 'conclusion', sentence },
-        sentence,
+        dialect: '',
+        source: {
+          type: 'row',
+          row: 'paused_unconfirmed',
+          names: { ...NO_NAMES, node: 'rabbit1', queue },
+          key: queue,
+          outage: { node: 'rabbit1', how: 'paused' },
+          event: undefined,
+        },
         key: `paused_unconfirmed rabbit1 ${queue}`,
         ofAnyQueue: 'paused_unconfirmed rabbit1',
         fault: null,
@@ -53,7 +62,8 @@ function listKeyEvents(groups: readonly CauseGroup[]): string[] {
     cause,
     example,
   }));
-  const table = { cells, causes: groups.map(({ cause }) => cause), groups: [] };
+  const causes = groups.map(({ cause }) => ({ ...cause, sentence: describeReason(cause) }));
+  const table = { cells, causes, groups: [] };
   return describeFates(table, readVocabulary([])).map(({ sentence }) => sentence);
 }
 
@@ -61,7 +71,7 @@ describe('the same loss in many queues', () => {
   test('a loss in 134 queues is one sentence with the sum, in the verdict and in the story', () => {
     expect(listCauseSentences(wiped(134))).toMatchInlineSnapshot(`
       [
-        "rabbit1 paused; what orders.0 had taken there was thrown away (likewise in 133 other queues): 4,958 unconfirmed messages never delivered (HAZ-14, PAR-10, at 9.0 s).",
+        "rabbit1 paused. rabbit1 discarded its copy of queue "orders.0", which held these unconfirmed messages (likewise in 133 other queues): 4,958 unconfirmed messages never delivered (HAZ-14, PAR-10, at 9.0 s).",
       ]
     `);
     expect(listKeyEvents(wiped(134))).toEqual([

@@ -6,7 +6,7 @@ import {
 } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { listSuspects } from '../../../../../sim/core/analysis/why/chain/attribution.ts';
+import { listSuspects } from '../../../../../sim/core/output/single-run/attribution.ts';
 import { formatWhy } from '../../../../../sim/core/output/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';

@@ -1,12 +1,13 @@
 // Promise: "Why" is the chain of records behind the worst impact, with the faults that it needed and its settings.
 import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
-import { assignBlame, listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
+import { listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
 import { listWhyLines } from '../../../../../sim/core/output/words/why-lines.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import type { Override } from '../../../../../sim/core/scenario/settings/overrides.ts';
+import { assignBlame } from '../../../../../sim/core/output/single-run/assign-blame.ts';
 
 function load(text: string, ...overrides: readonly Override[]) {
   return loadText('ops/shop.yaml', `name: shop\n${text}`, { overrides })[0]!;

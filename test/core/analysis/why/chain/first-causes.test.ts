@@ -2,11 +2,12 @@
 import { expect, test } from 'vitest';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
-import { assignBlame, listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
+import { listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { findImpactLink } from '../../../../../sim/core/analysis/why/chain/shorten.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { assignBlame } from '../../../../../sim/core/output/single-run/assign-blame.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case\nnodes: [mq1, mq2, mq3]${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;

@@ -1,6 +1,7 @@
 /** Promise: each fate gets the hazard and the rule of the mechanism in the journal, and no fate is left out. */
 import { describe, expect, test } from 'vitest';
 import { Ledger } from '../../../../../sim/core/analysis/why/ledger.ts';
+import { describeReason } from '../../../../../sim/core/output/clauses/describe-reason.ts';
 import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import * as messages from '../../../../../sim/model/world/records/messages.ts';
 import { consumer, publisher, Script } from '../../script.ts';
@@ -43,7 +44,7 @@ describe('a lost message', () => {
       { hazard: 'HAZ-8', rule: 'PAR-26', outcome: 'lost', messages: 2, confirmed: 1, first: 'shop-1' },
     ]);
     expect(groups[0]).toMatchObject({ timeUs: 33_000_000, queue: 'q' });
-    expect(groups[0]?.cause.sentence).toContain('(split-brain). Autoheal then restarted rabbit1');
+    expect(describeReason(groups[0]!.cause)).toContain('(split-brain). Autoheal then restarted rabbit1');
   });
 
   test('a paused minority loses messages that it had not confirmed: HAZ-14', () => {
@@ -107,7 +108,7 @@ describe('a lost message', () => {
         script.at(30).erase('shop-1', 'q', 'rabbit1');
       });
       expect(causes).toMatchObject([{ hazard, rule }]);
-      expect(groups[0]?.cause.sentence).toContain(says);
+      expect(describeReason(groups[0]!.cause)).toContain(says);
     },
   );
 
@@ -135,7 +136,7 @@ describe('a lost message', () => {
       script.at(20).write(messages.nacked, { workload: 'shop', message: 'shop-1', node: 'rabbit2', because });
     });
     expect(causes).toMatchObject([{ hazard: 'HAZ-48', rule, confirmed: 0 }]);
-    expect(groups[0]?.cause.sentence).toContain(says);
+    expect(describeReason(groups[0]!.cause)).toContain(says);
   });
 
   test('a publish is refused because its transient queue ended with the node: HAZ-25', () => {
@@ -234,7 +235,7 @@ describe('a lost message', () => {
       onRabbit1(script.at(1), 'shop-1', true).at(2).destroy('shop-1', 'q', 'rabbit1', 'mystery', 'OVR-2');
     });
     expect(causes).toMatchObject([{ hazard: 'unexplained', rule: 'OVR-2', messages: 1 }]);
-    expect(groups[0]?.cause.sentence).toContain('no known hazard');
+    expect(describeReason(groups[0]!.cause)).toContain('no known hazard');
   });
 });
 

@@ -1,8 +1,7 @@
 /** Sentences about a node that ran short of memory or disk: which limit it reached, what filled it, and why. */
-import type { ResourceLimitMetrics } from '../../../../model/world/records/resource-metrics.ts';
-import type { RetentionReason } from '../../../../model/world/records/resources.ts';
-import type { Shortage } from '../../facts/cluster/fact.ts';
-import { formatBytes, formatConfiguredBytes, describeOwner } from '../../../output/words/bytes.ts';
+import type { RetentionReason } from '../../../model/world/records/resources.ts';
+import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
+import { formatBytes, formatConfiguredBytes, describeOwner } from '../words/bytes.ts';
 import {
   capitalise,
   formatCounted,
@@ -11,19 +10,8 @@ import {
   quote,
   formatSubject,
   chooseVerb,
-} from '../../../output/words/phrases.ts';
-
-/** A shortage with what the scenario and the result add to its record. */
-export interface ShortageContext {
-  readonly shortage: Shortage;
-  readonly limits: ResourceLimitMetrics;
-  /** False if a command has changed the limit of the alarm, so that `limits` may be out of date. */
-  readonly isLimitKnown: boolean;
-  /** The consumers of the queue that hold its messages; empty if they are not known. */
-  readonly holders: readonly string[];
-  /** The node holds a copy of each message for each queue, while another node shares the bodies (MEM-10). */
-  readonly isFanoutFollower: boolean;
-}
+} from '../words/phrases.ts';
+import type { ShortageContext } from '../../analysis/why/chain/explain-shortage.ts';
 
 /** Which node reached which limit, and when. Without a full stop. */
 export function describeLimit({ shortage, limits, isLimitKnown }: ShortageContext): string {

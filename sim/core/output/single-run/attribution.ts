@@ -1,6 +1,6 @@
 /** Completes a chain with what reruns have shown about the steps of `chaos`. */
-import type { Attribution, Chain, ChainLink } from '../../result/chain.ts';
-import { findImpactLink, shortenChain } from './shorten.ts';
+import type { Attribution, Chain, ChainLink } from '../../analysis/result/chain.ts';
+import { findImpactLink, shortenChain } from '../../analysis/why/chain/shorten.ts';
 
 /** What is known without reruns. `faults` are the links of all steps. */
 export function listSuspects(chain: Chain, faults: readonly ChainLink[]): Chain {

@@ -2,8 +2,8 @@
 import { classifyReply, findInequivalentArgument } from '../../analysis/facts/cluster/replies.ts';
 import type { Note, NoteOf } from '../../analysis/verdict/setup-notes/note.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import { formatConfiguredBytes } from './bytes.ts';
-import { isFederationLink, nameLink } from './names.ts';
+import { formatConfiguredBytes } from '../words/bytes.ts';
+import { isFederationLink, nameLink } from '../words/names.ts';
 import {
   capitalise,
   formatCounted,
@@ -15,8 +15,9 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-} from './phrases.ts';
-import { OUTCOME_PHRASES, shortenStepReason } from './step-outcomes.ts';
+} from '../words/phrases.ts';
+import { OUTCOME_PHRASES, shortenStepReason } from '../words/step-outcomes.ts';
+import { describeReason } from '../clauses/describe-reason.ts';
 
 type NoteFormatters = { readonly [Kind in Note['kind']]: (note: NoteOf<Kind>) => string };
 
@@ -108,7 +109,7 @@ const sentences: NoteFormatters = {
     'when it sees a peer go down',
   lost_from_queue: ({ lost: { queue, messages, confirmed, cause } }) =>
     `Queue "${queue}" lacks ${formatCounted(messages, 'message')} that another queue received, ${confirmed === 0 ? 'none' : formatNumber(confirmed)} of them confirmed. ` +
-    `${cause.sentence} (${cause.hazard})`,
+    `${describeReason(cause)} (${cause.hazard})`,
   expires_late: ({ queue, workload, lifeUs, behind, behindUs }) =>
     `Messages from "${workload}" may stay in queue "${queue}" beyond their TTL of ${formatDurationUs(lifeUs)}. ${EXPIRES_AT_HEAD}, and those ` +
     `from "${behind}" have a TTL of ${formatDurationUs(behindUs)}. Use a separate queue for each TTL`,

@@ -1,0 +1,39 @@
+/** Gives chains the obstacles of a wait with their resolved reasons. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { Reason } from '../evidence/explanation.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
+import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
+import type { ExplainedPiece, Obstacles } from '../stalls/obstacles/obstacles.ts';
+import { resolveReason } from '../stalls/resolve-reason.ts';
+
+export interface ResolvedPiece extends Omit<ExplainedPiece, 'reason'> {
+  readonly reason: Reason | null;
+}
+
+export class WaitExplainer {
+  constructor(
+    private readonly history: History,
+    private readonly obstacles: Obstacles,
+  ) {}
+
+  divide(period: HeldPeriod): readonly ResolvedPiece[] {
+    const resolved = new Map<WaitReason | null, Reason | null>();
+    return this.obstacles.divide(period).map((piece) => ({
+      ...piece,
+      reason: getOrInsert(resolved, piece.reason, () => this.resolve(piece.reason)),
+    }));
+  }
+
+  explain(period: HeldPeriod): Reason | null {
+    return this.resolve(this.obstacles.explain(period));
+  }
+
+  explainHeldDelivery(period: HeldPeriod): Reason | null {
+    return this.resolve(this.obstacles.explainHeldDelivery(period));
+  }
+
+  private resolve(reason: WaitReason | null): Reason | null {
+    return reason && resolveReason(this.history, reason);
+  }
+}
