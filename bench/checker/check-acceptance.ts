@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/core/analysis/result/claim.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { findLongestWait, measureSeconds } from '../../sim/core/analysis/result/waits.ts';
 import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { readMetric } from './check-claims.ts';
 import type { CommandRunner } from './commands.ts';
@@ -97,12 +98,12 @@ function findDefeat(pairs: FreshPairs, own: BeforeAndAfter<RunResult>, advice: A
 }
 
 function listOtherMetrics(result: RunResult): readonly number[] {
-  const { availability, work, failures, resources = {}, worst_clients: clients } = result;
+  const { availability, work, failures, resources = {} } = result;
   const nodes = Object.values(resources);
   return [
     availability.end_to_end_latency_max ?? 0,
     work.time_to_drain,
-    (clients.without_confirm?.until ?? 0) - (clients.without_confirm?.from ?? 0),
+    measureSeconds(findLongestWait(result, 'confirm')),
     failures.length,
     nodes.reduce((sum, node) => sum + node.oom_kills, 0),
     nodes.reduce((sum, node) => sum + node.alarm_count, 0),

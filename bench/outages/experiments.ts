@@ -2,6 +2,7 @@
  * Experiments whose outage is known beforehand. Without a fault, nobody waits. If the only path stops while work is
  * pending, its consumer waits for about as long, and at that time, whatever its prefetch.
  */
+import { toLaneWait } from '../../sim/core/analysis/result/waits.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { parseScenario } from '../../sim/core/inputs/load.ts';
 
@@ -190,9 +191,11 @@ function writeScenario(setup: OutageSetup, pace: object, prefetch: number, steps
 
 /** What is wrong with the result; null if nothing is. */
 export function checkOutage({ text, seconds, slackS }: OutageExperiment): string | null {
-  const { scorecard, queue_waits: waits = [], lanes } = simulate(parseScenario(text)).result;
+  const { scorecard, waits, lanes } = simulate(parseScenario(text)).result;
   const { outage } = scorecard;
-  const wait = waits.find(({ consumers }) => consumers.includes('worker'));
+  const [wait] = waits
+    .filter(({ awaited, clients }) => awaited === 'delivery' && clients.includes('worker'))
+    .map(toLaneWait);
   const isAsLong = (length: number): boolean =>
     length >= seconds - slackS - EARLY_S && length <= seconds + slackS + RECOVERY_S;
   const isRight =

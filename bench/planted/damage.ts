@@ -36,26 +36,21 @@ export interface Damage {
 
 type RankedResult = Pick<
   RunResult,
-  | 'work'
-  | 'services'
-  | 'standstills'
-  | 'worst_clients'
-  | 'queue_waits'
-  | 'availability'
-  | 'verdict'
-  | 'duration'
+  'work' | 'services' | 'standstills' | 'waits' | 'availability' | 'verdict' | 'duration'
 >;
 
 export function measureDamage(result: RankedResult): Damage {
-  const { work, worst_clients: worst } = result;
+  const { work } = result;
   const countJobs = (reason: JobGroup['reason']): number =>
     work.groups.reduce((sum, group) => sum + (group.reason === reason ? group.jobs : 0), 0);
   const unconsumed = countJobs('no_consumer');
   const unsent = countJobs('unsent');
   const skipped = unsent < work.total * MINOR_SHARE ? unsent : 0;
 
-  const ended = worst.without_confirm?.cut_short === true ? { ...worst, without_confirm: null } : worst;
-  const wait = measureLongestWait({ ...result, worst_clients: ended });
+  const ended = result.waits.filter(
+    ({ awaited, end }) => end !== 'cut_short' || (awaited !== 'confirm' && awaited !== 'publish'),
+  );
+  const wait = measureLongestWait({ waits: ended });
 
   const backlog = countJobs('draining');
   const unattended = countJobs('unattended');

@@ -1,6 +1,7 @@
 /** Judges the answer to one textbook scenario. Each check reads the result, and none the code that words the answer. */
 import type { ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { RunResult, TimelineEvent } from '../../sim/core/analysis/result/result.ts';
+import { findLongestWait, toLaneWait } from '../../sim/core/analysis/result/waits.ts';
 
 export interface TextbookFlaw {
   readonly kind: 'two numbers' | 'incomplete why';
@@ -54,6 +55,7 @@ function listMissingParts(result: RunResult): readonly string[] {
 }
 
 /** A publisher that stops during a stall leaves it without an end. */
-function hasStopped({ worst_clients: worst, duration }: RunResult): boolean {
-  return (worst.without_confirm?.until ?? duration) < duration && worst.without_confirm?.cut_short === true;
+function hasStopped(result: RunResult): boolean {
+  const wait = findLongestWait(result, 'confirm');
+  return wait?.end === 'cut_short' && toLaneWait(wait).until < result.duration;
 }

@@ -1,4 +1,5 @@
 /** Narrows the charts to one queue or one client. */
+import { toLaneWait } from '../../sim/core/analysis/result/waits.ts';
 import { type ChartData, recountKeyEvents } from './chart-data.ts';
 import type { RunLanes, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
 import { type ChartFilter, filterTimelines, isFiltering, passesFilter } from '../outcomes/select.ts';
@@ -99,16 +100,16 @@ export function findLongestWait(data: ChartData, filter: ChartFilter): LaneWait 
   const waits = lanes.flatMap(({ workload, measure, wait }): readonly (LaneWait | null)[] => {
     if (filter.queue === '' || measure !== 'received' || data.subscriberWaits === undefined) return [wait];
     const own = data.subscriberWaits.filter(
-      ({ queue, consumers, reader = filter.client }) =>
+      ({ queue, clients: consumers, reader = filter.client }) =>
         queue === filter.queue &&
         consumers.includes(workload) &&
         ['', workload, reader].includes(filter.client),
     );
     return [
       null,
-      ...own.map(({ queue, consumers, ...period }) => ({
-        ...period,
-        ...(consumers.length > 1 && { queue }),
+      ...own.map((each) => ({
+        ...toLaneWait(each),
+        ...(each.clients.length > 1 && { queue: filter.queue }),
       })),
     ];
   });

@@ -1,4 +1,5 @@
 /** The bars of the stall row: the waits of clients, and the stalls of queues and nodes. */
+import { findLongestWait } from '../../sim/core/analysis/result/waits.ts';
 import { formatStallKind } from '../../sim/core/output/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/output/index.ts';
 import { LONG_DELAY_US } from '../../sim/core/analysis/result/ordering.ts';
@@ -47,13 +48,13 @@ export function chartStalls({
       else group.push(wait);
     }
   }
-  const longest = result.worst_clients.without_confirm;
+  const longest = findLongestWait(result, 'confirm');
   /** True if the wait ends only because its client stops. */
   const isCutShort = (clients: readonly string[], toUs: number): boolean =>
-    longest?.cut_short === true &&
-    clients.includes(longest.client) &&
+    longest?.end === 'cut_short' &&
+    clients.includes(longest.clients[0]!) &&
     toUs < endUs &&
-    Math.round(longest.until * 1_000_000) === toUs;
+    longest.untilUs === toUs;
   const waitsOf = groupBy(waits, ({ name }) => name);
   const stallsOf = groupBy(
     result.standstills.flatMap((stall) => stall.clients.map((name) => ({ name, stall }))),

@@ -1,6 +1,7 @@
 // The delayed message plugin, through whole runs. test/recordings/delayed.recorded.test.ts compares it with clusters.
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { listWaits } from '../core/analysis/list-waits.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 interface DelaySetup {
@@ -50,7 +51,7 @@ test.each([
     expect(result.work.processed_once).toBe(4);
     expect(result.by_queue['reminders']!.end_to_end_latency_max).toBeCloseTo(seconds, 0);
     expect(result.standstills).toEqual([]);
-    expect(result.queue_waits ?? []).toEqual([]);
+    expect(listWaits(result)).toEqual([]);
   },
 );
 

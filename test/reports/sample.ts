@@ -232,11 +232,17 @@ export function sampleReport(): RunReport {
         end_to_end_latency_p99: 5.61,
         end_to_end_latency_max: 5.73,
       },
-      worst_clients: {
-        without_confirm: { client: 'pub2', from: 8, until: 20.5 },
-        without_delivery: { client: 'con3', from: 10, until: 15.25 },
-      },
-      queue_waits: [{ queue: 'ha.q', consumers: ['con3'], from: 10, until: 15.25 }],
+      waits: [
+        { clients: ['pub2'], awaited: 'confirm', fromUs: 8_000_000, untilUs: 20_500_000, end: 'recovered' },
+        {
+          clients: ['con3'],
+          awaited: 'delivery',
+          fromUs: 10_000_000,
+          untilUs: 15_250_000,
+          end: 'recovered',
+          queue: 'ha.q',
+        },
+      ],
       by_workload: { pub1: { published: 1749 }, pub2: { published: 1749 } },
       by_queue: { 'ha.q': { delivered: 2938 } },
       notes: [],

@@ -1,5 +1,6 @@
 /** With steady traffic, a queue's wait equals its silence against the control run, within one interval plus 1 s. */
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import { toLaneWait } from '../../../sim/core/analysis/result/waits.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../sim/model/time.ts';
 import type { RunRecording, TrackedMessage } from '../recording.ts';
@@ -18,10 +19,7 @@ interface ArrivalGap {
   readonly until: number;
 }
 
-export function checkSilences(
-  pair: ControlPair,
-  { queue_waits: waits = [], scorecard }: RunResult,
-): ControlFindings {
+export function checkSilences(pair: ControlPair, { waits, scorecard }: RunResult): ControlFindings {
   const { run, control } = pair;
   const published = listOriginals(control).map(({ publishedUs }) => publishedUs / SECOND_US);
   const trafficS = published.at(-1)! - published[0]!;
@@ -40,7 +38,7 @@ export function checkSilences(
     );
     const certain = listCertainSilences(run, queue, due);
     const silence = { min: largest(certain.map(measure)), max: measureLongestGap(run, queue, due, gaps) };
-    const own = waits.filter((wait) => wait.queue === queue);
+    const own = waits.filter((wait) => wait.awaited === 'delivery' && wait.queue === queue).map(toLaneWait);
     const stated = largest(own.map(measure));
     if (!contains(silence, stated, toleranceS)) {
       const problem = `it is ${stated.toFixed(2)} s, but the silence was ${nearestText([silence], stated)} s`;

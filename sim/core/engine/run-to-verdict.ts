@@ -12,7 +12,7 @@ import { watchPhases } from './run-phases.ts';
 import type { RunOptions, RunWithHistory } from './scenario-run.ts';
 import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
-import { listSubscriberWaits, settleFacts } from '../analysis/why/index.ts';
+import { listSubscriberWaits, writeSubscriberWait, settleFacts } from '../analysis/why/index.ts';
 import { reachVerdict } from '../analysis/verdict/index.ts';
 import { answerRun } from '../output/index.ts';
 
@@ -192,7 +192,7 @@ export class OpenRun {
       history,
       outcomes: {
         series: outcomeSeries,
-        waits: listSubscriberWaits(history, answer.result),
+        waits: listSubscriberWaits(history, facts.metrics.waits).map(writeSubscriberWait),
         [Symbol.iterator]: outcomes.listRows.bind(outcomes),
       },
       judgement,

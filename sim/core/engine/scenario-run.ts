@@ -6,7 +6,7 @@ import type { RehearsalOutcome } from '../scenario/rehearsal.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import type { ResourceSeries } from '../../model/world/records/resource-metrics.ts';
 import type { Judgement, RecordedProblem } from '../analysis/verdict/index.ts';
-import type { ClientOutage, MessageMetrics, RunResult } from '../analysis/result/result.ts';
+import type { MessageMetrics, RunResult } from '../analysis/result/result.ts';
 import type { DescribedCause, SubscriberWait } from '../analysis/why/index.ts';
 import type { FixedRunReport, RunReport, TimelineStep } from '../output/index.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
@@ -71,8 +71,6 @@ export interface ScenarioRun {
   readonly problems: readonly RecordedProblem[];
   /** The steps of `chaos` that have happened and can be blamed, for the reruns that confirm the blame. */
   readonly faults?: readonly ChainLink[];
-  /** The waits of consumers, stalls or not, so that a rerun can tell a shorter wait from none. */
-  readonly deliveryWaits?: readonly ClientOutage[] | undefined;
   /** Which consumers got which routing keys. */
   readonly flows?: RunFlows;
   /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */

@@ -1,11 +1,6 @@
 /** Runs of a scenario without some of its steps. Each is made once, within a budget. */
-import {
-  type BlameClaim,
-  countMessages,
-  findImpactLink,
-  type ImpactMeasure,
-  type RerunResult,
-} from '../analysis/why/index.ts';
+import type { RunResult } from '../analysis/result/result.ts';
+import { type BlameClaim, countMessages, findImpactLink, type ImpactMeasure } from '../analysis/why/index.ts';
 import { fixEnd } from '../engine/run/schedule.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -35,24 +30,24 @@ export class Reruns {
   /** True once the budget has refused a run. */
   isExhausted = false;
   /** Null for a run that could not be made, or that hit a limit. */
-  private readonly results = new Map<string, RerunResult | null>();
+  private readonly results = new Map<string, RunResult | null>();
   private runsLeft: number;
 
   constructor(
     private readonly scenario: Scenario,
     private readonly original: ScenarioRun,
   ) {
-    this.results.set(formatVariant({ without: [], seed: original.result.seed }), toRerunResult(original));
+    this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
     this.otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => original.result.seed + 1 + nth);
     this.runsLeft = countAffordableReruns(original);
   }
 
-  getResult(variant: Variant): RerunResult | null {
+  getResult(variant: Variant): RunResult | null {
     return this.results.get(formatVariant(variant)) ?? null;
   }
 
   /** Null if the run cannot be made, or hits a limit. */
-  *run(variant: Variant): Rounds<RerunResult | null> {
+  *run(variant: Variant): Rounds<RunResult | null> {
     yield* this.make([[variant]]);
     return this.getResult(variant);
   }
@@ -72,7 +67,7 @@ export class Reruns {
         onRun: (nth, run) =>
           void this.results.set(
             missing[nth]![0],
-            run === null || run.result.verdict === 'unknown' ? null : toRerunResult(run),
+            run === null || run.result.verdict === 'unknown' ? null : run.result,
           ),
       };
     return true;
@@ -112,7 +107,7 @@ export class Reruns {
   /** True if the variant has most of the impact, and for the same reason. Leaving out steps can cause a new one. */
   recurs(variant: Variant, { measure }: BlameClaim): boolean {
     const [rerun, { result }] = [this.getResult(variant), this.original];
-    const findKind = ({ answer }: RerunResult): string | undefined =>
+    const findKind = ({ answer }: RunResult): string | undefined =>
       findImpactLink(answer.chain?.links ?? [])?.kind;
     const size = measure(result);
     return (
@@ -142,10 +137,6 @@ export class Reruns {
 
 function countAffordableReruns({ events }: ScenarioRun): number {
   return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
-}
-
-function toRerunResult({ result, deliveryWaits }: ScenarioRun): RerunResult {
-  return { ...result, deliveryWaits };
 }
 
 function formatVariant({ without, seed }: Variant): string {

@@ -1,4 +1,5 @@
 /** The last stage of the analysis: builds the result, the answer and the report data of a run. */
+import { selectWaits } from '../analysis/result/waits.ts';
 import type { RecordedProblem } from '../analysis/verdict/problems/problem.ts';
 import { type Ledger, type LedgerMetrics, listShownGroups } from '../analysis/why/ledger.ts';
 import type { SettledFacts } from '../analysis/why/settle-facts.ts';
@@ -16,9 +17,6 @@ import { describeOpenPartitions, type TimelineBuilder } from './report-data/key-
 import type { Timeline } from '../analysis/verdict/expectations/timeline.ts';
 import type { DescribedCause } from '../analysis/why/chain/cause-list.ts';
 import { describeUnsent } from './words/early-end.ts';
-import { isCaller, isPublisher } from '../scenario/workload-roles.ts';
-import { LONG_WAIT_US } from '../analysis/facts/messages/accounts.ts';
-import { listClientNames } from '../analysis/facts/messages/availability.ts';
 import { invariant } from '../../model/kernel/invariant.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import { NOTHING_SEEN, type RunFacts } from '../analysis/facts/gather-facts.ts';
@@ -58,7 +56,6 @@ interface AnsweredRun {
   readonly causes: readonly DescribedCause[];
   readonly problems: readonly RecordedProblem[];
   readonly faults: readonly ChainLink[];
-  readonly deliveryWaits: LedgerMetrics['deliveryWaits'];
   readonly story: readonly TimelineStep[];
   readonly report: ((replayCommand: string, onProgress?: (timeUs: number) => void) => RunReport) | null;
 }
@@ -103,7 +100,6 @@ export function* answerRun(
       },
     })),
     faults: facts.explainer.listFaults().map(describeLink),
-    deliveryWaits: metrics.deliveryWaits,
     story: keyEvents,
     report:
       reportBuilder &&
@@ -161,22 +157,16 @@ function buildDrawnResult(
 /** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
 function buildTimeline(
   facts: RunFacts,
-  { confirmGaps, queueWaits, unattended }: LedgerMetrics,
+  { waits, unattended }: LedgerMetrics,
   fates: readonly FateEvent[],
   { keyEvents }: AnswerListeners,
 ): readonly TimelineStep[] {
   const { endUs, durationUs, atEnd } = facts;
   keyEvents.close(endUs, facts);
-  // Services and consumers have no pace of their own, so a pause in their confirms may only be one in their input.
-  const paced = new Set(facts.scenario.workloads.filter(isPublisher).flatMap(listClientNames));
-  const callers = new Set(facts.scenario.workloads.filter(isCaller).flatMap(listClientNames));
-  const stalls = confirmGaps.filter(
-    ({ client, fromUs, untilUs }) =>
-      paced.has(client) || (callers.has(client) && untilUs - fromUs >= LONG_WAIT_US),
-  );
-  // Stalls that begin together make one line, so they come in the order of time and not of clients.
-  for (const stall of stalls.toSorted((a, b) => a.fromUs - b.fromUs)) keyEvents.addStall(stall);
-  for (const wait of queueWaits.toSorted((a, b) => a.from - b.from)) keyEvents.addQueueWait(wait);
+  // Waits that begin together make one line, so they come in the order of time and not of clients.
+  const inOrder = { waits: waits.toSorted((a, b) => a.fromUs - b.fromUs) };
+  for (const wait of selectWaits(inOrder, 'confirm')) keyEvents.addConfirmWait(wait);
+  for (const wait of selectWaits(inOrder, 'delivery')) keyEvents.addDeliveryWait(wait);
   if (unattended !== null) keyEvents.addUnattended(unattended);
   const partitions = Object.entries(atEnd?.nodes ?? {}).map(
     ([name, node]) => [name, node.partitions] as const,

@@ -40,7 +40,14 @@ export { computeShareInterval, type Interval } from '../analysis/verdict/index.t
 // Impacts
 export { listCauses, type RecordedProblem } from '../analysis/verdict/index.ts';
 export { isNoticeable, pickLongerOutage } from '../analysis/result/key-metrics.ts';
-export { listLongestWaits, omitQueueWaits } from '../analysis/result/waits.ts';
+export {
+  findSharedQueue,
+  listLongestWaits,
+  measureLongestWait,
+  measureSeconds,
+  omitQueueWaits,
+  toLaneWait,
+} from '../analysis/result/waits.ts';
 
 // Answers
 export { buildAdviceLines } from '../output/index.ts';

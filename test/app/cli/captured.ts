@@ -138,7 +138,7 @@ function fakeRun(
       seriesCells: [],
       clients: {},
       scorecard: { unroutable: 0, ends: [] },
-      waits: [],
+      divided: [],
       faults: [],
       checked: [],
       judged: [],

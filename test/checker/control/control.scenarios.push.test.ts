@@ -33,7 +33,8 @@ chaos:
   - { at: 1s, amqp: { queue.bind: { queue: orders, exchange: amq.fanout } } }
   - { at: 8.5s, kill: ash, for: 8s }`);
   const { result } = pair.run.run;
-  const { scorecard, work, answer, queue_waits: waits = [] } = result;
+  const { scorecard, work, answer } = result;
+  const waits = result.waits.filter(({ awaited }) => awaited === 'delivery');
   const { entered, stages } = work.end_to_end!;
 
   test('keeps the setup steps in the control run, and accepts a true result', () => {
@@ -58,10 +59,13 @@ chaos:
       { timeline: result.timeline.map((event) => ({ ...event, time: 0, until: 0 })) },
     ],
     ['bursts differ from series', { series: { ...result.series, lost: [], unconfirmed: [] } }],
-    ['wait too short', { queue_waits: waits.map((wait) => ({ ...wait, until: wait.until - 3 })) }],
-    ['wait too long', { queue_waits: waits.map((wait) => ({ ...wait, until: wait.until + 4 })) }],
-    ['silence without wait', { queue_waits: [] }],
-    ['wait without silence', { queue_waits: [...waits, { ...waits[0]!, from: 24, until: 30 }] }],
+    ['wait too short', { waits: waits.map((wait) => ({ ...wait, untilUs: wait.untilUs - 3_000_000 })) }],
+    ['wait too long', { waits: waits.map((wait) => ({ ...wait, untilUs: wait.untilUs + 4_000_000 })) }],
+    ['silence without wait', { waits: [] }],
+    [
+      'wait without silence',
+      { waits: [...waits, { ...waits[0]!, fromUs: 24_000_000, untilUs: 30_000_000 }] },
+    ],
     [
       'stages added',
       {

@@ -1,7 +1,7 @@
 /** Puts the columns in which a cell failed under the names that `audit` reports. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { Stall } from '../../analysis/result/result.ts';
-import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
+import { listLongestWaits, pickLongest } from '../../analysis/result/waits.ts';
 import {
   findEnding,
   type Scorecard,
@@ -109,7 +109,7 @@ function nameStall(stall: Stall, isPublishing: (client: string) => boolean): rea
   const ending = findEnding(stall);
   if (ending !== undefined)
     return [{ ...found, kind: ending === 'queue_down' ? ending : 'cluster_split', column: 'ends' }];
-  if (stall.waited_until_stop !== undefined) return [];
+  if (stall.isOutlived) return [];
   const isOfPublishers =
     stall.kind === 'not_published' || (stall.kind === 'long_wait' && clients.every(isPublishing));
   if (isOfPublishers) return [{ ...found, kind: 'publisher_stuck', column: 'not_recovered' }];
@@ -119,16 +119,14 @@ function nameStall(stall: Stall, isPublishing: (client: string) => boolean): rea
 /** A wait that never ends is named by its stall. */
 function nameMissingFailover({ result }: ScenarioRun, cause = ''): readonly NamedDamage[] {
   if (result.scorecard.outage.end === 'never') return [];
-  const longest = listLongestWaits(result)
-    .toSorted((a, b) => measureWait(b) - measureWait(a))
-    .slice(0, 1);
+  const longest = pickLongest(listLongestWaits(result));
   return [
     {
       kind: 'outage',
       column: 'outage',
       hazard: '',
       queues: [],
-      clients: longest.map(({ client }) => client),
+      clients: longest?.clients.slice(0, 1) ?? [],
       cause,
     },
   ];

@@ -14,7 +14,7 @@ export interface KeyMetrics {
 }
 
 /** What the ledger knows before the expectations are judged. */
-export type MeasuredResult = WaitedResult & Pick<RunResult, 'work' | 'messages' | 'duration'>;
+export type MeasuredResult = WaitedResult & Pick<RunResult, 'work' | 'messages'>;
 
 export function measureKeyMetrics(result: MeasuredResult): KeyMetrics {
   const messages = countJobOutcomes(result, 'messages');

@@ -4,7 +4,7 @@ import type { DamageFault } from './damage-shares.ts';
 import type { HeadlineKind } from './headline-kind.ts';
 import type { BadEnding } from './measured-run.ts';
 import { type ProblemKind, rankKind } from './problem-order.ts';
-import type { DividedWait, WaitPart } from './wait-parts.ts';
+import type { WaitPart, WaitRecurrence } from './wait-parts.ts';
 
 export interface ProblemSize {
   /** Messages, or seconds for `wait` and `late`. `not_recovered` counts clients, and a bad ending is 1. */
@@ -34,7 +34,7 @@ export interface ProblemMetrics extends ProblemSize {
 }
 
 /** A problem as the facts of its run show it. */
-export interface MeasuredProblem extends ProblemMetrics, Pick<DividedWait, 'recurrence'> {
+export interface MeasuredProblem extends ProblemMetrics {
   /** For a wait: its parts, each with the step that held up the work. Absent unless it was long enough to divide. */
   readonly parts?: readonly (WaitPart & { readonly fault?: DamageFault })[];
   /** The services that inherit it. Absent if there are none. */
@@ -49,6 +49,8 @@ export interface MeasuredProblem extends ProblemMetrics, Pick<DividedWait, 'recu
 
 /** A problem with its causes, as an answer has it. */
 export interface RunProblem extends MeasuredProblem {
+  /** For a wait: present if the service had others with the same reason. */
+  readonly recurrence?: WaitRecurrence;
   /** The headline if it is about this problem. Absent if it is too small for one. */
   readonly headline?: { readonly kind: HeadlineKind; readonly sentence: string };
   /** Present if the chain of "Why" explains it, or a part of it. */

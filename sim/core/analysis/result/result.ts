@@ -1,6 +1,7 @@
 /**
- * The result of one run, as the analysis leaves it. It is private: `json-result.ts` has what programs get. All times
- * are decimal seconds of the run's own clock, counted from the start of the scenario. Types only.
+ * The result of one run, as the analysis leaves it. It is private: `json-result.ts` has what programs get. Times
+ * are decimal seconds of the run's own clock unless their names say otherwise, counted from the start of the scenario.
+ * Types only.
  */
 import type {
   ObservedNode,
@@ -89,17 +90,13 @@ export interface Stall {
   /** The beginning and the end in seconds. `until` is null if the stall lasts to the end of the run. */
   readonly from: number;
   readonly until: number | null;
-  /** The longest wait of one client in seconds, if several clients waited at different times of the stall. */
-  readonly longest_wait?: number;
-  /** The longest wait of each of `clients` in seconds, if there are several and all their waits have ended. */
-  readonly client_waits?: Readonly<Record<string, number>>;
   /** What each of `clients` waited for, in order, where that is not just `cause`. */
   readonly client_causes?: Readonly<Record<string, string>>;
   /**
    * Present if `until` is null only because the publishers stopped while they waited: nothing would hold them up at the
-   * end of the run. The longest of their waits in seconds.
+   * end of the run.
    */
-  readonly waited_until_stop?: number;
+  readonly isOutlived?: true;
   /** Present if the queues are down, but no client or message of the run needs them. That is no outage of clients. */
   readonly unused?: true;
 }
@@ -127,29 +124,6 @@ export interface ExpectationCounts {
  * it had work to do, and was left without a connection, a channel, a subscription or a queue that serves it.
  */
 export type ClientEnding = 'working' | 'stopped' | 'not_recovered';
-
-/** The longest period in which one client wanted something and got nothing, in seconds. */
-export interface ClientOutage {
-  readonly client: string;
-  readonly from: number;
-  readonly until: number;
-  /** Present if the client was still waiting when it stopped, or when the run ended. The real wait is longer. */
-  readonly cut_short?: true;
-  /** Present if this gap, like those of all other publishers, is only the time between two messages. */
-  readonly between_turns?: true;
-}
-
-/** The clients that were worst off, which metrics over all clients may hide. Null if nothing could be measured. */
-export interface WorstClients {
-  readonly without_confirm: ClientOutage | null;
-  readonly without_delivery: ClientOutage | null;
-  /** The longest time for which an alarm blocked a connection. Absent if none was blocked. */
-  readonly blocked?: ClientOutage;
-  /** The longest part of a wait in which the queue had messages and delivered none. Absent below a second. */
-  readonly with_backlog?: ClientOutage;
-  /** The same including busy consumers and planned delays, as `conform` measures it. Absent unless longer. */
-  readonly backlog_gap?: ClientOutage;
-}
 
 /**
  * Numbers of messages with each fate, as in docs/reference/scenario-expectations.md. Releases without streams have
@@ -272,9 +246,10 @@ export interface RunResult {
   /** Memory and disk, by node. Absent from results of real clusters. */
   readonly resources?: Readonly<Record<string, NodeResources>>;
   readonly availability: AvailabilityMetrics;
-  readonly worst_clients: WorstClients;
-  /** The waits for new messages of a second or more, the longest first. Absent from results of earlier releases. */
-  readonly queue_waits?: readonly QueueWait[];
+  /** Every wait of every client. */
+  readonly waits: readonly ClientWait[];
+  /** The longest time in which a queue had messages and delivered none, even to busy consumers, as recordings show it. */
+  readonly delivery_pause?: ClientWait;
   /** Absent unless a message spent a second or more in an outbox. The longest comes first. */
   readonly outbox_waits?: readonly OutboxWait[];
   /** By the name of each client. Absent from results of real clusters. */
@@ -325,6 +300,7 @@ export type {
   UsageSeries,
 } from '../../../model/world/records/resource-metrics.ts';
 import type { ProtocolName } from '../../../model/world/records/protocols.ts';
-import type { OutboxWait, QueueWait } from './outage.ts';
+import type { OutboxWait } from './outage.ts';
+import type { ClientWait } from './wait.ts';
 import type { StepOutcome } from './step-outcome.ts';
 import type { OutcomeBreakdown } from './outcome-breakdown.ts';

@@ -27,14 +27,13 @@ export interface DividedWait extends Pick<LaneWait, 'from' | 'until' | 'end'> {
   readonly recorded_seconds: number;
   /** Present if the service only waited for this workload, which is further upstream. */
   readonly behind?: string;
-  /**
-   * Present if the service waited several times for the same reason: since when, how often, and for how long in all.
-   */
-  readonly recurrence?: {
-    readonly first: number;
-    readonly count: number;
-    readonly seconds: number;
-    /** Present if there were too many waits to examine them all. */
-    readonly is_lower_bound?: true;
-  };
+}
+
+/** A service waited several times for the same reason: since when, how often, and for how long in all. */
+export interface WaitRecurrence {
+  readonly first: number;
+  readonly count: number;
+  readonly seconds: number;
+  /** Present if there were too many waits to examine them all. */
+  readonly is_lower_bound?: true;
 }

@@ -5,10 +5,9 @@ export {
   type ImpactMeasure,
   listClaims,
   type RerunFinding,
-  type RerunResult,
 } from './chain/blame.ts';
 export type { DescribedCause } from './chain/cause-list.ts';
 export { findImpactLink } from './chain/shorten.ts';
 export { settleFacts } from './settle-facts.ts';
 export { Ledger } from './ledger.ts';
-export { listSubscriberWaits, type SubscriberWait } from './stalls/subscriber-waits.ts';
+export { listSubscriberWaits, type SubscriberWait, writeSubscriberWait } from './stalls/subscriber-waits.ts';

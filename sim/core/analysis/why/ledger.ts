@@ -305,7 +305,7 @@ export class Ledger {
       ...series,
       ...work,
       ...graph,
-      services: this.waits.addToServices(graph.services, waits, endUs),
+      services: this.waits.addToServices(graph.services, waits),
       messages,
       outcomes: new ExplainedTable(work.table, this.jobs, fates.index, history),
       outcomeSeries: countOverTime(outcomeCells, this.seriesEdgesUs),

@@ -1,13 +1,16 @@
 /** The part of the ledger that measures how long clients waited, and finds the stalls of a run with their reasons. */
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { describeRole } from '../../scenario/workload-roles.ts';
 import { type Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../facts/messages/accounts.ts';
 import { type Applications } from '../facts/messages/applications.ts';
 import {
   type Availability,
   listClientNames,
+  storesUnsent,
   type AvailabilitySummary,
 } from '../facts/messages/availability.ts';
+import type { ClientWait } from '../result/wait.ts';
 import type { CauseGroup } from './message-fates/cause-tally.ts';
 import { createZeroCounts } from '../result/counts.ts';
 import { type History } from '../facts/cluster/history.ts';
@@ -16,25 +19,27 @@ import { countBySide, type OneSidedMessages } from '../facts/messages/at-a-momen
 import { type Stays } from '../facts/messages/stays.ts';
 import type { StallScenario } from './evidence/stall-scenario.ts';
 import { SECOND_US } from '../../../model/time.ts';
+import { chooseLongWaits, omitRepeated, type PublisherFacts } from './stalls/long-waits.ts';
 import { Reasons } from './stalls/reasons.ts';
-import type { StallFacts } from './stalls/facts.ts';
+import type { StallDraft, StallFacts } from './stalls/facts.ts';
+import { listStallWaits } from './stalls/stall-waits.ts';
 import { findStalls, type FoundStall } from './stalls/stalls.ts';
 import { accountForClients, outlastsClients } from './stalls/client-endings.ts';
 import { listAbsences } from './stalls/starved-clients.ts';
-import { Consumers, listDeclarationWaits, listPublisherWaits } from './stalls/waits.ts';
+import { Consumers } from './stalls/waits.ts';
 import { type JobLedger, type WorkMetrics } from '../facts/jobs/job-ledger.ts';
-import type { AvailabilityMetrics, ClientOutage, RunResult } from '../result/result.ts';
-import { getConfirmWaitSeconds, measureWait, toClientOutage } from '../result/waits.ts';
-import { BusyPeriods, listInstances } from '../facts/waits/busy-periods.ts';
+import type { AvailabilityMetrics, RunResult } from '../result/result.ts';
+import { pickLongest } from '../result/waits.ts';
+import { BusyPeriods } from '../facts/waits/busy-periods.ts';
 import { PublisherPace } from '../facts/waits/publisher-pace.ts';
 import { type MeasuredSubscriber, settleWaits } from '../facts/waits/settle-waits.ts';
 import { WaitMeter } from '../facts/waits/wait-meter.ts';
 import { compareByLength } from '../facts/messages/gap-meter.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { describeQueueWaits, findBacklogWait } from './stalls/overdue.ts';
-import type { OutboxWait, QueueWait } from '../result/outage.ts';
+import { endDeliveryWaits } from './stalls/overdue.ts';
+import type { OutboxWait } from '../result/outage.ts';
 import { addServiceWaits } from './stalls/service-waits.ts';
-import { listWorkloadWaits } from './stalls/workload-waits.ts';
+import { groupWaitsByWorkload } from './stalls/workload-waits.ts';
 import type { ServiceGraph } from '../result/services.ts';
 import { resolveReason } from './stalls/resolve-reason.ts';
 import { finishStalls } from './stalls/finish-stalls.ts';
@@ -43,13 +48,15 @@ import { finishStalls } from './stalls/finish-stalls.ts';
 export type LedgerScenario = Pick<Scenario, 'workloads'> &
   Partial<StallScenario & Pick<Scenario, 'proxies' | 'chaos'>>;
 
-export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'waits'> {
+export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'waits' | 'published'> {
+  /** Every wait of every client. */
+  readonly waits: readonly ClientWait[];
+  /** The part that each workload has in `waits`. */
+  readonly waitsByWorkload: ReadonlyMap<string, readonly ClientWait[]>;
+  readonly deliveryPause: RunResult['delivery_pause'];
   readonly stalls: readonly FoundStall[];
   /** Absent if the ledger does not know the whole scenario. */
   readonly clients?: RunResult['clients'];
-  /** The waits for deliveries, and the absences of consumers at the end, even if too short for a stall. */
-  readonly deliveryWaits?: readonly ClientOutage[];
-  readonly queueWaits: readonly QueueWait[];
   readonly subscribers: readonly MeasuredSubscriber[];
   readonly busy: Pick<BusyPeriods, 'listBusyParts' | 'listIdleParts'>;
   readonly outboxWaits: readonly OutboxWait[];
@@ -98,42 +105,83 @@ export class WaitLedger {
 
   close(settled: SettledMessages): SettledWaits & Pick<AvailabilitySummary, 'byClient'> {
     const { endUs, work } = settled;
-    const { waits, ...outages } = this.closeAvailability(endUs);
-    const blocked = this.blocks.longest(endUs);
-    const { subscribers, measured, outboxWaits } = this.settleWaits(endUs, work);
+    const { scenario, reasons, busy } = this;
+    const { waits: ofPublishers, published, ...availability } = this.closeAvailability(endUs);
+    const { subscribers, deliveryWaits, outboxWaits } = this.settleWaits(endUs, work);
     const pauses = this.consumers.listDeliveryPauses(this.accounts.queues);
-    const deliveryPauses = groupBy(pauses, ({ queue }) => queue);
-    const backlog = findBacklogWait(measured, deliveryPauses);
-    const gap = pauses[0] && toClientOutage(pauses[0]);
-    const stalls = this.findStalls(settled, { queueWaits: measured, deliveryPauses }, subscribers, waits);
-    const queueWaits = describeQueueWaits(measured, stalls, endUs, this.history.queues);
+    const describePublisher = this.describePublishers(published, work);
+    const ofSenders = [
+      ...this.omitUnhurried(ofPublishers, describePublisher),
+      ...this.listDeclarationWaits(endUs),
+    ];
+    const longWaits = chooseLongWaits(scenario.workloads, ofSenders, endUs, describePublisher);
+    const deliveryPauses = groupBy(pauses, ({ queue }) => queue!);
+    const drafts = this.findStalls(settled, { longWaits, deliveryWaits, deliveryPauses }, subscribers);
+    const stalls = reasons === null ? [] : finishStalls(drafts, reasons);
+    const waits = [
+      ...omitRepeated(ofSenders, longWaits),
+      ...this.blocks.list(endUs),
+      ...endDeliveryWaits(deliveryWaits, drafts, endUs, this.history.queues),
+      ...this.listAbsences(endUs),
+      ...listStallWaits(drafts, endUs),
+    ];
     return {
-      ...outages,
-      queueWaits,
+      ...availability,
+      waits,
+      waitsByWorkload: groupWaitsByWorkload(waits, scenario.workloads, busy, endUs),
+      deliveryPause: pickLongest(pauses),
       subscribers,
-      busy: this.busy,
+      busy,
       outboxWaits,
-      deliveryWaits: [...queueWaits.flatMap((wait) => this.listOwnWaits(wait)), ...this.listAbsences(endUs)],
-      worstClients: {
-        ...outages.worstClients,
-        ...(blocked && { blocked }),
-        ...(backlog && { with_backlog: backlog }),
-        ...(gap && measureWait(gap) > measureWait(backlog) && { backlog_gap: gap }),
-      },
       stalls,
-      clients: this.accountForClients(endUs, stalls, outages.byClient),
+      clients: this.accountForClients(endUs, stalls, availability.byClient),
     };
   }
 
-  addToServices(services: ServiceGraph, metrics: SettledWaits, endUs: number): ServiceGraph {
-    const { workloads } = this.scenario;
-    const waits = listWorkloadWaits(workloads, this.history, metrics, {
-      worst_clients: metrics.worstClients,
-      standstills: metrics.stalls,
-      queue_waits: metrics.queueWaits,
-      duration: endUs / SECOND_US,
-    });
-    return addServiceWaits(services, workloads, metrics.subscribers, waits);
+  addToServices(services: ServiceGraph, { subscribers, waitsByWorkload }: SettledWaits): ServiceGraph {
+    return addServiceWaits(services, this.scenario.workloads, subscribers, waitsByWorkload);
+  }
+
+  private describePublishers(published: AvailabilitySummary['published'], work: WorkMetrics): PublisherFacts {
+    const firstQueues = new Map(
+      this.accounts.publishers.map(({ name, copyAccounts }) => [name, copyAccounts[0]?.queue.name]),
+    );
+    return (workload) => {
+      const clients = listClientNames(workload);
+      const unsent = clients.reduce((sum, name) => sum + work.countUnsent(name), 0);
+      const planned = clients.reduce((sum, name) => sum + published.get(name)!, unsent);
+      return { queue: firstQueues.get(clients[0]!), unsent, planned };
+    };
+  }
+
+  /** A time without publishes is only a wait if messages stayed unsent, or were stored for later. */
+  private omitUnhurried(
+    waits: readonly ClientWait[],
+    describePublisher: PublisherFacts,
+  ): readonly ClientWait[] {
+    const heldUp = new Set(
+      this.scenario.workloads
+        .filter((workload) => storesUnsent(workload) || describePublisher(workload).unsent > 0)
+        .flatMap(listClientNames),
+    );
+    return waits.filter(({ awaited, clients }) => awaited !== 'publish' || heldUp.has(clients[0]!));
+  }
+
+  private listDeclarationWaits(endUs: number): readonly ClientWait[] {
+    return this.scenario.workloads
+      .filter((workload) => describeRole(workload).churnsQueues)
+      .flatMap((workload) => {
+        const stopUs = Math.min(workload.stopUs ?? endUs, endUs);
+        return listClientNames(workload).flatMap((name) =>
+          this.applications.listSlowDeclarations(name, workload.startUs, stopUs).map((span): ClientWait => ({
+            clients: [name],
+            awaited: 'declaration',
+            ...span,
+            // After the last answer, the client may have had nothing more to declare.
+            ...(span.untilUs === stopUs ? { end: 'cut_short', isIdle: true } : { end: 'recovered' }),
+          })),
+        );
+      });
   }
 
   private closeAvailability(endUs: number): AvailabilitySummary {
@@ -166,21 +214,20 @@ export class WaitLedger {
     });
     return {
       subscribers,
-      measured: subscribers.flatMap(({ waits }) => waits).toSorted(compareByLength),
+      deliveryWaits: subscribers.flatMap(({ waits }) => waits).toSorted(compareByLength),
       outboxWaits,
     };
   }
 
-  /** Clusters, queues and clients that stalled. `waits` are those of publishers. */
+  /** Clusters, queues and clients that stalled. */
   private findStalls(
     { endUs, observation, unroutable, work, groups, onOneSide }: SettledMessages,
-    ofQueues: Pick<StallFacts, 'queueWaits' | 'deliveryPauses'>,
+    waits: Pick<StallFacts, 'longWaits' | 'deliveryWaits' | 'deliveryPauses'>,
     subscribers: readonly MeasuredSubscriber[],
-    waits: AvailabilitySummary['waits'],
-  ): readonly FoundStall[] {
+  ): readonly StallDraft[] {
     const { history, consumers, scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return [];
-    const { publishers, queues } = this.accounts;
+    const { queues } = this.accounts;
     const countStuck = (queue: string, reader: string): number =>
       work.countMessages(
         work.work.groups.filter(
@@ -188,11 +235,7 @@ export class WaitLedger {
         ),
       );
     const byQueue = new Map(queues.map(({ name, counts }) => [name, counts]));
-    const firstQueues = new Map(
-      publishers.map(({ name, copyAccounts }) => [name, copyAccounts[0]?.queue.name]),
-    );
-    const findFirstQueue = (client: string): string | undefined => firstQueues.get(client);
-    const drafts = findStalls({
+    return findStalls({
       scenario,
       reasons,
       identify: (reason) => resolveReason(history, reason),
@@ -205,7 +248,7 @@ export class WaitLedger {
         countStuck,
       ),
       unroutable,
-      ...ofQueues,
+      ...waits,
       hasRouted: queues.some(({ counts }) => counts.published > 0),
       unansweredCalls: (workload) => this.applications.unansweredCalls(listClientNames(workload)),
       onOneSide: countBySide(onOneSide, ({ publisher, firstSequence }) =>
@@ -216,14 +259,7 @@ export class WaitLedger {
       idleLinks: consumers.idleLinks(queues, endUs, (queue) => history.queue(queue), history.links.startedUs),
       spinning: consumers.spinning(queues, groups).filter(({ queue }) => !work.slowQueues.has(queue)),
       getCounts: (queue) => byQueue.get(queue) ?? createZeroCounts(),
-      waits: [
-        ...listPublisherWaits(waits, endUs, findFirstQueue, work.countUnsent),
-        ...listDeclarationWaits(scenario.workloads, endUs, (client, fromUs, untilUs) =>
-          this.applications.longestDeclaration(client, fromUs, untilUs),
-        ),
-      ],
     });
-    return finishStalls(drafts, reasons);
   }
 
   private accountForClients(
@@ -235,31 +271,12 @@ export class WaitLedger {
     if (reasons === null || !isWhole(scenario)) return undefined;
     const stalled = stalls.filter((stall) => outlastsClients(stall, stall.until === null));
     const hasWaited = (client: string): boolean =>
-      getConfirmWaitSeconds(byClient.get(client)) * 1_000_000 >= LONG_WAIT_US;
+      getConfirmWaitSeconds(byClient.get(client)) * SECOND_US >= LONG_WAIT_US;
     const workloads = new Set(stalled.flatMap(({ clients }) => clients));
     return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
   }
 
-  /** A workload that shares a queue can be busy while the others wait. */
-  private listOwnWaits(shared: QueueWait): readonly ClientOutage[] {
-    const { consumers, callers = [], from, until, ongoing } = shared;
-    const names = [...consumers, ...callers];
-    const whole = toClientOutage(shared);
-    if (ongoing || consumers.length === 1) return names.map((client) => ({ ...whole, client }));
-    const wait = { fromUs: Math.round(from * SECOND_US), untilUs: Math.round(until * SECOND_US) };
-    return this.scenario.workloads
-      .filter(({ name }) => names.includes(name))
-      .flatMap((workload) =>
-        this.busy.listIdleParts(listInstances(workload), wait).map(({ fromUs, untilUs }) => ({
-          ...(untilUs === wait.untilUs && whole),
-          client: workload.name,
-          from: fromUs / SECOND_US,
-          until: untilUs / SECOND_US,
-        })),
-      );
-  }
-
-  private listAbsences(endUs: number): readonly ClientOutage[] {
+  private listAbsences(endUs: number): readonly ClientWait[] {
     const { scenario, reasons } = this;
     return reasons !== null && isWhole(scenario) ? listAbsences({ scenario, reasons, endUs }) : [];
   }
@@ -267,4 +284,9 @@ export class WaitLedger {
 
 function isWhole(scenario: LedgerScenario): scenario is StallScenario {
   return scenario.nodes !== undefined;
+}
+
+/** The longest wait of one client for a confirm, from its metrics. */
+function getConfirmWaitSeconds(metrics: Readonly<Record<string, number | null>> = {}): number {
+  return metrics['longest_confirm_wait'] ?? metrics['longest_without_confirm'] ?? 0;
 }

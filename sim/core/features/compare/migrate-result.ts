@@ -1,10 +1,13 @@
 /** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
+import { SECOND_US } from '../../../model/time.ts';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
 import { getHeadlineLabel, getHeadlinePredicate, getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
-import type { HeadlineKind, RunResult, TimelineEvent } from '../../analysis/result/result.ts';
+import type { HeadlineKind, RunResult, Stall, TimelineEvent } from '../../analysis/result/result.ts';
 import { countColumns, getColumn } from '../../analysis/result/scorecard-columns.ts';
+import type { WaitedFor, ClientWait } from '../../analysis/result/wait.ts';
+import { isEndlessOutage } from '../../analysis/result/waits.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { writeProblems } from '../../document/json/write-answer.ts';
 import {
@@ -25,10 +28,26 @@ type FirstField =
   | 'trace_hash'
   | 'verdict';
 
+interface FormerWait {
+  readonly from: number;
+  readonly until: number;
+  readonly ongoing?: true;
+  readonly cut_short?: true;
+  readonly between_turns?: true;
+}
+
 /** Each release added fields, so all but those of the first can be absent. */
 type FormerResult = Pick<RunResult, FirstField> &
-  Partial<Omit<RunResult, 'answer'>> & {
+  Partial<Omit<RunResult, 'answer' | 'standstills'>> & {
     readonly outcome?: { readonly kind: HeadlineKind };
+    readonly worst_clients?: Partial<
+      Record<'without_confirm' | 'blocked' | 'with_backlog', FormerWait | null>
+    >;
+    readonly queue_waits?: readonly FormerWait[];
+    readonly standstills?: readonly (Stall & {
+      readonly longest_wait?: number;
+      readonly waited_until_stop?: number;
+    })[];
     readonly answer?: Pick<RunResult['answer'], 'label' | 'why' | 'caveats' | 'problems' | 'chain'> & {
       readonly what_happened: string;
     };
@@ -93,7 +112,33 @@ export function migrateResult(stored: object): SavedResult {
 function measureFormerScorecard(former: FormerResult): JsonScorecard | undefined {
   const { work, messages, standstills, worst_clients: worst } = former;
   if (work === undefined || standstills === undefined || worst === undefined) return undefined;
-  return writeScorecard({ work, messages, scorecard: measureScorecard(former as unknown as RunResult) });
+  const result = { ...former, waits: listFormerWaits(former) } as unknown as RunResult;
+  return writeScorecard({ work, messages, scorecard: measureScorecard(result) });
+}
+
+/** The waits that decide the outage, which format 1 has in three lists. Who waited does not matter for that. */
+function listFormerWaits(former: FormerResult): readonly ClientWait[] {
+  const { worst_clients: worst = {}, queue_waits: ofQueues = [], standstills = [], duration = 0 } = former;
+  const convert = (awaited: WaitedFor, wait: FormerWait | null | undefined): readonly ClientWait[] => {
+    if (!wait || wait.between_turns) return [];
+    const isOpen = wait.cut_short ?? (awaited === 'unblock' && wait.until >= duration);
+    const end = isOpen ? 'cut_short' : 'recovered';
+    const [fromUs, untilUs] = [Math.round(wait.from * SECOND_US), Math.round(wait.until * SECOND_US)];
+    return [{ clients: [], awaited, fromUs, untilUs, end: wait.ongoing ? 'never' : end }];
+  };
+  const ofStalls = standstills.flatMap((stall): FormerWait | readonly FormerWait[] => {
+    const { kind, from, until, longest_wait: longest, waited_until_stop: waited } = stall;
+    if (waited !== undefined) return { from, until: from + waited, cut_short: true };
+    if (isEndlessOutage(stall)) return { from, until: duration, ongoing: true };
+    if (until === null || (kind !== 'long_wait' && kind !== 'not_published')) return [];
+    return { from, until: longest === undefined ? until : from + longest };
+  });
+  return [
+    ...convert('confirm', worst.without_confirm),
+    ...convert('unblock', worst.blocked),
+    ...[worst.with_backlog, ...ofQueues].flatMap((wait) => convert('delivery', wait)),
+    ...ofStalls.flatMap((wait) => convert('recovery', wait)),
+  ];
 }
 
 function addQueueOutcomes({

@@ -24,7 +24,7 @@ import type { Draft } from '../../fixes/edits/draft.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { TimedFault } from './stage.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import { listLongestWaits, measureWait } from '../../analysis/result/waits.ts';
+import { listLongestWaits, measureSeconds, findSharedQueue } from '../../analysis/result/waits.ts';
 import {
   findUnawarePublishers,
   judgeDamage,
@@ -382,16 +382,16 @@ function describeOutages(result: RunResult, maxOutage: number): readonly JudgedI
     ...NONE,
     expect: { outage: `> ${maxOutage}s` },
   });
-  const waits = listLongestWaits(result).filter((wait) => measureWait(wait) > maxOutage);
+  const waits = listLongestWaits(result).filter((wait) => measureSeconds(wait) > maxOutage);
   const { seconds, end } = result.scorecard.outage;
   if (waits.length === 0 && end !== 'never' && seconds > maxOutage)
     return [describe('broker', `A client waited ${formatSeconds(seconds)} for the broker`)];
   return waits.map((wait) => {
-    const queue = wait.shared?.queue;
-    const subject = queue === undefined ? `Client "${wait.client}"` : `The consumers of queue "${queue}"`;
+    const queue = findSharedQueue(wait);
+    const subject = queue === undefined ? `Client "${wait.clients[0]}"` : `The consumers of queue "${queue}"`;
     return describe(
       wait.awaited,
-      `${subject} waited ${formatSeconds(measureWait(wait))} for a ${wait.awaited}`,
+      `${subject} waited ${formatSeconds(measureSeconds(wait))} for a ${wait.awaited}`,
     );
   });
 }

@@ -1,6 +1,7 @@
 /** Reads the metrics that the search needs from a run besides its scorecard. */
 import { QUICK_FAILOVER_SECONDS } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { findLongestWait, measureSeconds } from '../../analysis/result/waits.ts';
 import { countDueJobs } from '../../analysis/result/work-done.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 
@@ -17,8 +18,8 @@ export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[])
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
 }
 
-export function measureConfirmWait({ worst_clients: { without_confirm: wait } }: RunResult): number {
-  return !wait || wait.between_turns ? 0 : wait.until - wait.from;
+export function measureConfirmWait(result: RunResult): number {
+  return measureSeconds(findLongestWait(result, 'confirm'));
 }
 
 /**

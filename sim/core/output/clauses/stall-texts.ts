@@ -5,7 +5,7 @@ import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
 import type { Stall } from '../../analysis/result/result.ts';
 import { compareByLength, type GapSpan } from '../../analysis/facts/messages/gap-meter.ts';
-import type { ClientWait } from '../../analysis/why/stalls/waits.ts';
+import type { StatedWait } from '../../analysis/why/stalls/long-waits.ts';
 import {
   capitalise,
   formatCounted,
@@ -122,7 +122,7 @@ const TEXTS: {
     const who =
       sinceUs.length === workload.count
         ? formatSubject(noun, [workload.name])
-        : formatInstances(noun, { clients: sinceUs.length, workload });
+        : formatInstances(noun, { instances: sinceUs.length, workload });
     if (!hasConnected) return `${who} was never able to connect.`;
     const moments = sinceUs.toSorted((a, b) => a - b).map(formatMomentUs);
     const when =
@@ -172,7 +172,7 @@ export function describeStall<Kind extends keyof StallSubjects>({
   return typeof text === 'string' ? { sentence: text } : text;
 }
 
-function describeUnpublished(waits: readonly ClientWait[], how: HeldUp): string {
+function describeUnpublished(waits: readonly StatedWait[], how: HeldUp): string {
   const names = listWorkloadNames(waits);
   const words = findWords(waits);
   const counts = countUnsentMessages(waits);
@@ -181,7 +181,7 @@ function describeUnpublished(waits: readonly ClientWait[], how: HeldUp): string 
   const part = findWaitingPart(waits);
   const hasStopped = longest.untilUs === longest.workload.stopUs;
   const lasting = hasStopped
-    ? `from ${formatMomentUs(longest.fromUs)} until ${(part?.clients ?? names.length) === 1 ? 'it' : 'they'} stopped publishing`
+    ? `from ${formatMomentUs(longest.fromUs)} until ${(part?.instances ?? names.length) === 1 ? 'it' : 'they'} stopped publishing`
     : formatUntilTheEnd(longest.fromUs);
   const period = longest.isLasting
     ? lasting
@@ -194,16 +194,16 @@ function describeUnpublished(waits: readonly ClientWait[], how: HeldUp): string 
 }
 
 /** A further sentence if only some instances of one of several publishers waited; else empty. */
-function describeShare(waits: readonly ClientWait[]): string {
-  const partial = waits.filter(({ clients = Infinity, workload }) => clients < workload.count);
+function describeShare(waits: readonly StatedWait[]): string {
+  const partial = waits.filter(({ instances = Infinity, workload }) => instances < workload.count);
   if (partial.length !== 1 || findWaitingPart(waits) !== undefined) return '';
-  const { clients = 0, workload } = partial[0]!;
-  return `Only ${formatNumber(clients)} of the ${formatNumber(workload.count)} instances of "${workload.name}" waited that long.`;
+  const { instances = 0, workload } = partial[0]!;
+  return `Only ${formatNumber(instances)} of the ${formatNumber(workload.count)} instances of "${workload.name}" waited that long.`;
 }
 
 /** Clients that waited for the same thing share a sentence. The first can be a headline. */
-function describeWaits(waits: readonly ClientWait[], how: HeldUp): readonly string[] {
-  const groups = [...groupBy(waits.toSorted(compareByLength), ({ wants }) => wants).values()].map(
+function describeWaits(waits: readonly StatedWait[], how: HeldUp): readonly string[] {
+  const groups = [...groupBy(waits.toSorted(compareByLength), ({ awaited }) => awaited).values()].map(
     toWaitingGroup,
   );
   if (how === 'stalled' && groups.length > 1 && areAlike(waits)) {
@@ -230,7 +230,7 @@ function describeBlackout({ states, count, longestUs }: Blackout): string {
   return `The whole cluster ${outage} (${parts.join(', ')}).`;
 }
 
-function areCallers(waits: readonly ClientWait[]): boolean {
+function areCallers(waits: readonly StatedWait[]): boolean {
   return waits.every(({ workload }) => workload.kind === 'rpc');
 }
 
@@ -244,7 +244,7 @@ function formatUnsent({ unsent, planned }: UnsentMessages): string {
 }
 
 /** True if one length describes all of these waits. */
-function areAlike(waits: readonly ClientWait[]): boolean {
+function areAlike(waits: readonly StatedWait[]): boolean {
   const lengthsUs = waits.map(({ fromUs, untilUs }) => untilUs - fromUs);
   return Math.min(...lengthsUs) >= Math.max(...lengthsUs) * ALIKE_SHARE;
 }
@@ -253,22 +253,22 @@ function describeStarved(consumers: readonly string[], queue: string, sinceUs: n
   return `${formatSubject('consumer', consumers)} ${chooseVerb(consumers, 'has', 'have')} received nothing from queue "${queue}" since ${formatMomentUs(sinceUs)}.`;
 }
 
-function findWords(waits: readonly ClientWait[]): Vocabulary {
+function findWords(waits: readonly StatedWait[]): Vocabulary {
   return findVocabulary(waits.map(({ workload }) => workload));
 }
 
-type WaitingPart = Required<Pick<ClientWait, 'clients' | 'workload'>>;
+type WaitingPart = Required<Pick<StatedWait, 'instances' | 'workload'>>;
 
 /** Undefined unless one publisher waited, and only with some of its instances. */
-function findWaitingPart(waits: readonly ClientWait[]): WaitingPart | undefined {
-  const own = waits.filter(({ wants }) => wants === 'confirm' || wants === 'publish');
+function findWaitingPart(waits: readonly StatedWait[]): WaitingPart | undefined {
+  const own = waits.filter(({ awaited }) => awaited === 'confirm' || awaited === 'publish');
   if (listWorkloadNames(own).length !== 1 || areCallers(own)) return undefined;
-  const { workload, clients = 0 } = own.toSorted(compareByLength)[0]!;
-  return clients > 0 && clients < workload.count ? { workload, clients } : undefined;
+  const { workload, instances = 0 } = own.toSorted(compareByLength)[0]!;
+  return instances > 0 && instances < workload.count ? { workload, instances } : undefined;
 }
 
-function formatInstances(noun: string, { clients, workload }: WaitingPart): string {
-  return `${formatNumber(clients)} of ${formatNumber(workload.count)} instances of ${noun} "${workload.name}"`;
+function formatInstances(noun: string, { instances, workload }: WaitingPart): string {
+  return `${formatNumber(instances)} of ${formatNumber(workload.count)} instances of ${noun} "${workload.name}"`;
 }
 
 function formatPublishers(names: readonly string[], part: WaitingPart | undefined): string {
@@ -282,7 +282,7 @@ function describeHeldUp(
   part?: WaitingPart,
 ): string {
   const what = {
-    blocked: `${(part?.clients ?? names.length) === 1 ? 'was' : 'were'} blocked`,
+    blocked: `${(part?.instances ?? names.length) === 1 ? 'was' : 'were'} blocked`,
     nacked: words.gotNacks,
     stalled: 'stalled',
   }[how];
@@ -309,18 +309,18 @@ interface WaitingGroup {
 }
 
 /** `waits` has the longest wait first. */
-function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
+function toWaitingGroup(waits: readonly StatedWait[]): WaitingGroup {
   const longest = waits[0]!;
-  const { wants, workload, queue } = longest;
+  const { awaited, workload, queue } = longest;
   const words = findWords(waits);
   const [noun, symptom] =
-    wants === 'confirm' && areCallers(waits)
+    awaited === 'confirm' && areCallers(waits)
       ? ['RPC client', 'got no reply in time']
-      : listSymptoms(words)[wants];
+      : listSymptoms(words)[awaited];
   const names = listWorkloadNames(waits);
   const part = findWaitingPart(waits);
   const namesQueue =
-    wants === 'delivery' &&
+    awaited === 'delivery' &&
     names.length === 1 &&
     !waits.some(isShared) &&
     getWorkloadQueues(workload).length > 1;
@@ -335,12 +335,12 @@ function toWaitingGroup(waits: readonly ClientWait[]): WaitingGroup {
   };
 }
 
-function isShared({ consumers = [] }: ClientWait): boolean {
+function isShared({ consumers = [] }: StatedWait): boolean {
   return consumers.length > 1;
 }
 
 /** A wait of competing consumers is their queue's: each of them alone may have got nothing for longer. */
-function nameWaiting(noun: string, waits: readonly ClientWait[]): string {
+function nameWaiting(noun: string, waits: readonly StatedWait[]): string {
   const names = listWorkloadNames(waits.filter((wait) => !isShared(wait)));
   const queues = [...new Set(waits.filter(isShared).map(({ queue }) => queue!))];
   return list([

@@ -1,12 +1,11 @@
 /** The lanes of clients, shovels and federation links: where they were connected, and when they could not work. */
 import { SECOND_US } from '../../../model/time.ts';
+import type { ClientWait } from '../../analysis/result/wait.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { isFinalConsumer, isPublisher } from '../../scenario/workload-roles.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import { listClientNames } from '../../analysis/facts/messages/availability.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
-import { listWorkloadWaits, type WorkloadWait } from '../../analysis/why/stalls/workload-waits.ts';
 import { boundSpans, selectSpans } from './lanes/spans.ts';
 import type { ClientLane, ClientWaitSpan, ReportSpan } from './format/run-report.ts';
 import { listClientStates, listLinkStates } from '../../analysis/facts/cluster/states.ts';
@@ -34,8 +33,7 @@ export class ClientLanes {
   }
 
   /** `endUs` is the time at which the workloads ended. */
-  take(metrics: LedgerMetrics, result: RunResult, endUs: number): readonly ClientLane[] {
-    const measured = listWorkloadWaits(this.workloads, this.history, metrics, result);
+  take(metrics: LedgerMetrics, endUs: number): readonly ClientLane[] {
     const redelivered = groupBy(
       metrics.seriesCells.filter(({ kind }) => kind === 'redelivered'),
       ({ client }) => this.workloadOf.get(client) ?? client,
@@ -61,7 +59,7 @@ export class ClientLanes {
         [
           ...clipSpans([...unconnected, ...select('disconnected')], Math.min(endUs, stopUs ?? Infinity)),
           ...select('blocked'),
-          ...clipSpans(selectStalls(workload, measured.get(name) ?? [], endUs), endUs),
+          ...clipSpans(selectDrawn(workload, metrics.waitsByWorkload.get(name) ?? []), endUs),
         ],
         workload.count,
       );
@@ -89,14 +87,14 @@ export class ClientLanes {
 }
 
 /** Omits blocks, which the clients' states have, and endless waits of a publisher that uses confirms. */
-function selectStalls(workload: Workload, waits: readonly WorkloadWait[], endUs: number): ClientWaitSpan[] {
+function selectDrawn(workload: Workload, waits: readonly ClientWait[]): ClientWaitSpan[] {
   const hasConfirms = isPublisher(workload) && workload.confirms;
   return waits
-    .filter(({ kind, end }) => kind !== 'blocked' && !(hasConfirms && end === 'never'))
-    .map(({ kind, from, until, end }) => ({
-      kind,
-      fromUs: Math.round(from * SECOND_US),
-      toUs: end === 'never' ? endUs : Math.round(until * SECOND_US),
+    .filter(({ awaited, end }) => awaited !== 'unblock' && !(hasConfirms && end === 'never'))
+    .map(({ fromUs, untilUs, isAfterStop }) => ({
+      kind: isAfterStop ? 'awaiting confirms' : 'stalled',
+      fromUs,
+      toUs: untilUs,
     }));
 }
 

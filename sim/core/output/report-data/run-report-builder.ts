@@ -107,7 +107,7 @@ export class RunReportBuilder {
     const version = getVersion(scenario.rabbitmq).name;
     const source = redactCell(scenario);
     const faults = buildFaultSpans(history, endUs, parts.chaos);
-    const clientLanes = this.clients.take(metrics, result, drainFromUs ?? endUs);
+    const clientLanes = this.clients.take(metrics, drainFromUs ?? endUs);
     const { timelines, listings } = tabulateOutcomes(metrics, (rule) => resolveRuleId(version, rule));
     const eventful = [...faults, ...cutBursts(timelines.cells), ...clientLanes.flatMap(({ waits }) => waits)];
     const clusters = listClusters(scenario.nodes).map((each) => each.nodes.map(({ name }) => name));
@@ -151,7 +151,7 @@ export class RunReportBuilder {
       clientLanes,
       timelines,
       listings,
-      subscriberWaits: listSubscriberWaits(history, result),
+      subscriberWaits: listSubscriberWaits(history, result.waits),
       ...(isSystem(metrics.services) && { damagedRoots: listDamagedRoots(metrics, metrics.table.ancestry) }),
       allLanes: parts.allLanes,
       confirmLatency: series.confirmLatency(),

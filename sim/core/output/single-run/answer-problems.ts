@@ -22,6 +22,8 @@ import type { DescribedImpact } from '../clauses/describe-chain.ts';
 /** Takes a run from its facts to its answer: lists its problems, traces their causes, and words them. */
 
 export type RunAnswerFacts = Omit<AnswerFacts & LeadFacts, 'headline' | 'sentences'> & {
+  /** Traces the other waits of a service whose longest is divided. Only an answer needs that. */
+  readonly findRecurrence?: (service: string) => RunProblem['recurrence'];
   /** Absent without the journal of the run, and then no problem has causes. */
   readonly records?: { readonly scenario: Scenario; readonly damage: DamageFacts } | undefined;
 };
@@ -47,8 +49,10 @@ export function answerProblems(
   const explained = problems.map((found): RunProblem => {
     const { evidence: _evidence, ...problem } = found;
     const main = byProblem.get(found);
+    const recurrence = problem.parts && given.findRecurrence?.(problem.service);
     return {
       ...problem,
+      ...(recurrence && { recurrence }),
       ...(main && { headline: { kind: main.kind, sentence: main.sentence } }),
       ...(explanations.get(found) ?? { causes: [] }),
     };
@@ -79,11 +83,11 @@ function traceCauses(
   });
   const traceOutage = (): DescribedImpact | undefined => {
     const traced = facts.traceOutage();
-    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.waits) };
+    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.divided) };
   };
   const delays = traceDelays(sentences, { chain, lead }, damage, facts.checked);
   return {
-    chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), facts.waits),
+    chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), facts.divided),
     explanations: explainProblemsOfRun(problems, { lead, chain, damages, delays, traceOutage }, damage),
   };
 }

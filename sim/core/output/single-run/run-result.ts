@@ -140,17 +140,17 @@ export function buildRunResult(parts: ResultParts): {
   const protocols = listPublisherProtocols(parts);
   const hasSurvival = scenario.expect?.survival !== undefined;
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
-  const { stalls, worstClients } = metrics;
+  const { stalls, waits } = metrics;
   const checked = parts.isChanged ? [] : judgement.checked;
   const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
-  const scorecard = measureLedger(metrics, observation, parts.durationUs, verdict, protocols);
+  const scorecard = measureLedger(metrics, observation, verdict, protocols);
   const services = weighLateness(metrics.services, judgement.checked);
   const usedRules = listExercisedRules(getVersion(scenario.rabbitmq).name, parts.exercised, metrics.causes);
   const { explainer, causes, resources } = parts;
   const tracing = { ...metrics, services, causes, explainer };
-  const waited = { worst_clients: worstClients, queue_waits: metrics.queueWaits, standstills: stalls };
   const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
-  const waits = explainer?.divideWaits(metrics).map(describeDividedWait) ?? [];
+  const divider = explainer?.createWaitDivider(metrics);
+  const divided = divider?.list().map(describeDividedWait) ?? [];
   const faults =
     explainer
       ?.listFaults()
@@ -169,7 +169,8 @@ export function buildRunResult(parts: ResultParts): {
       ...tracing,
       ...protocols,
       scorecard,
-      waits,
+      divided,
+      findRecurrence: (service) => divider?.findRecurrence(service),
       faults,
       brokenOff: parts.brokenOff,
       boundExchanges: new Set(
@@ -185,7 +186,7 @@ export function buildRunResult(parts: ResultParts): {
       ofShortages,
       outage: scorecard.outage,
       traceOutage: () => {
-        const traced = traceOutage({ ...waited, scorecard, duration: parts.durationUs / 1_000_000 }, tracing);
+        const traced = traceOutage({ waits, scorecard, duration: parts.durationUs / 1_000_000 }, tracing);
         return traced && describeTracedImpact(traced);
       },
       explainUnroutable: () =>
@@ -201,7 +202,7 @@ export function buildRunResult(parts: ResultParts): {
             words: findPublisherWords(protocols),
             confirmLatencyP99: metrics.availability.confirm_latency_p99 ?? 0,
             outboxWaits: metrics.outboxWaits,
-            longestWait: measureLongestWait(waited),
+            longestWait: measureLongestWait(metrics),
           })
         : [],
       assumed: scenario.assumed,
@@ -217,7 +218,7 @@ export function buildRunResult(parts: ResultParts): {
   const result: RunResult = {
     answer: {
       ...fitAnswer(findRelease(scenario), answer),
-      ...(waits.length > 0 && { waits }),
+      ...(divided.length > 0 && { waits: divided }),
       faults: faults.slice(0, FAULTS_MAX),
     },
     scenario: scenario.name,
@@ -249,8 +250,8 @@ export function buildRunResult(parts: ResultParts): {
     ...(parts.resources && { resources: parts.resources }),
     ...(metrics.atStake && { at_stake: metrics.atStake }),
     availability: metrics.availability,
-    worst_clients: worstClients,
-    queue_waits: metrics.queueWaits,
+    waits,
+    ...(metrics.deliveryPause && { delivery_pause: metrics.deliveryPause }),
     ...(metrics.outboxWaits.length > 0 && { outbox_waits: metrics.outboxWaits }),
     ...(metrics.clients && { clients: metrics.clients }),
     ...(parts.assumedTimeouts?.[0] !== undefined && { assumed_timeouts: parts.assumedTimeouts }),

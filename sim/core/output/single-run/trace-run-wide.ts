@@ -1,10 +1,12 @@
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import { OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
   type WaitedResult,
-  findConfirmWait,
-  findDeliveryWait,
+  findLongestWait,
   isEndlessOutage,
+  measureLongestWait,
+  toLaneWait,
 } from '../../analysis/result/waits.ts';
 import { type TracedImpact, type TracingFacts, traceImpact } from '../../analysis/why/chain/impact-tracer.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
@@ -48,26 +50,36 @@ export function traceOutage(
   const isLongest = ({ from, until }: Pick<FoundStall, 'from' | 'until'>): boolean =>
     until !== null && until - from > seconds - OUTAGE_MIN_SECONDS;
   const isWait = ({ kind }: FoundStall): boolean => kind === 'long_wait' || kind === 'not_published';
+  const measureUntilStop = ({ clients }: FoundStall): number =>
+    measureLongestWait({
+      waits: result.waits.filter(
+        (wait) =>
+          wait.end === 'cut_short' && wait.clients.some((name) => clients.includes(findWorkloadName(name))),
+      ),
+    });
   const [stall] =
     end === 'never'
       ? stalls.filter(isEndlessOutage).toSorted((a, b) => a.from - b.from)
       : stalls.filter(
           (each) =>
             isWait(each) &&
-            isLongest({ ...each, until: each.until ?? each.from + (each.waited_until_stop ?? 0) }),
+            isLongest({
+              ...each,
+              until: each.until ?? each.from + (each.isOutlived ? measureUntilStop(each) : 0),
+            }),
         );
   // Why the nodes are down at the end need not be why they were for most of the time.
   const reasonAt = (stall?.reason?.timeUs ?? 0) / 1_000_000;
   const isOfNodes = stalls.some(({ kind, reason }) => kind === 'cluster_down' && reason === stall?.reason);
   if (stall && isOfNodes && reasonAt - stall.from > result.duration - reasonAt) return undefined;
   if (stall !== undefined) return traceImpact(facts, { stall });
-  const delivery = findDeliveryWait(result);
-  const wait = [findConfirmWait(result), result.worst_clients.blocked, delivery].find(
-    (each) => each && isLongest(each),
-  );
+  const wait = (['confirm', 'unblock', 'delivery'] as const)
+    .map((awaited) => findLongestWait(result, awaited))
+    .find((each) => each && isLongest(toLaneWait(each)));
   if (!wait) return undefined;
-  const queue = wait === delivery ? null : (queuesByPublisher.get(wait.client)?.[0] ?? '');
+  const queue = wait.awaited === 'delivery' ? null : (queuesByPublisher.get(wait.clients[0]!)?.[0] ?? '');
   const chain = explainer?.explainWait(wait, queue);
-  const hasEnded = end === 'recovered' && !wait.cut_short && wait.until < result.duration;
-  return { cause: undefined, chain: chain && { ...chain, ...(hasEnded && { wait_ended: wait.until }) } };
+  const { until } = toLaneWait(wait);
+  const hasEnded = end === 'recovered' && wait.end === 'recovered' && until < result.duration;
+  return { cause: undefined, chain: chain && { ...chain, ...(hasEnded && { wait_ended: until }) } };
 }

@@ -13,7 +13,7 @@ import type { TrafficLane, TrafficMeasure } from '../../analysis/result/lanes.ts
 import { compareWaits } from '../../analysis/result/waits.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
-import { findLongestWait, listWorkloadWaits } from '../../analysis/why/stalls/workload-waits.ts';
+import { chooseLaneWait } from '../../analysis/why/stalls/workload-waits.ts';
 import { listSubscriberWaits } from '../../analysis/why/stalls/subscriber-waits.ts';
 import { SECOND_US } from '../../../model/time.ts';
 
@@ -28,8 +28,9 @@ export function listTraffic(
   { byWorkload }: Traffic,
 ): readonly TrafficSeries[] {
   const written = new Map(facts.scenario.workloads.map((each) => [each.name, each]));
-  const waits = listWorkloadWaits(facts.scenario.workloads, facts.history, metrics, result);
-  const shared = listSubscriberWaits(facts.history, result).filter(({ consumers }) => consumers.length > 1);
+  const shared = listSubscriberWaits(facts.history, metrics.waits).filter(
+    ({ clients }) => clients.length > 1,
+  );
   const findBusy = (workload: Workload | undefined): Pick<TrafficLane, 'busy'> => {
     const parts = workload === undefined ? [] : metrics.busy.listBusyParts(workload, facts.durationUs);
     const busy = parts.map(({ fromUs, untilUs }) => ({
@@ -45,9 +46,9 @@ export function listTraffic(
         measure,
         series: traffic[measure],
         ...findBusy(written.get(workload)),
-        wait: findLongestWait(
-          waits.get(workload) ?? [],
-          shared.find(({ consumers }) => consumers.includes(workload)),
+        wait: chooseLaneWait(
+          metrics.waitsByWorkload.get(workload) ?? [],
+          shared.find(({ clients }) => clients.includes(workload)),
         ),
       })),
     )

@@ -1,6 +1,6 @@
 /** The parts of long waits in words. */
 import type { RunProblem } from '../../analysis/result/problems.ts';
-import type { DividedWait, WaitPart } from '../../analysis/result/wait-parts.ts';
+import type { WaitPart } from '../../analysis/result/wait-parts.ts';
 import { measureWait } from '../../analysis/result/waits.ts';
 import { formatInSeconds, formatMoment, formatNumber } from './phrases.ts';
 import { findLine } from './why-lines.ts';
@@ -61,7 +61,7 @@ function endAlike(a: WaitPart, b: WaitPart): boolean {
  * once, so `cited` collects those that have been.
  */
 export function describeWaitParts(
-  alike: readonly (Pick<DividedWait, 'recurrence'> & { readonly parts?: readonly WaitPart[] })[],
+  alike: readonly (Pick<RunProblem, 'recurrence'> & { readonly parts?: readonly WaitPart[] })[],
   cited = new Set<string>(),
 ): WaitLines {
   const { parts = [], recurrence } = alike[0]!;

@@ -5,6 +5,7 @@
  * differently are left out (mirrors added, synchronisations begun).
  */
 import {
+  measureLongestWait,
   measureScorecard,
   type QueueAtEnd,
   type RunResult,
@@ -91,11 +92,6 @@ export function measureSimulatedRun(run: RunResult): ComparedMetrics {
   const { messages, availability, nodes } = result;
   const { lost, dropped, unroutable, unconfirmed, stuck, parked, refused, duplicates, outage } =
     measureScorecard(result);
-  // An outage that is still going on hides a longer one that has ended.
-  const ended = measureScorecard({
-    ...result,
-    standstills: result.standstills.filter(({ until }) => until !== null),
-  });
   return {
     lost: lost + dropped + unroutable,
     unconfirmed,
@@ -103,7 +99,8 @@ export function measureSimulatedRun(run: RunResult): ComparedMetrics {
     parked,
     refused,
     duplicates,
-    outage: Math.max(outage.seconds, ended.outage.seconds),
+    // An outage that is still going on hides a longer one that has ended.
+    outage: Math.max(outage.seconds, measureLongestWait(result)),
     ...measureEnding(classifySimulatedRun(result), Object.values(nodes)),
     ...countLostToObserver(result),
     duplicated: messages.duplicated,

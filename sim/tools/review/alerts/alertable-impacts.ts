@@ -5,6 +5,7 @@ import {
   type RecordedProblem,
   type JobReason,
   listLongestWaits,
+  toLaneWait,
 } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { formatCounted } from '../../../core/public/wording.ts';
@@ -132,7 +133,7 @@ function findPeriod(
 ): Period | null {
   if (problem.kind === 'lost') return findLossPeriod(problem, result) ?? findFaultPeriod(chaos);
   if (kind === 'held_back' || kind === 'confirmed_unreachable')
-    return { fromS: listLongestWaits(result).at(-1)?.from ?? result.duration, untilS: null };
+    return { fromS: listLongestWaits(result).map(toLaneWait).at(-1)?.from ?? result.duration, untilS: null };
   const span = kind === 'unroutable' ? drops.findSpan(kind) : null;
   return span && toPeriod(span);
 }

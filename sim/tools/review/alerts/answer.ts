@@ -6,6 +6,7 @@ import {
   type AnswerRow,
   type AnswerTable,
   collectAssumed,
+  measureLongestWait,
 } from '../../../core/public/results.ts';
 import {
   formatCounted,
@@ -192,13 +193,9 @@ function chooseHeadline(
 
 /** For runs in which nothing needs an alert. That tests no rule, but does not mean that nothing happened. */
 function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
+  // A wait that is too short for a stall goes unmentioned.
   const measureWaitS = ({ result }: TriedIncident): number =>
-    Math.max(
-      0,
-      ...result.standstills.map(({ from, until, longest_wait: longest }) =>
-        until === null ? 0 : (longest ?? until - from),
-      ),
-    );
+    result.standstills.some(({ until }) => until !== null) ? measureLongestWait(result) : 0;
   const [worst] = runs
     .filter(({ result }) => result.headline.level !== 'none')
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));

@@ -13,7 +13,9 @@ import {
   type JobGroup,
   type JobReason,
   listCauses,
+  findSharedQueue,
   listLongestWaits,
+  measureSeconds,
   type RunResult,
   type WorkCounts,
   type ScenarioRun,
@@ -263,11 +265,11 @@ function findUnfinishedUs(affected: readonly JobGroup[], beginsUs: number): numb
 }
 
 function findLongestClientWait(result: RunResult): RehearsedWait | null {
-  const waits = listLongestWaits(result).map(({ client: name, from, until, shared }) => ({
-    name,
-    ...(shared && { queue: shared.queue }),
-    seconds: roundToThousandths(until - from),
-  }));
+  const waits = listLongestWaits(result).map((wait) => {
+    const queue = findSharedQueue(wait);
+    const seconds = roundToThousandths(measureSeconds(wait));
+    return { name: wait.clients[0]!, ...(queue !== undefined && { queue }), seconds };
+  });
   return waits.toSorted((a, b) => b.seconds - a.seconds)[0] ?? null;
 }
 

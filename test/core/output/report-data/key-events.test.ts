@@ -110,8 +110,9 @@ describe('the story', () => {
 
   test('the timeline shows how long a publisher got no confirm', () => {
     const lines = timeline((_, builder) => {
-      builder.addStall({ client: 'shop', fromUs: 1.1 * S, untilUs: 7.5 * S, isLast: false });
-      builder.addStall({ client: 'shop', fromUs: 50 * S, untilUs: 100 * S, isLast: true });
+      const wait = { clients: ['shop'], awaited: 'confirm' } as const;
+      builder.addConfirmWait({ ...wait, fromUs: 1.1 * S, untilUs: 7.5 * S, end: 'recovered' });
+      builder.addConfirmWait({ ...wait, fromUs: 50 * S, untilUs: 100 * S, end: 'cut_short' });
     });
     expect(lines).toEqual([
       '1.1 Publisher "shop" receives no confirms for 6.4 s',

@@ -22,12 +22,12 @@ import { StateTable, type PagePool, type Progression } from './state-table.ts';
 import { LONG_WAIT_US } from './accounts.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
-/** The calls of an RPC client that timed out, with the first and the last timeout of their longest series. */
+/** The calls of an RPC client that timed out. */
 export interface UnansweredCalls {
   readonly calls: number;
   readonly timedOut: number;
-  readonly firstUs: number;
-  readonly lastUs: number;
+  /** The first and the last timeout of each series. */
+  readonly series: readonly { readonly firstUs: number; readonly lastUs: number }[];
 }
 
 class ApplicationAccount {
@@ -41,8 +41,8 @@ class ApplicationAccount {
   traces = 0;
   declarations = 0;
   longestDeclarationUs = 0;
-  /** The time of the answer that took longest, and of the last one. */
-  longestDeclarationAtUs = 0;
+  /** The long waits for the answer to a declaration. */
+  readonly slowDeclarations: GapSpan[] = [];
   lastDeclarationAtUs = 0;
   /** Highest counts of returns in message headers; -1 if no header had any. */
   returnsFailed = -1;
@@ -86,9 +86,9 @@ export class Applications {
       const application = this.of(workload);
       application.declarations += 1;
       application.lastDeclarationAtUs = timeUs;
-      if (latencyUs <= application.longestDeclarationUs) return;
-      application.longestDeclarationUs = latencyUs;
-      application.longestDeclarationAtUs = timeUs;
+      application.longestDeclarationUs = Math.max(application.longestDeclarationUs, latencyUs);
+      if (latencyUs >= LONG_WAIT_US)
+        application.slowDeclarations.push({ fromUs: timeUs - latencyUs, untilUs: timeUs });
     });
     journal.on(returnsCounted, ({ workload, failed, acquired }) => {
       const application = this.of(workload);
@@ -103,31 +103,21 @@ export class Applications {
     );
   }
 
-  /**
-   * The longest time for which a client waited for the answer to a declaration. It worked from `startUs` until `endUs`.
-   */
-  longestDeclaration(name: string, startUs: number, endUs: number): GapSpan {
-    const own = [...this.byName].find(([client]) => this.journal.text(client) === name)?.[1];
+  /** The long waits of a client for the answers to its declarations. It worked from `startUs` until `endUs`. */
+  listSlowDeclarations(name: string, startUs: number, endUs: number): readonly GapSpan[] {
+    const [own] = this.named([name]);
     const last = { fromUs: Math.max(startUs, own?.lastDeclarationAtUs ?? 0), untilUs: endUs };
-    if (own === undefined || last.untilUs - last.fromUs > own.longestDeclarationUs) return last;
-    const { longestDeclarationAtUs: untilUs, longestDeclarationUs } = own;
-    return { fromUs: untilUs - longestDeclarationUs, untilUs };
+    return [...(own?.slowDeclarations ?? []), ...(last.untilUs - last.fromUs >= LONG_WAIT_US ? [last] : [])];
   }
 
   /** Null if no call of the clients with these names timed out. */
   unansweredCalls(names: readonly string[]): UnansweredCalls | null {
     const own = this.named(names);
     if (own.every(({ timedOut }) => timedOut === 0)) return null;
-    const { firstUs, lastUs } = own
-      .flatMap(({ timeouts }) => timeouts)
-      .reduce((longest, each) =>
-        each.lastUs - each.firstUs > longest.lastUs - longest.firstUs ? each : longest,
-      );
     return {
       calls: own.reduce((sum, { calls }) => sum + calls, 0),
       timedOut: own.reduce((sum, { timedOut }) => sum + timedOut, 0),
-      firstUs,
-      lastUs,
+      series: own.flatMap(({ timeouts }) => timeouts),
     };
   }
 

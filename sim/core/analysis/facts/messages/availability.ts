@@ -15,11 +15,19 @@ import { connectionLost, connectionOpened } from '../../../../model/world/record
 import { delivered, nacked, published, publishSkipped } from '../../../../model/world/records/messages.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { SlowPublisher } from './slow-publisher.ts';
-import { type PublisherAccount, SHORT_WAIT_US } from './accounts.ts';
+import { LONG_WAIT_US, type PublisherAccount, SHORT_WAIT_US } from './accounts.ts';
 import { GapMeter, type GapSpan } from './gap-meter.ts';
 import { measureEndToEnd, LatencyHistogram } from './latency-histogram.ts';
-import type { AvailabilityMetrics, ClientOutage, WorstClients } from '../../result/result.ts';
-import { describeRole, isPublisher, isReceiver, isSubscriber } from '../../../scenario/workload-roles.ts';
+import type { AvailabilityMetrics } from '../../result/result.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import { pickLongest } from '../../result/waits.ts';
+import {
+  describeRole,
+  isCaller,
+  isPublisher,
+  isReceiver,
+  isSubscriber,
+} from '../../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isMqtt } from '../../../../model/world/records/protocols.ts';
 
@@ -39,31 +47,8 @@ const LATE_US = 3 * SECOND_US;
 /** Time that a consumer needs from its start to its first message, including the connection. */
 const STARTING_US = SECOND_US;
 
-/** A publisher is stalled if it gets no confirm for this time plus its slack. */
-const STALL_MIN_US = SECOND_US;
-/** Number of gaps between confirms that are kept for each client. */
-const CONFIRM_GAPS_MAX = 100;
-
-/** A period in which a publisher received no confirm. */
-export interface WaitSpan extends GapSpan {
-  readonly client: string;
-  /** No confirm came after this period either. */
-  readonly isLast: boolean;
-  /** The client had finished publishing, and only waited for the confirms of earlier messages. */
-  readonly isAfterStop?: boolean;
-}
-
-/** The longest waits of one client. A wait is null if the client never waited, or if nothing was measured. */
-export interface ClientWaits {
-  readonly name: string;
-  readonly workload: Workload;
-  readonly confirm: GapSpan | null;
-  /** The wait for a confirm that the end of the run cut short, even if an earlier one was longer. */
-  readonly openConfirm: GapSpan | null;
-  readonly publish: GapSpan | null;
-  /** Number of different messages that the client published. */
-  readonly published: number;
-}
+/** A publisher waits if it gets no confirm for this time plus its slack. */
+const WAIT_MIN_US = SECOND_US;
 
 /** Says which clients still wait for something when the workloads end. */
 export interface OpenWaits {
@@ -76,9 +61,10 @@ export interface OpenWaits {
 export interface AvailabilitySummary {
   readonly availability: AvailabilityMetrics;
   readonly byClient: ReadonlyMap<string, AvailabilityMetrics>;
-  readonly worstClients: WorstClients;
-  readonly waits: readonly ClientWaits[];
-  readonly confirmGaps: readonly WaitSpan[];
+  /** The waits for confirms, and the long periods in which a client published nothing. */
+  readonly waits: readonly ClientWait[];
+  /** The number of different messages that each client published. */
+  readonly published: ReadonlyMap<string, number>;
   /** The longest time without a delivery, if the scenario had no consumer then. */
   readonly unattended: GapSpan | null;
   /** Consumers that received nothing before the workloads ended. */
@@ -180,15 +166,15 @@ class ClientAvailability {
   lastPublishUs: number;
   /** Number of different messages that the client published. */
   published = 0;
-  readonly confirmGaps: WaitSpan[] = [];
+  readonly waits: ClientWait[] = [];
   readonly stopUs: number;
   /** Null unless the client is idle between its messages, so that a gap between two of them is no wait. */
   readonly slow: SlowPublisher | null;
-  private confirmWait: GapSpan = { fromUs: 0, untilUs: 0 };
+  private longestConfirm: GapSpan = { fromUs: 0, untilUs: 0 };
   private lastConfirmUs: number;
   private readonly patienceUs: number;
   private readonly commitUs: number;
-  private publishGap: GapSpan = { fromUs: 0, untilUs: 0 };
+  private readonly publishPatienceUs: number;
 
   constructor(
     readonly name: string,
@@ -198,7 +184,8 @@ class ClientAvailability {
     this.stopUs = workload.stopUs ?? FOREVER_US;
     this.lastConfirmUs = workload.startUs;
     this.lastPublishUs = workload.startUs;
-    this.patienceUs = STALL_MIN_US + computeSlackUs(workload);
+    this.patienceUs = WAIT_MIN_US + computeSlackUs(workload);
+    this.publishPatienceUs = LONG_WAIT_US + computeSlackUs(workload);
     this.commitUs = computeCommitUs(workload);
     this.slow = isSlowPublisher(workload) ? new SlowPublisher(workload, computeTurnUs(workload)) : null;
     this.meters = new Meters(
@@ -230,24 +217,22 @@ class ClientAvailability {
     this.lastConfirmUs = timeUs;
   }
 
-  private awaitPublish(fromUs: number, untilUs: number): void {
-    if (untilUs - fromUs > measureSpan(this.publishGap)!) this.publishGap = { fromUs, untilUs };
+  private awaitPublish(fromUs: number, untilUs: number, endUs = FOREVER_US): void {
+    if (untilUs - fromUs < this.publishPatienceUs || !publishes(this.workload)) return;
+    const end = untilUs === endUs || untilUs === this.stopUs ? 'cut_short' : 'recovered';
+    this.waits.push({ clients: [this.name], awaited: 'publish', fromUs, untilUs, end });
   }
 
-  /** The longest waits of the client, which was to publish until `untilUs`. */
-  waits(untilUs: number, endUs: number): ClientWaits {
-    const { name, workload, meters, published } = this;
+  /** Notes the last wait to publish, if there is one. The client was to publish until `untilUs`. */
+  endPublishing(untilUs: number, endUs: number): void {
     const last = this.slow?.findLastWait('publish', untilUs) ?? { fromUs: this.lastPublishUs, untilUs };
-    if (publishes(workload)) this.awaitPublish(last.fromUs, last.untilUs);
-    const gap = meters.outages(untilUs, endUs).confirm;
-    return {
-      name,
-      workload,
-      published,
-      confirm: gap !== null && this.slow !== null ? this.confirmWait : gap,
-      openConfirm: this.confirmGaps.findLast((stall) => stall.isLast && stall.untilUs === endUs) ?? null,
-      publish: publishes(workload) ? this.publishGap : null,
-    };
+    this.awaitPublish(last.fromUs, last.untilUs, endUs);
+  }
+
+  /** The longest time without a confirm, however short. That of a slow publisher omits the time between its turns. */
+  findLongestPause(untilUs: number, endUs: number): GapSpan | null {
+    const gap = this.meters.outages(untilUs, endUs).confirm;
+    return gap !== null && this.slow !== null ? this.longestConfirm : gap;
   }
 
   confirm(timeUs: number, latencyUs: number): void {
@@ -258,23 +243,26 @@ class ClientAvailability {
     this.lastConfirmUs = timeUs;
   }
 
-  /** Notes the last stall, if there is one. The client wanted confirms until `untilUs`. */
-  end(untilUs: number): void {
+  /** Notes the last wait for a confirm, if there is one. The client wanted confirms until `untilUs`. */
+  endConfirming(untilUs: number): void {
     if (!wantsConfirms(this.workload)) return;
     const last = this.slow?.findLastWait('confirm', untilUs) ?? { fromUs: this.lastConfirmUs, untilUs };
     this.awaitConfirm(last.fromUs, last.untilUs, last.untilUs === untilUs);
   }
 
   private awaitConfirm(fromUs: number, untilUs: number, isLast: boolean): void {
-    if (untilUs - fromUs > measureSpan(this.confirmWait)!) this.confirmWait = { fromUs, untilUs };
-    if (untilUs - fromUs < this.patienceUs || this.confirmGaps.length >= CONFIRM_GAPS_MAX) return;
-    const isAfterStop = this.stopUs - fromUs < this.patienceUs;
-    this.confirmGaps.push({
-      client: this.name,
+    if (untilUs - fromUs > measureSpan(this.longestConfirm)!) this.longestConfirm = { fromUs, untilUs };
+    // A service has no pace of its own, so a pause in its confirms may only be one in its input.
+    if (untilUs - fromUs < this.patienceUs || !publishes(this.workload)) return;
+    this.waits.push({
+      clients: [this.name],
+      awaited: 'confirm',
       fromUs,
       untilUs,
-      isLast,
-      ...(isAfterStop && { isAfterStop }),
+      end: isLast ? 'cut_short' : 'recovered',
+      ...(this.stopUs - fromUs < this.patienceUs && { isAfterStop: true }),
+      // A caller may have nothing to send until it has its replies.
+      ...(isCaller(this.workload) && { isIdle: true }),
     });
   }
 }
@@ -389,47 +377,37 @@ export class Availability {
       if (isOpen)
         for (const each of [this.total, meters])
           each.awaitConfirm({ fromUs: untilUs(client), untilUs: endUs });
-      client.end(isOpen ? endUs : untilUs(client));
+      client.endConfirming(isOpen ? endUs : untilUs(client));
+      client.endPublishing(untilUs(client), endUs);
       if (isReceiver(workload) && awaitsDelivery(name))
         for (const each of [this.total, meters]) each.awaitDelivery(endUs);
     }
-    const findWorstOutage = (wanted: 'confirm' | 'delivery'): ClientOutage | null =>
-      clients.reduce<ClientOutage | null>(
-        (worst, client) =>
-          pickLonger(worst, client.name, client.meters.outages(untilUs(client), endUs)[wanted]),
-        null,
-      );
-    const waits = clients.map((client) => client.waits(untilUs(client), endUs));
-    const gap = findWorstOutage('confirm');
-    const wait = waits.reduce<ClientOutage | null>(
-      (worst, { name, confirm }) => pickLonger(worst, name, confirm),
-      null,
+    const pauses = new Map(
+      clients.map((client) => [client, client.findLongestPause(untilUs(client), endUs)]),
     );
+    const leastUs = OUTAGE_MIN_SECONDS * SECOND_US;
+    // The time between two messages of a slow publisher is no wait.
     const isBetweenTurns =
-      gap !== null &&
-      gap.until - gap.from >= OUTAGE_MIN_SECONDS &&
-      waits.every(
-        ({ workload, confirm }) =>
-          (measureSpan(confirm) ?? 0) < computeSlackUs(workload) + OUTAGE_MIN_SECONDS * SECOND_US,
+      clients.some(
+        (each) => (measureSpan(each.meters.outages(untilUs(each), endUs).confirm) ?? 0) >= leastUs,
+      ) &&
+      [...pauses].every(
+        ([{ workload }, pause]) => (measureSpan(pause) ?? 0) < computeSlackUs(workload) + leastUs,
       );
     return {
       availability: this.total.summarise(publishingUntilUs, endUs, latestUs(wantsConfirms)),
       byClient: new Map(
-        clients.map((client, index) => {
+        clients.map((client) => {
           const metrics = client.meters.summarise(untilUs(client), endUs);
-          const own = client.slow && waits[index]!.confirm;
+          const own = client.slow && pauses.get(client);
           return [
             client.name,
             own ? { ...metrics, longest_confirm_wait: toSeconds(measureSpan(own)) } : metrics,
           ];
         }),
       ),
-      worstClients: {
-        without_confirm: isBetweenTurns ? { ...gap, between_turns: true } : this.markCutShort(wait),
-        without_delivery: findWorstOutage('delivery'),
-      },
-      waits,
-      confirmGaps: clients.flatMap(({ confirmGaps }) => confirmGaps),
+      waits: [...clients.flatMap(({ waits }) => waits), ...(isBetweenTurns ? [] : listPauses(pauses))],
+      published: new Map(clients.map(({ name, published: count }) => [name, count])),
       unattended: this.findUnattended(publishingUntilUs, endUs),
       idleConsumers: new Set(
         clients
@@ -437,14 +415,6 @@ export class Availability {
           .map(({ name }) => name),
       ),
     };
-  }
-
-  /** Marks a wait for a confirm that no confirm ended. */
-  private markCutShort(outage: ClientOutage | null): ClientOutage | null {
-    const isOpen = ({ isLast, fromUs }: WaitSpan): boolean => isLast && fromUs / SECOND_US === outage!.from;
-    return outage !== null && this.clients.get(outage.client)!.confirmGaps.some(isOpen)
-      ? { ...outage, cut_short: true }
-      : outage;
   }
 
   private findUnattended(publishingUntilUs: number, endUs: number): GapSpan | null {
@@ -464,6 +434,23 @@ export class Availability {
     while (this.byId.length <= id) this.byId.push(this.clients.get(this.journal.text(this.byId.length)));
     return this.byId[id];
   }
+}
+
+/** The longest pause of each workload, unless it is one of the waits of its client. */
+function listPauses(longest: ReadonlyMap<ClientAvailability, GapSpan | null>): readonly ClientWait[] {
+  return [...groupBy(longest, ([{ workload }]) => workload).values()].flatMap((own) => {
+    const pause = pickLongest(
+      own.flatMap(([{ name }, span]): ClientWait | readonly ClientWait[] =>
+        span === null
+          ? []
+          : { clients: [name], awaited: 'confirm', end: 'recovered', isPause: true, ...span },
+      ),
+    );
+    if (pause === undefined || pause.untilUs === pause.fromUs) return [];
+    const [{ waits }] = own.find(([{ name }]) => name === pause.clients[0])!;
+    const same = waits.find(({ awaited, fromUs }) => awaited === 'confirm' && fromUs === pause.fromUs);
+    return same?.untilUs === pause.untilUs ? [] : { ...pause, end: same?.end ?? pause.end };
+  });
 }
 
 /** The names of a workload's clients: its own name for a single client, otherwise `name.1`, `name.2` and so on. */
@@ -539,16 +526,6 @@ function computePublishingEndUs(
 ): number {
   const { messages = null } = 'messages' in workload ? workload : {};
   return messages !== null && sent >= messages ? lastPublishUs : Math.min(stopUs, endUs);
-}
-
-/** The longer outage: `known`, or the period `span` of this client. */
-function pickLonger(known: ClientOutage | null, client: string, span: GapSpan | null): ClientOutage | null {
-  if (
-    span === null ||
-    (known !== null && span.untilUs - span.fromUs <= (known.until - known.from) * SECOND_US)
-  )
-    return known;
-  return { client, from: span.fromUs / SECOND_US, until: span.untilUs / SECOND_US };
 }
 
 function measureSpan(span: GapSpan | null): number | null {

@@ -7,9 +7,8 @@ import {
   connectionLost,
   connectionUnblocked,
 } from '../../../../model/world/records/cluster.ts';
-import type { ClientOutage } from '../../result/result.ts';
-import { compareByLength, type GapSpan } from './gap-meter.ts';
-import { SECOND_US } from '../../../../model/time.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import type { GapSpan } from './gap-meter.ts';
 
 export class BlockedPeriods {
   /** The start of each lasting block, by interned client name. */
@@ -29,19 +28,17 @@ export class BlockedPeriods {
     journal.on(connectionLost, end);
   }
 
-  /** The longest block before `endUs`; null if there was none. */
-  longest(endUs: number): ClientOutage | null {
+  /** The blocks before `endUs`. */
+  list(endUs: number): readonly ClientWait[] {
     const lasting = [...this.sinceUs].map(([client, fromUs]) => ({ client, fromUs, untilUs: endUs }));
-    const [block] = [...this.ended, ...lasting]
+    return [...this.ended, ...lasting]
       .filter(({ fromUs }) => fromUs < endUs)
-      .map((each) => ({ ...each, untilUs: Math.min(each.untilUs, endUs) }))
-      .toSorted(compareByLength);
-    return block === undefined
-      ? null
-      : {
-          client: this.journal.text(block.client),
-          from: block.fromUs / SECOND_US,
-          until: block.untilUs / SECOND_US,
-        };
+      .map(({ client, fromUs, untilUs }) => ({
+        clients: [this.journal.text(client)],
+        awaited: 'unblock',
+        fromUs,
+        untilUs: Math.min(untilUs, endUs),
+        end: untilUs < endUs ? 'recovered' : 'cut_short',
+      }));
   }
 }

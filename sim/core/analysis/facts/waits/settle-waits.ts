@@ -15,6 +15,7 @@ import {
   isPoller,
   isSubscriber,
 } from '../../../scenario/workload-roles.ts';
+import type { ClientWait } from '../../result/wait.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import { measureOverlapUs } from '../cluster/spans.ts';
 import type { MissedJobs } from '../jobs/missed-jobs.ts';
@@ -30,19 +31,18 @@ import { skipStaging } from './staging.ts';
 import type { MessageFeed, SubscriberLog } from './subscriber-log.ts';
 import type { WaitMeter } from './wait-meter.ts';
 
-export interface MeasuredQueueWait extends GapSpan {
+/**
+ * A period in which a message was pending for a subscriber, and it started none. It is cut short if it was still going
+ * on when the consumers or a client before them stopped, or the run ended.
+ */
+export interface DeliveryWait extends ClientWait {
   readonly queue: string;
+  /** The workloads that `clients` names. */
   readonly consumers: readonly Workload[];
-  /** The client, if it is one of several readers of a stream. */
-  readonly reader?: string | undefined;
-  /** The RPC clients that wait with their server. */
-  readonly callers: readonly string[];
   /** The workloads and queues through which its messages come. */
   readonly upstream: { readonly workloads: readonly string[]; readonly queues: readonly string[] };
   /** The subscriber started no message after it. */
   readonly isLast: boolean;
-  /** It was still going on when the consumers or a client before them stopped, or the run ended. */
-  readonly isCutShort: boolean;
 }
 
 /** Since when messages wait in a queue whose last consumer has stopped. */
@@ -59,7 +59,7 @@ export interface MeasuredSubscriber {
   readonly hasSingleActive: boolean;
   readonly lastStartUs: number;
   /** In order of time. */
-  readonly waits: readonly MeasuredQueueWait[];
+  readonly waits: readonly DeliveryWait[];
   /** For its own queue or one upstream. It is kept apart from `waits`, because it has no end and would hide them. */
   readonly desertion: MeasuredDesertion | null;
   /** From the first due time of its latest message to the start of the attempt that succeeded. Null below a second. */
@@ -125,7 +125,7 @@ function findPollUs(consumers: readonly Workload[]): number {
 }
 
 class WaitSettlement {
-  private readonly waits = new Map<SubscriberLog, readonly MeasuredQueueWait[]>();
+  private readonly waits = new Map<SubscriberLog, readonly DeliveryWait[]>();
   private readonly desertions = new Map<SubscriberLog, MeasuredDesertion | null>();
   private readonly byClient = new Map<string, SubscriberLog[]>();
   private readonly missed: ReadonlyMap<PublisherAccount, readonly MissedJobs[]>;
@@ -152,7 +152,7 @@ class WaitSettlement {
     );
   }
 
-  listWaits(log: SubscriberLog): readonly MeasuredQueueWait[] {
+  listWaits(log: SubscriberLog): readonly DeliveryWait[] {
     return getOrInsert(this.waits, log, () => {
       // The empty entry ends the recursion if services feed each other in a circle.
       this.waits.set(log, []);
@@ -187,7 +187,7 @@ class WaitSettlement {
     );
   }
 
-  private measure(log: SubscriberLog): readonly MeasuredQueueWait[] {
+  private measure(log: SubscriberLog): readonly DeliveryWait[] {
     const { scenario, endUs, busy } = this.sources;
     const { queue, clients, consumers, reader } = log;
     const pending = mergeWindows([...log.pending, ...this.listHeld(log)]);
@@ -227,24 +227,31 @@ class WaitSettlement {
       .flatMap((span) => busy.listIdleParts(listPresent(span), span, this.hasSingleActive(log), handovers))
       .map((span) => ({ ...span, fromUs: busy.findNextPollUs(listPresent(span), span.fromUs) }))
       .filter(isLong)
-      .map((span) => ({
-        ...span,
-        queue: queue.name,
-        consumers: busy.sortByIdleness(listPresent(span), span),
-        reader,
-        // No caller waits for one reader of a stream, because any other reader can answer.
-        callers:
-          reader === undefined
-            ? [...new Set(callers.filter(({ startUs }) => startUs < span.untilUs).map(({ name }) => name))]
-            : [],
-        upstream,
-        isLast: span.fromUs >= log.lastStartUs,
-        isCutShort:
+      .map((span): DeliveryWait => {
+        const waiting = busy.sortByIdleness(listPresent(span), span);
+        const isCutShort =
           span.untilUs === endUs ||
           consumers.every(({ stopUs }) => (stopUs ?? endUs) <= span.untilUs) ||
           this.endsWithTraffic(log, span) ||
-          this.isCutShortUpstream(log, span),
-      }));
+          this.isCutShortUpstream(log, span);
+        return {
+          clients: waiting.map(({ name }) => name),
+          awaited: 'delivery',
+          fromUs: span.fromUs,
+          untilUs: span.untilUs,
+          end: isCutShort ? 'cut_short' : 'recovered',
+          queue: queue.name,
+          reader,
+          // No caller waits for one reader of a stream, because any other reader can answer.
+          callers:
+            reader === undefined
+              ? [...new Set(callers.filter(({ startUs }) => startUs < span.untilUs).map(({ name }) => name))]
+              : [],
+          consumers: waiting,
+          upstream,
+          isLast: span.fromUs >= log.lastStartUs,
+        };
+      });
   }
 
   private findOwnDesertion(log: SubscriberLog): MeasuredDesertion | null {
@@ -309,7 +316,7 @@ class WaitSettlement {
     return this.listFeeds(log)
       .flatMap((feed) => this.listInputs(feed))
       .flatMap((input) => this.listWaits(input))
-      .some((wait) => wait.isCutShort && measureOverlapUs(wait, span) > 0);
+      .some((wait) => wait.end === 'cut_short' && measureOverlapUs(wait, span) > 0);
   }
 
   /** The messages that are still pending at the end, and those that a reader of a stream has skipped. */
@@ -415,7 +422,7 @@ class WaitSettlement {
   private traceUpstream(
     log: SubscriberLog,
     seen: Set<SubscriberLog>,
-  ): MeasuredQueueWait['upstream'] & { readonly intervalUs: number } {
+  ): DeliveryWait['upstream'] & { readonly intervalUs: number } {
     const workloads = new Set<string>();
     const queues = new Set([log.queue.name]);
     let intervalUs = 0;

@@ -24,7 +24,7 @@ export function collectEvidence(
     listSeries: () => (series ??= listWindowSeries(metrics)),
     work: metrics.work,
     services: metrics.services,
-    scorecard: measureLedger(metrics, atEnd, seen.durationUs, 'passed'),
+    scorecard: measureLedger(metrics, atEnd, 'passed'),
     ...seen,
   };
 }
@@ -33,7 +33,6 @@ export function collectEvidence(
 export function measureLedger(
   metrics: LedgerMetrics,
   atEnd: ClusterAtEnd,
-  durationUs: number,
   verdict: Verdict,
   protocols: WordedResult = {},
 ): Scorecard {
@@ -43,9 +42,6 @@ export function measureLedger(
     ...metrics,
     ...(metrics.atStake && { at_stake: metrics.atStake }),
     standstills: metrics.stalls,
-    worst_clients: metrics.worstClients,
-    queue_waits: metrics.queueWaits,
-    duration: durationUs / 1_000_000,
     verdict,
   });
 }

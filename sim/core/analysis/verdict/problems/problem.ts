@@ -67,7 +67,8 @@ export interface ProblemFacts
       'services' | 'damagedWork' | 'messages' | 'unroutable' | 'clients' | 'interruptions'
     > {
   readonly scorecard: Pick<Scorecard, 'unroutable' | 'ends'>;
-  readonly waits: readonly DividedWait[];
+  /** The longest wait of each service, in its parts. */
+  readonly divided: readonly DividedWait[];
   readonly faults: readonly DamageFault[];
   readonly checked: readonly CheckedExpectation[];
   readonly checkedDamage?: CheckedDamage;

@@ -95,7 +95,7 @@ class WaitLister {
   listWait(node: ServiceNode): readonly ProblemDraft[] {
     const { name, wait, workloads } = node;
     if (wait === null || measureWait(wait) <= 0) return [];
-    const divided = this.facts.waits.find(({ service }) => service === name);
+    const divided = this.facts.divided.find(({ service }) => service === name);
     const source = this.byWorkload.get(divided?.behind ?? '');
     const fails =
       workloads.some((each) => this.failedWaits.has(each)) ||
@@ -116,7 +116,6 @@ class WaitLister {
         ...(source?.wait && source !== node && { follows: `wait:${source.name}` }),
         ...(fails && { fails }),
         ...(divided && { parts: divided.parts.map((part) => this.nameFault(part)) }),
-        ...(divided?.recurrence && { recurrence: divided.recurrence }),
         stalls: this.listStalls(node),
       },
     ];

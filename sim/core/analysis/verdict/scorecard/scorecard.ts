@@ -9,7 +9,7 @@ import {
 import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import { problemKinds } from '../../result/problem-order.ts';
 import { isBadEnding } from '../../result/problems.ts';
-import type { RunResult, Stall, StallKind } from '../../result/result.ts';
+import type { RunResult, Stall, StallKind, MeasuredStall } from '../../result/result.ts';
 import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureOutage } from '../../result/waits.ts';
@@ -59,7 +59,10 @@ function findAbsentNodes({ nodes, members, running }: ClusterAtEnd): readonly st
 }
 
 export function measureScorecard(
-  result: MeasuredResult & WordedResult & ClusterAtEnd & Pick<RunResult, 'at_stake' | 'verdict' | 'clients'>,
+  result: MeasuredResult &
+    WordedResult &
+    ClusterAtEnd &
+    Pick<RunResult, 'at_stake' | 'verdict' | 'clients'> & { readonly standstills: readonly MeasuredStall[] },
 ): Scorecard {
   const messages = countJobOutcomes(result, 'messages');
   const counts = Object.fromEntries(countColumns.map((column) => [column, 0])) as Record<CountColumn, number>;

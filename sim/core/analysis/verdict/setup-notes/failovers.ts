@@ -4,7 +4,7 @@ import type { RecordedWaitKind } from '../../../../model/world/records/reasons.t
 import { findActionZone, listActionNodes } from '../../../scenario/chaos/action-nodes.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients, isLazyPublisher, listClientSpecs } from '../../../scenario/workload-clients.ts';
-import { DEAD_LETTER_PROBE, isPublisher } from '../../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE } from '../../../scenario/workload-roles.ts';
 import { listZones, type Zone } from '../../../scenario/zones.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
@@ -19,7 +19,7 @@ import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { listHostsAt } from '../../facts/cluster/states.ts';
 
 interface FailoverFacts extends RunFacts {
-  readonly metrics: Pick<LedgerMetrics, 'confirmGaps' | 'deliveryWaits'>;
+  readonly metrics: Pick<LedgerMetrics, 'waitsByWorkload'>;
 }
 
 const DISCONNECTED: ReadonlySet<string> = new Set<RecordedWaitKind>([
@@ -76,7 +76,7 @@ function measureFailover(
   const eager = others.filter((each) => node === undefined || !isLazyPublisher(each));
   const disconnected = new Set(eager.filter((each) => listDisconnections(history, each).some(isOpen)));
   const waiting = others.filter(
-    (each) => disconnected.has(each) || (!idle.has(each.name) && listStalls(facts, each).some(isOpen)),
+    (each) => disconnected.has(each) || (!idle.has(each.name) && listWaits(facts, each).some(isOpen)),
   );
   const working = new Set(others.map(({ name }) => name).filter((name) => !idle.has(name)));
   const needed = new Set(flows.consumers.flatMap(({ name, queues }) => (working.has(name) ? queues : [])));
@@ -128,16 +128,11 @@ function findIdleWorkloads(
   return idle;
 }
 
-function listStalls({ metrics }: FailoverFacts, workload: Workload): readonly Span[] {
-  const names = new Set([workload.name, ...getWorkloadClients(workload).map(({ name }) => name)]);
-  const deliveryWaits = (metrics.deliveryWaits ?? []).map(({ client, from, until }) => ({
-    client,
-    fromUs: from * SECOND_US,
-    untilUs: until * SECOND_US,
-  }));
-  // A consumer only publishes now and then, so the time between its confirms is no wait.
-  const confirmGaps = isPublisher(workload) ? metrics.confirmGaps : [];
-  return [...confirmGaps, ...deliveryWaits].filter(({ client }) => names.has(client));
+function listWaits({ metrics }: FailoverFacts, { name }: Workload): readonly Span[] {
+  return (metrics.waitsByWorkload.get(name) ?? []).filter(
+    ({ awaited, isPause }) =>
+      !isPause && (awaited === 'confirm' || awaited === 'delivery' || awaited === 'subscription'),
+  );
 }
 
 /** An attempt that fails leaves a short gap between two waits. */

@@ -12,7 +12,7 @@ import {
   storeVocabulary,
   type StoredVocabulary,
 } from '../../../output/words/vocabulary.ts';
-import { measureLongestWait, findConfirmWait, findDeliveryWait, measureWait } from '../../result/waits.ts';
+import { findLongestWait, measureLongestWait, measureSeconds } from '../../result/waits.ts';
 import { findRunHits, type RunHits } from '../../result/hit-services.ts';
 
 export interface RankedRun extends StoredVocabulary {
@@ -53,8 +53,14 @@ export function rankRun(result: RunResult): RankedRun {
     metrics: measureKeyMetrics(result),
     scorecard: measureScorecard(result),
     waitSeconds: measureLongestWait(result),
-    withoutConfirm: result.worst_clients.without_confirm && measureWait(findConfirmWait(result)),
-    withoutDelivery: result.worst_clients.without_delivery && measureWait(findDeliveryWait(result)),
+    withoutConfirm:
+      result.availability.longest_without_confirm === null
+        ? null
+        : measureSeconds(findLongestWait(result, 'confirm')),
+    withoutDelivery:
+      result.availability.longest_without_delivery === null
+        ? null
+        : measureSeconds(findLongestWait(result, 'delivery')),
     endsPartitioned: Object.values(result.nodes).some(({ partitions }) => partitions.length > 0),
     hasReacted: result.timeline.some(({ event }) => event === 'nodedown' || event === 'queue_promoted'),
     isGreen: answer.gravity === 'good',

@@ -1,7 +1,8 @@
 /** What a result blames on faults, and how large each of these impacts is in a rerun. */
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
-import type { CauseSummary, ClientOutage, RunResult, Stall } from '../../result/result.ts';
+import type { CauseSummary, RunResult, Stall } from '../../result/result.ts';
+import { listWaiting, toLaneWait } from '../../result/waits.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
 import { findImpactLink } from './shorten.ts';
@@ -20,10 +21,7 @@ export interface BlameClaim {
   readonly measureAlike: ImpactMeasure;
 }
 
-/** A result only lists the short waits of the worst clients, so a rerun brings those of all queues. */
-export type RerunResult = RunResult & { readonly deliveryWaits?: readonly ClientOutage[] | undefined };
-
-export type ImpactMeasure = (result: RerunResult) => number;
+export type ImpactMeasure = (result: RunResult) => number;
 
 /** The claims about the headline, the worst cause and the worst stall. */
 export function listClaims(result: RunResult, workloads: readonly Workload[]): readonly BlameClaim[] {
@@ -142,8 +140,8 @@ const SPLITS: ReadonlySet<Stall['kind']> = new Set(['cluster_split', 'partitione
 const PARTS_OF_CLUSTER: ReadonlySet<Stall['kind']> = new Set(['queue_down', 'node_down']);
 
 /** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
-function measureStall(result: RerunResult, like: Stall, period: Pick<Stall, 'from' | 'until'>): number {
-  const { standstills: stalls, worst_clients: worst, deliveryWaits = [], duration } = result;
+function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from' | 'until'>): number {
+  const { standstills: stalls, waits, duration } = result;
   const names = new Set([...like.clients, ...like.queues, ...like.nodes]);
   const related = stalls.filter(({ clients, queues, nodes }) =>
     [...clients, ...queues, ...nodes].some((name) => names.has(name)),
@@ -156,9 +154,12 @@ function measureStall(result: RerunResult, like: Stall, period: Pick<Stall, 'fro
     return Number(isIncluded || related.some(isAlike));
   }
   // A wait that has shrunk a little may be too short for a stall.
-  const shorter = [worst.without_confirm, worst.blocked, worst.with_backlog, ...deliveryWaits].filter(
-    (wait): wait is ClientOutage => names.has(findWorkloadName(wait?.client ?? '')),
-  );
+  const shorter = waits
+    .filter(
+      (wait) =>
+        wait.awaited !== 'recovery' && listWaiting(wait).some((name) => names.has(findWorkloadName(name))),
+    )
+    .map(toLaneWait);
   // The outage of a cluster or a queue is reported instead of the waits that it implies.
   const alike = stalls.filter(
     (stall) =>

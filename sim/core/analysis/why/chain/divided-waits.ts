@@ -9,8 +9,8 @@ import { listClientNames } from '../../facts/messages/availability.ts';
 import { mergeWindows } from '../../facts/messages/gap-meter.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceNode } from '../../result/services.ts';
-import type { DividedWait } from '../../result/wait-parts.ts';
-import { compareWaits, measureWait } from '../../result/waits.ts';
+import type { DividedWait, WaitRecurrence } from '../../result/wait-parts.ts';
+import { compareWaits, listWaiting, measureWait, selectWaits } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { ResolvedPiece, WaitExplainer } from './wait-explainer.ts';
@@ -22,10 +22,7 @@ const DIVIDED_SECONDS_MIN = 3;
 const SERVICES_MAX = 20;
 const ROUNDS_MAX = 100;
 
-export type DividedMetrics = Pick<
-  LedgerMetrics,
-  'services' | 'queueWaits' | 'confirmGaps' | 'queuesByPublisher' | 'stalls'
->;
+export type DividedMetrics = Pick<LedgerMetrics, 'services' | 'waits' | 'queuesByPublisher' | 'stalls'>;
 
 type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
 
@@ -53,12 +50,10 @@ export class WaitDivider {
 
   private trace(node: ServiceNode): TracedWait {
     const { from, until, end } = node.wait!;
-    const pieces = this.completeEndless(node, this.divide(node, { from, until, end }));
+    const pieces = this.divideLongest(node);
     const main = findMain(pieces);
     const own = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
     const isInherited = measureSpansUs(own) < PART_SHARE_MIN * measureSpansUs(pieces);
-    // Waits for a shortage get no recurrence, because its explanation already counts the alarms.
-    const recurrence = main && !main.reason!.shortage ? this.findRecurrence(node, main) : undefined;
     return {
       service: node.name,
       workloads: node.workloads,
@@ -68,8 +63,11 @@ export class WaitDivider {
       ...joinPieces(pieces, end, this.locate),
       clients: new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
       ...(isInherited && main?.upstream !== undefined && { behind: main.upstream }),
-      ...(recurrence && { recurrence }),
     };
+  }
+
+  private divideLongest(node: ServiceNode): readonly ResolvedPiece[] {
+    return this.completeEndless(node, this.divide(node, node.wait!));
   }
 
   /**
@@ -97,12 +95,10 @@ export class WaitDivider {
   private divide(node: ServiceNode, wait: WaitPeriod): readonly ResolvedPiece[] {
     const own = this.findWorkloads(node.workloads);
     const base = { ...toSpan(wait), isLasting: wait.end === 'never', isCutShort: wait.end === 'cut_short' };
-    const [shared] = this.metrics.queueWaits
-      .filter(({ consumers, callers = [] }) =>
-        [...consumers, ...callers].some((name) => node.workloads.includes(name)),
-      )
-      .filter((each) => measureOverlap(each, wait) > 0)
-      .toSorted((a, b) => measureOverlap(b, wait) - measureOverlap(a, wait));
+    const [shared] = selectWaits(this.metrics, 'delivery')
+      .filter((each) => listWaiting(each).some((name) => node.workloads.includes(name)))
+      .filter((each) => measureOverlapUs(each, base) > 0)
+      .toSorted((a, b) => measureOverlapUs(b, base) - measureOverlapUs(a, base));
     const queue = shared?.queue ?? node.sources.flatMap(({ queues }) => queues)[0];
     const periods: HeldPeriod[] = [];
     if (own.some(isOriginator) || own.some((each) => describeRole(each).churnsQueues)) {
@@ -122,7 +118,7 @@ export class WaitDivider {
     else if (periods.length === 0)
       periods.push({
         ...base,
-        workloads: shared ? this.findWorkloads(shared.consumers) : own,
+        workloads: shared ? this.findWorkloads(shared.clients) : own,
         queue: queue ?? '',
         wants: 'delivery',
       });
@@ -134,15 +130,18 @@ export class WaitDivider {
   }
 
   /** Counts the service's waits that had the same kind of reason as its longest. Undefined if there is no other. */
-  private findRecurrence(node: ServiceNode, main: ResolvedPiece): DividedWait['recurrence'] {
-    const { confirmGaps, queueWaits } = this.metrics;
-    const clients = new Set(this.findWorkloads(node.workloads).flatMap(listClientNames));
-    const all =
-      node.kind === 'publisher'
-        ? confirmGaps.filter(({ client }) => clients.has(client))
-        : queueWaits
-            .filter(({ consumers }) => consumers.some((name) => node.workloads.includes(name)))
-            .map(toSpan);
+  findRecurrence(service: string): WaitRecurrence | undefined {
+    const node = this.metrics.services.nodes.find(({ name }) => name === service)!;
+    const main = findMain(this.divideLongest(node));
+    // Waits for a shortage get no recurrence, because its explanation already counts the alarms.
+    if (main === undefined || main.reason!.shortage) return undefined;
+    const names = new Set([
+      ...node.workloads,
+      ...this.findWorkloads(node.workloads).flatMap(listClientNames),
+    ]);
+    const all = selectWaits(this.metrics, node.kind === 'publisher' ? 'confirm' : 'delivery').filter(
+      ({ clients, isPause }) => !isPause && clients.some((name) => names.has(name)),
+    );
     const longest = toSpan(node.wait!);
     const leastUs = Math.min(LONG_WAIT_US, Math.max(SHORT_WAIT_US, measureSpansUs([longest]) / 10));
     // Waits are only merged if they clearly overlap, so that back-to-back waits count separately.
@@ -159,7 +158,7 @@ export class WaitDivider {
       first: Math.min(...rounds.map(({ fromUs }) => fromUs)) / SECOND_US,
       count: rounds.length,
       seconds: measureSpansUs(rounds) / SECOND_US,
-      // The count may be too low, because only this many waits are examined, or even kept for a client.
+      // The count may be too low, because only this many waits are examined.
       ...(all.length >= ROUNDS_MAX && { is_lower_bound: true }),
     };
   }
@@ -178,8 +177,4 @@ function findMain(pieces: readonly ResolvedPiece[]): ResolvedPiece | undefined {
 
 function toSpan({ from, until }: LanePeriod): { readonly fromUs: number; readonly untilUs: number } {
   return { fromUs: Math.round(from * SECOND_US), untilUs: Math.round(until * SECOND_US) };
-}
-
-function measureOverlap(a: LanePeriod, b: LanePeriod): number {
-  return Math.min(a.until, b.until) - Math.max(a.from, b.from);
 }

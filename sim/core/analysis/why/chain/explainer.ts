@@ -1,4 +1,5 @@
 /** Explains the impacts of a finished run, each with its causal chain. */
+import type { ClientWait } from '../../result/wait.ts';
 import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
@@ -10,13 +11,12 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { Reasons } from '../stalls/reasons.ts';
 import type { FoundStall } from '../stalls/stalls.ts';
 import type { TracedCause } from './cause-list.ts';
-import type { ClientOutage } from '../../result/result.ts';
 import type { JobSources } from '../../facts/jobs/job-sources.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { BacklogExplainer } from '../stalls/obstacles/backlog.ts';
 import { buildChain, type ChainContext } from './build-chain.ts';
 import type { ConfirmLatencyLookup } from './confirm-window.ts';
-import { WaitDivider, type DividedMetrics, type TracedWait } from './divided-waits.ts';
+import { WaitDivider, type DividedMetrics } from './divided-waits.ts';
 import { Conditions } from './conditions.ts';
 import { DECIDED_BY_LEDGER, type JobLeads, JobTracer } from './jobs.ts';
 import { listKeys } from './conclusions.ts';
@@ -268,7 +268,7 @@ export class Explainer {
   }
 
   /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */
-  explainWait(wait: ClientOutage, queue: string | null): TracedChain {
+  explainWait(wait: ClientWait, queue: string | null): TracedChain {
     const end = this.holdUps.findWait(wait, queue);
     return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
   }
@@ -304,17 +304,18 @@ export class Explainer {
     return withholdTimers(this.buildFrom(end, [queue]));
   }
 
-  /** The longest wait of each service, in its parts. */
-  divideWaits(metrics: DividedMetrics): readonly TracedWait[] {
-    const { reasons, scenario, context } = this;
-    return reasons === null
-      ? []
-      : new WaitDivider(
-          new WaitExplainer(this.history, reasons.obstacles),
-          scenario.workloads,
-          context.locate,
-          metrics,
-        ).list();
+  /** Divides waits into their parts. Null if the ledger does not know the whole scenario. */
+  createWaitDivider(metrics: DividedMetrics): WaitDivider | null {
+    const { reasons, history, scenario, context } = this;
+    return (
+      reasons &&
+      new WaitDivider(
+        new WaitExplainer(history, reasons.obstacles),
+        scenario.workloads,
+        context.locate,
+        metrics,
+      )
+    );
   }
 
   explainLag(queue: string): TracedChain {

@@ -3,7 +3,7 @@ import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { computeTurnUs, listClientNames } from '../../facts/messages/availability.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
-import type { ClientOutage } from '../../result/result.ts';
+import type { ClientWait } from '../../result/wait.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
 import type { JobGroup } from '../../result/work.ts';
@@ -58,17 +58,11 @@ export class HoldUpTracer {
     return episodes.toSorted((a, b) => b.messages - a.messages)[0];
   }
 
-  findWait({ client, from, until }: ClientOutage, target: string | null): Reason | null {
+  findWait({ clients: [client = ''], fromUs, untilUs }: ClientWait, target: string | null): Reason | null {
     const workload = this.workloads.find(({ name }) => name === client || name === findWorkloadName(client));
     if (workload === undefined) return null;
     const queue = target ?? getWorkloadQueues(workload)[0] ?? '';
-    return this.findHoldUp(
-      [workload.name],
-      queue,
-      target === null ? 'delivery' : 'confirm',
-      from * SECOND_US,
-      until * SECOND_US,
-    );
+    return this.findHoldUp([workload.name], queue, target === null ? 'delivery' : 'confirm', fromUs, untilUs);
   }
 
   /** The end of the chain behind a backlog that took long to drain. */

@@ -40,11 +40,11 @@ interface DetachedClient {
 
 /** True if the stall leaves its clients unable to work when the run ends. */
 export function outlastsClients(
-  stall: Pick<StallDraft, 'clients' | 'waited_until_stop' | 'isAfterStop'>,
+  stall: Pick<StallDraft, 'clients' | 'isOutlived' | 'isAfterStop'>,
   isEndless: boolean,
 ): boolean {
-  const { clients = [], waited_until_stop: waited, isAfterStop = false } = stall;
-  return isEndless && clients.length > 0 && waited === undefined && !isAfterStop;
+  const { clients = [], isOutlived = false, isAfterStop = false } = stall;
+  return isEndless && clients.length > 0 && !isOutlived && !isAfterStop;
 }
 
 /** The time at which the scenario has no more work for the clients of a workload. */

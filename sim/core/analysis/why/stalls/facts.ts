@@ -7,9 +7,10 @@ import type { StallScenario } from '../evidence/stall-scenario.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import type { Reasons } from './reasons.ts';
-import type { ClientWait, IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './waits.ts';
-import type { MeasuredQueueWait } from '../../facts/waits/settle-waits.ts';
-import type { QueueWait } from '../../result/outage.ts';
+import type { StatedWait } from './long-waits.ts';
+import type { IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './waits.ts';
+import type { DeliveryWait } from '../../facts/waits/settle-waits.ts';
+import type { ClientWait } from '../../result/wait.ts';
 import type { StallStatement, UnsentMessages } from './stall-statement.ts';
 
 export type ReasonIdentity = Pick<Reason, 'key' | 'ofAnyQueue' | 'hazard'>;
@@ -29,10 +30,10 @@ export interface StallFacts {
   readonly getCounts: (queue: string) => MessageMetrics;
   readonly unserved: readonly UnservedQueue[];
   readonly spinning: readonly SpinningQueue[];
-  readonly waits: readonly ClientWait[];
-  readonly queueWaits: readonly MeasuredQueueWait[];
+  readonly longWaits: readonly StatedWait[];
+  readonly deliveryWaits: readonly DeliveryWait[];
   /** By queue: when it had messages, and delivered none. */
-  readonly deliveryPauses: ReadonlyMap<string, readonly QueueWait[]>;
+  readonly deliveryPauses: ReadonlyMap<string, readonly ClientWait[]>;
   readonly idleLinks: readonly IdleLink[];
   readonly leftBehind: readonly QueueLeftBehind[];
   readonly unroutable: readonly UnroutableSummary[];
@@ -48,6 +49,8 @@ export type StallDraft = Pick<Stall, 'kind'> & {
   readonly reason: WaitReason | null;
   readonly fromUs: number;
   readonly untilUs?: number;
+  /** The measured waits that it states. Absent if only the stall shows that its clients waited. */
+  readonly waits?: readonly ClientWait[];
   readonly statesCrash?: boolean;
   readonly isAfterStop?: boolean;
   readonly isLoop?: boolean;
@@ -55,16 +58,4 @@ export type StallDraft = Pick<Stall, 'kind'> & {
   readonly unsent?: UnsentMessages | undefined;
   /** The reason of each client's own wait, the longest wait last. It may differ from the one that they share. */
   readonly ownReasons?: readonly (readonly [client: string, reason: WaitReason])[];
-} & Partial<
-    Pick<
-      Stall,
-      | 'nodes'
-      | 'queues'
-      | 'clients'
-      | 'messages'
-      | 'longest_wait'
-      | 'client_waits'
-      | 'waited_until_stop'
-      | 'unused'
-    >
-  >;
+} & Partial<Pick<Stall, 'nodes' | 'queues' | 'clients' | 'messages' | 'isOutlived' | 'unused'>>;

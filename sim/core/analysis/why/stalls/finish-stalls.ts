@@ -39,7 +39,7 @@ function resolveCourse(course: readonly WaitReason[], history: History): readonl
 }
 
 function finishStall(draft: ResolvedDraft, { backlogs, history }: Reasons): FoundStall {
-  const { kind, reason, fromUs, untilUs, unsent: _, waited_until_stop: waited, ...concerned } = draft;
+  const { kind, reason, fromUs, untilUs, unsent: _, waits: _waits, ...concerned } = draft;
 
   if (reason !== null) backlogs.extend(reason);
   const step = reason && findStep(getCauses(reason), history);
@@ -56,7 +56,6 @@ function finishStall(draft: ResolvedDraft, { backlogs, history }: Reasons): Foun
     messages: 0,
 
     ...concerned,
-    ...(waited !== undefined && { waited_until_stop: waited }),
     from: fromUs / SECOND_US,
     until: untilUs === undefined ? null : untilUs / SECOND_US,
   };

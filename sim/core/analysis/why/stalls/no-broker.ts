@@ -4,7 +4,7 @@
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
-import { ALIKE_SHARE } from '../../result/waits.ts';
+import { ALIKE_SHARE, pickLongest } from '../../result/waits.ts';
 import { stateStall } from './stall-statement.ts';
 
 export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFacts): readonly StallDraft[] {
@@ -20,9 +20,10 @@ type Restatement = Pick<StallDraft, 'statement' | 'withoutBroker'> | undefined;
 
 /** Publishers that never got another connection, with the consumers that lost theirs at the same time. */
 function stateLockOut(own: StallDraft, drafts: readonly StallDraft[], facts: StallFacts): Restatement {
-  const isLockedOut = ({ reason, untilUs, fromUs, waited_until_stop: waited }: StallDraft): boolean =>
+  const isLockedOut = ({ reason, untilUs, fromUs, isOutlived }: StallDraft): boolean =>
     reason?.kind === 'wait_server' &&
-    (untilUs ?? waited) === undefined &&
+    untilUs === undefined &&
+    !isOutlived &&
     Math.abs(fromUs - own.fromUs) <= SECOND_US;
   if (own.unsent === undefined || !isLockedOut(own)) return undefined;
   const names = [...new Set([own, ...drafts.filter(isLockedOut)].flatMap(({ clients = [] }) => clients))];
@@ -33,10 +34,11 @@ function stateLockOut(own: StallDraft, drafts: readonly StallDraft[], facts: Sta
 
 /** Applies if no node ran for most of the stall. */
 function stateBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
-  const { fromUs, clients = [], waited_until_stop: waited } = own;
+  const { fromUs, clients = [], waits = [] } = own;
   // A stall without an end is not restated, or the broker's return would hide that it never ends.
-  if ((own.untilUs ?? waited) === undefined) return undefined;
-  const stall = { fromUs, untilUs: own.untilUs ?? fromUs + waited! * SECOND_US };
+  if (own.untilUs === undefined && !own.isOutlived) return undefined;
+  const last = pickLongest(waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
+  const stall = { fromUs, untilUs: own.untilUs ?? fromUs + last.untilUs - last.fromUs };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
   const blackouts = nodes.reduce<readonly Span[]>(
     (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),

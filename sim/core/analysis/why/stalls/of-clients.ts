@@ -9,7 +9,7 @@ import type { StallDraft, StallFacts } from './facts.ts';
 import { listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
-import { type ClientWait, isAfterStop } from './waits.ts';
+import { type StatedWait, isAfterStop } from './long-waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isDownFor } from './of-queues.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
@@ -18,27 +18,32 @@ import { countUnsentMessages, type HeldUp, listWorkloadNames, stateStall } from 
 const FULL_QUEUE = 'HAZ-66';
 
 export function findClientWaits(
-  { waits, reasons, identify, scenario, endUs }: StallFacts,
+  { longWaits: waits, reasons, identify, scenario, endUs }: StallFacts,
   atEnd: readonly StallDraft[],
 ): readonly StallDraft[] {
-  const isUnsent = ({ unsent, isLasting, wants }: ClientWait): boolean =>
-    unsent > 0 || (isLasting && wants !== 'delivery' && wants !== 'declaration');
+  const isUnsent = ({ unsent, isLasting, awaited }: StatedWait): boolean =>
+    unsent > 0 || (isLasting && awaited !== 'delivery' && awaited !== 'declaration');
   const unsent = waits.filter(isUnsent);
   // A consumer that has left for good is not the one that waited, if another one is still there.
-  const nameWaiting = (wait: ClientWait): ClientWait => ({
+  const nameWaiting = (wait: StatedWait): StatedWait => ({
     ...wait,
     workload: wait.consumers?.find(({ name }) => reasons.history.client(name).consumes) ?? wait.workload,
   });
   const late = waits.filter((wait) => !isUnsent(wait)).map(nameWaiting);
   const waitsFor = groupBy(waits, ({ queue }) => queue);
-  const explainWait = ({
-    workload,
-    consumers = [workload],
-    queue = '',
-    ...wait
-  }: ClientWait): WaitReason | null => reasons.obstacles.explain({ ...wait, workloads: consumers, queue });
-  const ownReasons = new Map<ClientWait, WaitReason | null>();
-  const listOwnReasons = (together: readonly ClientWait[]): NonNullable<StallDraft['ownReasons']> =>
+  const explainWait = ({ workload, consumers = [workload], ...wait }: StatedWait): WaitReason | null =>
+    reasons.obstacles.explain({
+      workloads: consumers,
+      queue: wait.queue ?? '',
+      wants: wait.awaited,
+      fromUs: wait.fromUs,
+      untilUs: wait.untilUs,
+      isLasting: wait.isLasting,
+      isCutShort: wait.awaited === 'delivery' && wait.end === 'cut_short',
+      unsent: wait.unsent,
+    });
+  const ownReasons = new Map<StatedWait, WaitReason | null>();
+  const listOwnReasons = (together: readonly StatedWait[]): NonNullable<StallDraft['ownReasons']> =>
     together
       .toSorted((a, b) => compareByLength(b, a))
       .flatMap((wait) => {
@@ -46,14 +51,16 @@ export function findClientWaits(
         return own ? [[wait.workload.name, own] as const] : [];
       });
   // A client that still waits for a queue or cluster that is down waits for the same reason.
-  const findReason = (wait: ClientWait): WaitReason | null => {
+  const findReason = (wait: StatedWait): WaitReason | null => {
     const down = wait.isLasting
       ? atEnd.find(
           (draft) => draft.kind === 'cluster_down' || isDownFor(draft, wait.queue ?? '', wait.workload),
         )
       : undefined;
     const publisher =
-      wait.wants === 'delivery' ? waitsFor.get(wait.queue)!.find((other) => holdsUp(other, wait)) : undefined;
+      wait.awaited === 'delivery'
+        ? waitsFor.get(wait.queue)!.find((other) => holdsUp(other, wait))
+        : undefined;
     // The publisher's unsent messages are ignored here, because consumers only share its delays.
     const shared = publisher && explainWait({ ...publisher, unsent: 0 });
     const own = explainWait(wait);
@@ -63,22 +70,22 @@ export function findClientWaits(
     if (down?.reason && (own === null || down.reason.timeUs <= wait.untilUs)) return down.reason;
     return isShared ? shared : own;
   };
-  const heldUp = (together: readonly ClientWait[], reason: WaitReason | null): HeldUp => {
+  const heldUp = (together: readonly StatedWait[], reason: WaitReason | null): HeldUp => {
     if (reason?.kind === 'alarm_set') return 'blocked';
-    const publishers = together.filter(({ wants }) => wants === 'confirm' || wants === 'publish');
-    const isNacked = (wait: ClientWait): boolean => reasons.clients.wasNacked(wait.workload, wait);
+    const publishers = together.filter(({ awaited }) => awaited === 'confirm' || awaited === 'publish');
+    const isNacked = (wait: StatedWait): boolean => reasons.clients.wasNacked(wait.workload, wait);
     return publishers.length > 0 && publishers.every(isNacked) ? 'nacked' : 'stalled';
   };
   const isConsuming = (workload: Workload, queue: string): boolean =>
     getWorkloadQueues(workload).includes(queue) && reasons.history.client(workload.name).consumes;
   // A queue records that it is full only while somebody publishes.
-  const isStillFull = (wait: ClientWait): boolean => {
+  const isStillFull = (wait: StatedWait): boolean => {
     const reason = findReason(wait);
     const isFull = reason !== null && identify(reason).hazard === FULL_QUEUE;
     return isFull && !scenario.workloads.some((each) => isConsuming(each, wait.queue ?? ''));
   };
   // Once the broker has refused its last message, a publisher has nothing left to wait for.
-  const hasFinished = (wait: ClientWait): boolean => {
+  const hasFinished = (wait: StatedWait): boolean => {
     const { workload } = wait;
     const isCounted = isPublisher(workload) && workload.messages !== null;
     const wasRefused =
@@ -92,16 +99,14 @@ export function findClientWaits(
     );
   };
   // True if the publisher has stopped, and nothing would hold it up in the last second of the run.
-  const isOutlived = (wait: ClientWait): boolean =>
+  const isOutlived = (wait: StatedWait): boolean =>
     (wait.untilUs < endUs || hasFinished(wait)) &&
     !isStillFull(wait) &&
-    explainWait({ ...wait, wants: 'publish', unsent: 0, fromUs: endUs - SECOND_US, untilUs: endUs }) === null;
-  const markOutlived = (together: readonly ClientWait[]): Pick<StallDraft, 'waited_until_stop'> => {
+    explainWait({ ...wait, awaited: 'publish', unsent: 0, fromUs: endUs - SECOND_US, untilUs: endUs }) ===
+      null;
+  const markOutlived = (together: readonly StatedWait[]): Pick<StallDraft, 'isOutlived'> => {
     const lasting = together.filter(({ isLasting }) => isLasting);
-    if (lasting.length === 0 || !lasting.every(isOutlived)) return {};
-    return {
-      waited_until_stop: Math.max(...lasting.map(({ fromUs, untilUs }) => untilUs - fromUs)) / SECOND_US,
-    };
+    return lasting.length > 0 && lasting.every(isOutlived) ? { isOutlived: true } : {};
   };
   return [
     ...groupByReason(unsent, findReason, identify).map(({ reason, together }) => ({
@@ -132,11 +137,11 @@ export function findClientWaits(
  * True if a wait of consumers may have the same reason as the wait of a publisher: both wait for their queue at the
  * same time, and the consumers wait until the publisher goes on.
  */
-function holdsUp(publisher: ClientWait, consumer: ClientWait): boolean {
+function holdsUp(publisher: StatedWait, consumer: StatedWait): boolean {
   const lengthUs =
     Math.min(publisher.untilUs, consumer.untilUs) - Math.max(publisher.fromUs, consumer.fromUs);
   return (
-    publisher.wants !== 'delivery' &&
+    publisher.awaited !== 'delivery' &&
     lengthUs >= (consumer.untilUs - consumer.fromUs) * MOST &&
     publisher.untilUs - consumer.untilUs <= (publisher.untilUs - publisher.fromUs) * (1 - MOST)
   );
@@ -166,11 +171,11 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
 }
 
 function groupByReason(
-  waits: readonly ClientWait[],
-  findReason: (wait: ClientWait) => WaitReason | null,
+  waits: readonly StatedWait[],
+  findReason: (wait: StatedWait) => WaitReason | null,
   identify: StallFacts['identify'],
-): readonly { readonly reason: WaitReason | null; readonly together: readonly ClientWait[] }[] {
-  const groups = new Map<string, { readonly reason: WaitReason | null; readonly together: ClientWait[] }>();
+): readonly { readonly reason: WaitReason | null; readonly together: readonly StatedWait[] }[] {
+  const groups = new Map<string, { readonly reason: WaitReason | null; readonly together: StatedWait[] }>();
   for (const wait of waits) {
     const reason = findReason(wait);
     const key = reason === null ? '' : identify(reason).key;
@@ -179,21 +184,8 @@ function groupByReason(
   return [...groups.values()];
 }
 
-function mergeSpans(
-  waits: readonly ClientWait[],
-): Pick<StallDraft, 'fromUs' | 'untilUs' | 'longest_wait' | 'client_waits'> {
+function mergeSpans(waits: readonly StatedWait[]): Pick<StallDraft, 'fromUs' | 'untilUs' | 'waits'> {
   const fromUs = Math.min(...waits.map((wait) => wait.fromUs));
-  if (waits.some((wait) => wait.isLasting)) return { fromUs };
-  const untilUs = Math.max(...waits.map((wait) => wait.untilUs));
-  const measureUs = (own: readonly ClientWait[]): number =>
-    Math.max(...own.map((wait) => wait.untilUs - wait.fromUs));
-  const byClient = [...groupBy(waits, ({ workload }) => workload.name)].map(
-    ([name, own]) => [name, measureUs(own) / SECOND_US] as const,
-  );
-  return {
-    fromUs,
-    untilUs,
-    ...(measureUs(waits) < untilUs - fromUs && { longest_wait: measureUs(waits) / SECOND_US }),
-    ...(byClient.length > 1 && { client_waits: Object.fromEntries(byClient) }),
-  };
+  if (waits.some((wait) => wait.isLasting)) return { fromUs, waits };
+  return { fromUs, untilUs: Math.max(...waits.map((wait) => wait.untilUs)), waits };
 }

@@ -7,15 +7,16 @@ import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceGraph, ServiceNode } from '../../result/services.ts';
-import { compareWaits, measureWait } from '../../result/waits.ts';
-import { findLongestWait, type WorkloadWait } from './workload-waits.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import { compareWaits, measureWait, toLaneWait } from '../../result/waits.ts';
+import { chooseLaneWait } from './workload-waits.ts';
 import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 
 export function addServiceWaits(
   graph: ServiceGraph,
   workloads: readonly Workload[],
   subscribers: readonly MeasuredSubscriber[],
-  byWorkload: ReadonlyMap<string, readonly WorkloadWait[]>,
+  byWorkload: ReadonlyMap<string, readonly ClientWait[]>,
 ): ServiceGraph {
   const counts = new Map(workloads.map(({ name, count }) => [name, count]));
   const byQueue = groupBy(subscribers, ({ queue }) => queue);
@@ -29,14 +30,14 @@ export function addServiceWaits(
       .flatMap(({ outcome, origin }) => (outcome === 'duplicates' ? [] : (settled.get(origin) ?? [])))
       .map(({ from, until, end }) => ({ from, until, end }))
       .toSorted(compareWaits);
-    const measured = findLongestWait(waits);
+    const measured = chooseLaneWait(waits);
     const starved = measured?.end === 'never' ? null : findStarvation(node, own, settled);
     // A subscriber that never got a message has no measured wait, so it takes the one upstream.
     const unmeasured = node.processed === 0 && measured === null ? upstream[0] : undefined;
     const wait = unmeasured ?? [measured, starved].toSorted(compareWaits)[0] ?? null;
     const unfinished =
       wait?.end === 'recovered' && node.kind !== 'publisher'
-        ? (findLongestWait(waits.filter(({ end }) => end === 'cut_short')) ?? starved)
+        ? (chooseLaneWait(waits.filter(({ end }) => end === 'cut_short')) ?? starved)
         : null;
     settled.set(node.name, wait);
     const instances = wait === null ? 0 : countInstances(node, wait, own, waits);
@@ -82,22 +83,20 @@ function countInstances(
   { kind, name }: ServiceNode,
   longest: LanePeriod,
   subscribers: readonly MeasuredSubscriber[],
-  waits: readonly WorkloadWait[],
+  waits: readonly ClientWait[],
 ): number {
   const leastSeconds = Math.min(measureWait(longest) / 2, LONG_WAIT_US / SECOND_US);
   const isAlike = ({ from, until }: LanePeriod): boolean =>
     Math.min(until, longest.until) - Math.max(from, longest.from) >= leastSeconds;
   const waiting =
     kind === 'publisher'
-      ? waits.filter((wait) => wait.client !== name && isAlike(wait))
+      ? waits
+          .filter((wait) => wait.clients[0] !== name && isAlike(toLaneWait(wait)))
+          .flatMap(({ clients }) => clients)
       : subscribers
-          .filter((each) =>
-            each.waits.some(({ fromUs, untilUs }) =>
-              isAlike({ from: fromUs / SECOND_US, until: untilUs / SECOND_US }),
-            ),
-          )
-          .flatMap(({ clients }) => clients);
-  return new Set(waiting.map(({ client }) => client)).size;
+          .filter((each) => each.waits.map(toLaneWait).some(isAlike))
+          .flatMap(({ clients }) => clients.map(({ client }) => client));
+  return new Set(waiting).size;
 }
 
 function describeDesertion(subscribers: readonly MeasuredSubscriber[]): Pick<ServiceNode, 'deserted'> {

@@ -3,14 +3,14 @@ import type { ObservedNodeState } from '../../../../model/world/records/observat
 import type { PodState } from '../../../../model/world/records/pods.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { GapSpan } from '../../facts/messages/gap-meter.ts';
-import type { ClientWait } from './waits.ts';
+import type { StatedWait } from './long-waits.ts';
 import { type Statement, defineStatements } from '../../result/statement.ts';
 
 /** What kept publishers from making progress: an alarm, nacks, or anything else. */
 export type HeldUp = 'blocked' | 'nacked' | 'stalled';
 
 /** The messages that publishers could not send, out of those that they had planned. */
-export type UnsentMessages = Pick<ClientWait, 'unsent' | 'planned'>;
+export type UnsentMessages = Pick<StatedWait, 'unsent' | 'planned'>;
 
 /** A period in which no node ran. */
 export interface Blackout {
@@ -55,10 +55,10 @@ export interface StallSubjects {
   unbound: [consumer: string, queue: string];
   orphaned: [consumer: string, queue: string, sinceUs: number];
   unanswered: [caller: string, unanswered: number, calls: number];
-  notPublished: [waits: readonly ClientWait[], how: HeldUp];
-  neverConfirmed: [waits: readonly ClientWait[]];
+  notPublished: [waits: readonly StatedWait[], how: HeldUp];
+  neverConfirmed: [waits: readonly StatedWait[]];
   blocked: [publisher: string, fromUs: number, untilUs: number | null];
-  waited: [waits: readonly ClientWait[], how: HeldUp];
+  waited: [waits: readonly StatedWait[], how: HeldUp];
 
   // Clients without any broker.
   /** `sinceUs` is null unless all of them had been connected before. */
@@ -80,11 +80,11 @@ export type StallStatement<Kinds extends keyof StallSubjects = keyof StallSubjec
 export const stateStall = defineStatements<StallSubjects>();
 
 /** Undefined if the publishers sent all their messages. */
-export function countUnsentMessages(waits: readonly ClientWait[]): UnsentMessages | undefined {
+export function countUnsentMessages(waits: readonly StatedWait[]): UnsentMessages | undefined {
   const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
   return unsent === 0 ? undefined : { unsent, planned: waits.reduce((sum, wait) => sum + wait.planned, 0) };
 }
 
-export function listWorkloadNames(waits: readonly ClientWait[]): readonly string[] {
+export function listWorkloadNames(waits: readonly StatedWait[]): readonly string[] {
   return [...new Set(waits.map(({ workload }) => workload.name))];
 }

@@ -24,7 +24,7 @@ import {
   findSpinningQueues,
   findUnservedQueues,
 } from './of-queues.ts';
-import { addQueueWaits } from './overdue.ts';
+import { addDeliveryWaits } from './overdue.ts';
 import type { MeasuredStall } from '../../result/result.ts';
 import type { StallStatement } from './stall-statement.ts';
 
@@ -79,9 +79,9 @@ export function findStalls(facts: StallFacts): readonly StallDraft[] {
   ];
   const stalls = addClientStalls(facts, lasting, atEnd);
   // Only the other stalls show which waits of queues are news.
-  const waits = addQueueWaits(facts, stalls);
-  const areSame = waits.every((wait, index) => wait === facts.waits[index]);
-  return areSame ? stalls : addClientStalls({ ...facts, waits }, lasting, atEnd);
+  const longWaits = addDeliveryWaits(facts, stalls);
+  const areSame = longWaits.length === facts.longWaits.length;
+  return areSame ? stalls : addClientStalls({ ...facts, longWaits }, lasting, atEnd);
 }
 
 function addClientStalls(

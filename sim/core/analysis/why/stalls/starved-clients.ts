@@ -7,7 +7,8 @@ import { getWorkloadQueues, listClientSpecs } from '../../../scenario/workload-c
 import { isCaller, isPoller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listDetachedClients } from './client-endings.ts';
-import type { ClientOutage } from '../../result/result.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import { pickLongest } from '../../result/waits.ts';
 import { clientExited } from '../../../../model/world/records/applications.ts';
 import { channelClosed } from '../../../../model/world/records/cluster.ts';
 import type { StallDraft, StallFacts } from './facts.ts';
@@ -45,14 +46,14 @@ function listDueConsumers({ scenario: { workloads }, endUs }: Pick<StallFacts, '
 /** Since when each consumer that is absent at the end has been so, however briefly. */
 export function listAbsences(
   facts: Pick<StallFacts, 'scenario' | 'endUs' | 'reasons'>,
-): readonly ClientOutage[] {
+): readonly ClientWait[] {
   const { endUs } = facts;
   const { clients, history } = facts.reasons;
-  return listDueConsumers(facts).flatMap((workload) => {
+  return listDueConsumers(facts).flatMap((workload): readonly ClientWait[] => {
     const absence = history.client(workload.name).consumes ? null : clients.findAbsence(workload, endUs);
-    return absence === null
-      ? []
-      : { client: workload.name, from: absence.fromUs / 1_000_000, until: endUs / 1_000_000 };
+    if (absence === null) return [];
+    const span = { fromUs: absence.fromUs, untilUs: endUs };
+    return [{ clients: [workload.name], awaited: 'subscription', ...span, end: 'cut_short', isIdle: true }];
   });
 }
 
@@ -187,7 +188,15 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
     const unanswered = unansweredCalls(workload);
     if (unanswered === null) return [];
     const { name, queue, timeoutUs, vhost = DEFAULT_VHOST } = workload;
-    const span = { fromUs: Math.max(0, unanswered.firstUs - (timeoutUs ?? 0)), untilUs: unanswered.lastUs };
+    const waits = unanswered.series.map(({ firstUs, lastUs }): ClientWait => ({
+      clients: [name],
+      awaited: 'reply',
+      fromUs: Math.max(0, firstUs - (timeoutUs ?? 0)),
+      untilUs: lastUs,
+      end: 'recovered',
+    }));
+    const { fromUs, untilUs } = pickLongest(waits)!;
+    const span = { fromUs, untilUs };
     const requests = formatDisplayName(vhost, queue);
     const period = {
       ...span,
@@ -202,6 +211,7 @@ export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] 
         statement: stateStall('unanswered', name, unanswered.timedOut, unanswered.calls),
         reason: reasons.obstacles.explain(period),
         clients: [name],
+        waits,
         ...span,
       },
     ];

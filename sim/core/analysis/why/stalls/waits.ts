@@ -1,23 +1,15 @@
-/**
- * Finds clients that wait: consumers whose queue has messages and hands out none, and publishers that got no confirm
- * for a long time.
- */
+/** Finds the queues that have messages and hand out none, and the consumers that wait for them. */
 import type { ClientMove } from '../../facts/cluster/client-history.ts';
-import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { ChaosRow, Workload } from '../../../scenario/model.ts';
-import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
-import { computeLongestWorkUs, describeRole } from '../../../scenario/workload-roles.ts';
+import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { QueueAccount } from '../../facts/messages/accounts.ts';
-import { type ClientWaits, computeSlackUs, storesUnsent } from '../../facts/messages/availability.ts';
-import { compareByLength, type GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { PossibleConsumer, Stays } from '../../facts/messages/stays.ts';
 import type { CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Cause } from '../message-fates/cause.ts';
-import type { QueueWait } from '../../result/outage.ts';
+import type { ClientWait } from '../../result/wait.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
-import { SECOND_US } from '../../../../model/time.ts';
 import { skipStaging } from '../../facts/waits/staging.ts';
 
 /** A queue with messages that its consumers wait for, although the queue should hand them out. */
@@ -63,34 +55,6 @@ export interface QueueLeftBehind {
   readonly move: ClientMove;
   /** The workloads that consumed the queue. */
   readonly consumers: readonly string[];
-}
-
-/** The longest wait of any client of one workload. */
-export interface ClientWait {
-  readonly workload: Workload;
-  /** For a delivery: all workloads that compete for the queue. */
-  readonly consumers?: readonly Workload[];
-  /** The queue for which the client waits. For a publisher, this is the first queue to which its messages came. */
-  readonly queue: string | undefined;
-  readonly wants: 'confirm' | 'delivery' | 'publish' | 'declaration';
-  readonly fromUs: number;
-  readonly untilUs: number;
-  /** The wait was not over when the run ended, or when the client stopped. */
-  readonly isLasting: boolean;
-  /** It only ended because the consumers or their traffic stopped. */
-  readonly isCutShort?: boolean;
-  /** `planned` is the number of messages that the workload should have sent, `unsent` how many of them it did not. */
-  readonly unsent: number;
-  readonly planned: number;
-  /** How many clients of the workload waited for most of this time. Absent for waits that all of them share. */
-  readonly clients?: number;
-}
-
-/** True if the publisher had all but finished, and only waits for the confirms of earlier messages. */
-export function isAfterStop({ wants, isLasting, unsent, workload, fromUs }: ClientWait): boolean {
-  return (
-    wants === 'confirm' && isLasting && unsent === 0 && (workload.stopUs ?? Infinity) - fromUs < LONG_WAIT_US
-  );
 }
 
 /** The state of a queue when the workloads have ended. */
@@ -217,13 +181,13 @@ export class Consumers {
     });
   }
 
-  /** The periods in which a queue had messages and consumers, and delivered nothing, the longest first. */
-  listDeliveryPauses(queues: readonly ServedQueue[]): readonly QueueWait[] {
-    return queues
-      .flatMap(({ name, isStream, pauses }) =>
-        pauses.flatMap(({ fromUs, untilUs, sentUs, cameUs }) => {
-          const present = this.of(name, untilUs);
-          return (isStream ? present.map((each) => [each]) : [present]).flatMap((consumers) => {
+  /** The periods in which a queue had messages and consumers, and delivered nothing. */
+  listDeliveryPauses(queues: readonly ServedQueue[]): readonly ClientWait[] {
+    return queues.flatMap(({ name, isStream, pauses }) =>
+      pauses.flatMap(({ fromUs, untilUs, sentUs, cameUs }) => {
+        const present = this.of(name, untilUs);
+        return (isStream ? present.map((each) => [each]) : [present]).flatMap(
+          (consumers): readonly ClientWait[] => {
             // Consumers that moved away from a message do not wait for it until something brings it along.
             const wasLeft = consumers.some((workload) => this.movedUs(workload, name) > sentUs);
             const sinceUs = this.waitedSince(
@@ -233,17 +197,15 @@ export class Consumers {
               consumers,
               SHORT_WAIT_US,
             );
-            return sinceUs === null ? [] : { queue: name, consumers, fromUs: sinceUs, untilUs };
-          });
-        }),
-      )
-      .toSorted(compareByLength)
-      .map(({ queue, consumers, fromUs, untilUs }) => ({
-        queue,
-        consumers: consumers.map(({ name }) => name),
-        from: fromUs / SECOND_US,
-        until: untilUs / SECOND_US,
-      }));
+            if (sinceUs === null) return [];
+            const clients = consumers.map((each) => each.name);
+            return [
+              { clients, awaited: 'delivery', fromUs: sinceUs, untilUs, end: 'recovered', queue: name },
+            ];
+          },
+        );
+      }),
+    );
   }
 
   /** Queues that hand out the same messages repeatedly. `groups` has the worst causes first. */
@@ -306,75 +268,4 @@ export class Consumers {
       );
     return [...new Set(consumers.map(({ workload }) => workload))];
   }
-}
-
-/**
- * The long waits of publishers: for each workload the longest for a confirm, and the longest without a publish.
- * `queueOf` has the queue to which a client's messages go.
- */
-export function listPublisherWaits(
-  clients: readonly ClientWaits[],
-  endUs: number,
-  queueOf: (client: string) => string | undefined,
-  countUnsent: (client: string) => number,
-): readonly ClientWait[] {
-  const workloads = new Map<Workload, ClientWaits[]>();
-  for (const client of clients) getOrInsert(workloads, client.workload, () => []).push(client);
-  return [...workloads].flatMap(([workload, own]): readonly ClientWait[] => {
-    const leastUs = LONG_WAIT_US + computeSlackUs(workload);
-    const listLong = (what: 'confirm' | 'openConfirm' | 'publish'): readonly GapSpan[] =>
-      own
-        .flatMap((client) => client[what] ?? [])
-        .filter(({ fromUs, untilUs }) => untilUs - fromUs >= leastUs);
-    const longest = (what: 'confirm' | 'openConfirm' | 'publish'): GapSpan | null =>
-      listLong(what).toSorted(compareByLength)[0] ?? null;
-    const published = own.reduce((sum, client) => sum + client.published, 0);
-    const unsent = own.reduce((sum, { name }) => sum + countUnsent(name), 0);
-    const planned = published + unsent;
-    const confirm = longest('confirm');
-    const publish = unsent === 0 && !storesUnsent(workload) ? null : longest('publish');
-    const toClientWait = (wants: 'confirm' | 'publish', wait: GapSpan, missing: number): ClientWait => ({
-      workload,
-      planned,
-      wants,
-      fromUs: wait.fromUs,
-      untilUs: wait.untilUs,
-      queue: queueOf(own[0]!.name),
-      unsent: missing,
-      clients: listLong(wants).filter((each) => measureOverlapUs(each, wait) * 2 > wait.untilUs - wait.fromUs)
-        .length,
-      // A wait that lasted longer than its client worked has ended with an answer.
-      isLasting: wait.untilUs === endUs || wait.untilUs === workload.stopUs,
-    });
-    if (confirm === null) return publish === null ? [] : [toClientWait('publish', publish, unsent)];
-    const open = longest('openConfirm');
-    // Two waits at different times have different reasons.
-    const later =
-      open !== null && open.fromUs >= confirm.untilUs
-        ? [{ ...toClientWait('confirm', open, 0), clients: listLong('openConfirm').length }]
-        : [];
-    return publish !== null && measureOverlapUs(confirm, publish) <= 0
-      ? [toClientWait('confirm', confirm, 0), toClientWait('publish', publish, unsent), ...later]
-      : [toClientWait('confirm', confirm, publish === null ? 0 : unsent), ...later];
-  });
-}
-
-/** The long waits for answers to declarations. `findLongest` returns the longest wait of a client. */
-export function listDeclarationWaits(
-  workloads: readonly Workload[],
-  endUs: number,
-  findLongest: (client: string, startUs: number, endUs: number) => GapSpan,
-): readonly ClientWait[] {
-  return workloads.flatMap((workload): readonly ClientWait[] => {
-    if (!describeRole(workload).churnsQueues) return [];
-    const untilUs = Math.min(workload.stopUs ?? endUs, endUs);
-    const [longest] = getWorkloadClients(workload)
-      .map(({ name }) => findLongest(name, workload.startUs, untilUs))
-      .toSorted(compareByLength);
-    if (longest === undefined || longest.untilUs - longest.fromUs < LONG_WAIT_US) return [];
-    const isLasting = longest.untilUs === untilUs;
-    return [
-      { workload, wants: 'declaration', queue: undefined, ...longest, isLasting, unsent: 0, planned: 0 },
-    ];
-  });
 }

@@ -1,156 +1,124 @@
-/** The waits of each workload, from which both the timeline and the page's lanes select. */
+/** Gives each workload its part of the waits. The services, the timeline and the page's lanes select from these. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
-import type { History } from '../../facts/cluster/history.ts';
-import { listClientNames, type WaitSpan } from '../../facts/messages/availability.ts';
-import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
+import { measureOverlapUs } from '../../facts/cluster/spans.ts';
+import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
+import { type BusyPeriods, listInstances } from '../../facts/waits/busy-periods.ts';
+import type { LaneWait } from '../../result/lanes.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import type { ClientOutage, RunResult, MeasuredStall } from '../../result/result.ts';
+import type { WaitedFor, ClientWait } from '../../result/wait.ts';
 import {
   compareWaits,
-  type WaitedResult,
-  findConfirmWait,
-  findDeliveryWait,
-  isEndlessOutage,
-  measureWait,
+  listLongestWaits,
+  listWaiting,
+  measureSeconds,
+  toLaneWait,
 } from '../../result/waits.ts';
-import type { SubscriberWait } from './subscriber-waits.ts';
 
 /** A wait begins with the last confirm before a block, and ends with the first one after it. */
 const BLOCKED_SHARE_MIN = 0.75;
 /** A wait only counts as blocked if at most this much of it lies outside the block. */
 const UNBLOCKED_SECONDS_MAX = 5;
 
-export interface WorkloadWait extends LaneWait, ClientOutage {
-  readonly kind: 'stalled' | 'blocked' | 'awaiting confirms';
-  /** False if perhaps no message was due, as for an absent consumer. Such a wait is no outage. */
-  readonly isDue: boolean;
-}
+/** These waits are measured from the last success of a client to its next. */
+const EXACT: ReadonlySet<WaitedFor> = new Set(['confirm', 'delivery', 'subscription']);
 
-interface WaitMeasurements {
-  readonly confirmGaps: readonly WaitSpan[];
-  readonly deliveryWaits?: readonly ClientOutage[];
-}
-
-/** By the name of the workload. A real client stands for itself. */
-export function listWorkloadWaits(
+/** By the name of the workload, with one client in each wait. A real client stands for itself. */
+export function groupWaitsByWorkload(
+  waits: readonly ClientWait[],
   workloads: readonly Workload[],
-  history: History,
-  measurements: WaitMeasurements,
-  result: WaitedResult & Pick<RunResult, 'duration'>,
-): ReadonlyMap<string, readonly WorkloadWait[]> {
+  busy: Pick<BusyPeriods, 'listIdleParts'>,
+  endUs: number,
+): ReadonlyMap<string, readonly ClientWait[]> {
   const owners = new Map(
     workloads.flatMap((each) => [each.name, ...listClientNames(each)].map((name) => [name, each])),
   );
-  const findOwner = ({ client }: ClientOutage): string => owners.get(client)?.name ?? client;
-  // A service has no pace of its own, so a pause in its confirms may only be one in its input.
-  const confirmGaps = measurements.confirmGaps.filter(({ client }) => isPublisher(owners.get(client)!));
-  const measured = listMeasuredWaits({ ...measurements, confirmGaps }, result);
-  const byOwner = groupBy(measured, findOwner);
-  // A stall spans the waits of all its clients, so a client's own measurements come first.
-  const isMeasured = (wait: WorkloadWait, stall: MeasuredStall): boolean => {
-    const owner = owners.get(wait.client);
-    if (wait.end === 'never') return false;
-    if (!wait.isDue && owner !== undefined && isPublisher(owner) && owner.confirms) return true;
-    const leastSeconds = wait.isDue ? measureWait(wait) - OUTAGE_MIN_SECONDS / 2 : 0;
+  const findOwner = ({ clients: [client = ''] }: ClientWait): string => owners.get(client)?.name ?? client;
+  const divide = (wait: ClientWait): readonly ClientWait[] =>
+    listWaiting(wait).flatMap((client) => {
+      const own = { ...wait, clients: [client], callers: [] };
+      if (!isShared(wait)) return own;
+      // A workload that shares a queue can be busy while the others wait.
+      return busy.listIdleParts(listInstances(owners.get(client)!), wait).map((part): ClientWait => ({
+        ...own,
+        ...part,
+        end: part.untilUs === wait.untilUs ? wait.end : 'recovered',
+      }));
+    });
+  const toWhole = (wait: ClientWait): ClientWait => ({
+    ...wait,
+    clients: wait.clients.slice(0, 1),
+    callers: [],
+  });
+  const isLoose = (wait: ClientWait): boolean => wait.isPause === true || isShared(wait);
+  const exact = [
+    // The longest waits are the outage of the run, which one workload must show in full.
+    ...listLongestWaits({ waits })
+      .filter((wait) => isLoose(wait) && isNotable(wait))
+      .map(toWhole),
+    ...waits
+      .filter(
+        ({ awaited, isPause, isIdle }) =>
+          EXACT.has(awaited) && !isPause && !(awaited === 'confirm' && isIdle),
+      )
+      .flatMap(divide),
+  ];
+  const byOwner = groupBy(exact, findOwner);
+  const repeatsExact = (wait: ClientWait): boolean => {
+    const owner = owners.get(wait.clients[0]!);
+    if (wait.end === 'never' || wait.awaited === 'unblock') return false;
+    if (wait.isIdle && owner !== undefined && isPublisher(owner) && owner.confirms) return true;
+    if (wait.isIdle && wait.end === 'cut_short') return false;
+    const leastSeconds = wait.isIdle ? 0 : measureSeconds(wait) - OUTAGE_MIN_SECONDS / 2;
     return (byOwner.get(findOwner(wait)) ?? []).some(
       (own) =>
-        stall.until !== null &&
-        (own.isDue || !wait.isDue) &&
-        own.from < stall.until &&
-        stall.from < own.until &&
-        measureWait(own) >= leastSeconds,
+        (!own.isIdle || wait.isIdle) &&
+        measureOverlapUs(own, wait) > 0 &&
+        measureSeconds(own) >= leastSeconds,
     );
   };
-  const stalled = result.standstills.flatMap((stall) =>
-    stall.clients
-      .map((client) => findShare(stall, client, result.duration))
-      .filter((wait) => !isMeasured(wait, stall)),
-  );
-  return groupBy([...measured, ...listBlocks(history, result.duration), ...stalled], findOwner);
-}
-
-function createWait(client: string, { from, until }: LanePeriod, isCutShort: boolean): WorkloadWait {
-  return { client, from, until, end: isCutShort ? 'cut_short' : 'recovered', kind: 'stalled', isDue: true };
-}
-
-function listMeasuredWaits(
-  { confirmGaps, deliveryWaits = [] }: WaitMeasurements,
-  result: WaitedResult & Pick<RunResult, 'duration'>,
-): readonly WorkloadWait[] {
-  const { duration, queue_waits: queueWaits = [] } = result;
-  const confirm = findConfirmWait(result);
-  const delivery = findDeliveryWait(result);
-  const waits: readonly WorkloadWait[] = [
-    ...queueWaits
-      .filter(({ ongoing }) => ongoing)
-      .flatMap((wait) =>
-        [...wait.consumers, ...(wait.callers ?? [])].map((client) => ({
-          ...createWait(client, wait, true),
-          end: 'never' as const,
-        })),
-      ),
-    ...confirmGaps.map(({ client, fromUs, untilUs, isLast, isAfterStop }) => ({
-      ...createWait(client, { from: fromUs / SECOND_US, until: untilUs / SECOND_US }, isLast),
-      ...(isAfterStop && { kind: 'awaiting confirms' as const }),
-    })),
-    // The lists of waits are bounded, and may lack the longest.
-    ...(confirm && measureWait(confirm) >= OUTAGE_MIN_SECONDS
-      ? [createWait(confirm.client, confirm, confirm.cut_short === true)]
-      : []),
-    ...(delivery ? [createWait(delivery.client, delivery, delivery.cut_short === true)] : []),
-    ...deliveryWaits.map((wait) => ({
-      ...createWait(wait.client, wait, wait.cut_short ?? wait.until >= duration),
-      isDue: wait.cut_short ?? wait.until < duration,
-    })),
+  const others = [
+    ...waits
+      .filter(({ awaited }) => !EXACT.has(awaited))
+      .flatMap(divide)
+      .map((wait) => judgeOpenWait(wait, endUs)),
+    ...waits.filter((wait) => isLoose(wait) && wait.untilUs - wait.fromUs >= LONG_WAIT_US).map(toWhole),
   ];
-  const equal = groupBy(waits, ({ client, from, until }) => `${client} ${from} ${until}`);
-  return [...equal.values()].map(([first]) => first!);
+  return groupBy([...exact, ...others.filter((wait) => !repeatsExact(wait))], findOwner);
 }
 
-function listBlocks(history: History, duration: number): readonly WorkloadWait[] {
-  return history.clients.connected().flatMap((client) =>
-    history
-      .client(client)
-      .blocks()
-      .map(({ fromUs, untilUs }) => {
-        const period = { from: fromUs / SECOND_US, until: Math.min(untilUs / SECOND_US, duration) };
-        return { ...createWait(client, period, period.until === duration), kind: 'blocked' as const };
-      }),
-  );
+function isShared({ awaited, clients, end }: ClientWait): boolean {
+  return awaited === 'delivery' && clients.length > 1 && end !== 'never';
 }
 
-/** Only a stall has the wait of a publisher without confirms, or of a caller. */
-function findShare(stall: MeasuredStall, client: string, duration: number): WorkloadWait {
-  const { kind, from, until, client_waits: own, longest_wait: longest } = stall;
-  const whole = createWait(client, { from, until: until ?? duration }, until === null);
-  if (isEndlessOutage(stall)) return { ...whole, end: 'never' };
-  if (until === null || (kind !== 'long_wait' && kind !== 'not_published')) return { ...whole, isDue: false };
-  const period = { from, until: from + (own?.[client] ?? longest ?? until - from) };
-  return createWait(client, period, period.until >= duration);
+/** A workload is not held to a wait to publish that its own stop ended. One that ends with the run may have gone on. */
+function judgeOpenWait(wait: ClientWait, endUs: number): ClientWait {
+  if (wait.awaited === 'publish' && wait.end === 'cut_short') return { ...wait, isIdle: true };
+  return wait.end === 'recovered' && wait.untilUs >= endUs ? { ...wait, end: 'cut_short' } : wait;
 }
 
-/** `shared` is the longest wait that the workload shares with competing consumers. */
-export function findLongestWait(waits: readonly WorkloadWait[], shared?: SubscriberWait): LaneWait | null {
-  const [longest] = waits.filter((wait) => wait.isDue && isNotable(wait)).toSorted(compareWaits);
+/** The longest of a workload's waits. `shared` is the longest that it shares with competing consumers. */
+export function chooseLaneWait(waits: readonly ClientWait[], shared?: ClientWait): LaneWait | null {
+  const [longest] = waits.filter((wait) => !wait.isIdle && isNotable(wait)).toSorted(compareByEndAndLength);
   if (longest === undefined) return null;
-  if (shared !== undefined && (shared.end === 'never' || compareWaits(shared, longest) <= 0))
-    return { from: shared.from, until: shared.until, end: shared.end, queue: shared.queue };
-  const { from, until, end } = longest;
-  return { from, until, end, ...(isBlocked(longest, waits) && { is_blocked: true }) };
+  if (shared !== undefined && (shared.end === 'never' || compareByEndAndLength(shared, longest) <= 0))
+    return { ...toLaneWait(shared), queue: shared.queue! };
+  return { ...toLaneWait(longest), ...(isBlocked(longest, waits) && { is_blocked: true }) };
 }
 
-function isNotable(wait: LaneWait): boolean {
-  return wait.end === 'never' || measureWait(wait) >= OUTAGE_MIN_SECONDS;
+export function compareByEndAndLength(a: ClientWait, b: ClientWait): number {
+  return compareWaits(toLaneWait(a), toLaneWait(b));
 }
 
-function isBlocked(wait: LaneWait, waits: readonly WorkloadWait[]): boolean {
-  return waits.some(
-    ({ kind, from, until }) =>
-      kind === 'blocked' &&
-      Math.min(until, wait.until) - Math.max(from, wait.from) >=
-        Math.max(measureWait(wait) * BLOCKED_SHARE_MIN, measureWait(wait) - UNBLOCKED_SECONDS_MAX),
-  );
+function isNotable(wait: ClientWait): boolean {
+  return wait.end === 'never' || measureSeconds(wait) >= OUTAGE_MIN_SECONDS;
+}
+
+function isBlocked(wait: ClientWait, waits: readonly ClientWait[]): boolean {
+  const seconds = measureSeconds(wait);
+  const leastUs = Math.max(seconds * BLOCKED_SHARE_MIN, seconds - UNBLOCKED_SECONDS_MAX) * SECOND_US;
+  return waits.some((each) => each.awaited === 'unblock' && measureOverlapUs(each, wait) >= leastUs);
 }

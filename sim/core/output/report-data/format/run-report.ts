@@ -21,12 +21,12 @@ import type {
   SeriesKind,
 } from '../../../analysis/result/result.ts';
 import type { JobOutcome } from '../../../analysis/result/job-outcomes.ts';
+import type { ClientWait } from '../../../analysis/result/wait.ts';
 import type { CellSource } from '../../../scenario/model.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import type { OutcomeRange } from '../../../analysis/result/outcome-rows.ts';
 import type { RunLanes } from '../../../analysis/result/lanes.ts';
 import type { TableOutcome } from '../../../analysis/facts/jobs/outcome-table.ts';
-import type { SubscriberWait } from '../../../analysis/why/stalls/subscriber-waits.ts';
 
 /** Reads `MessageFlow.bytes`. */
 export { ByteReader } from './packed-bytes.ts';
@@ -557,7 +557,7 @@ export interface RunReport {
   readonly damagedRoots?: DamagedRoots;
   /** The lanes of all queues and workloads, from which a filter chooses. */
   readonly allLanes?: RunLanes;
-  readonly subscriberWaits?: readonly SubscriberWait[] | undefined;
+  readonly subscriberWaits?: readonly ClientWait[] | undefined;
   readonly confirmLatency: LatencySeries;
   readonly messageLives: readonly MessageLife[];
   /** Number of all lives, including those beyond `MESSAGE_LIVES_MAX`. */

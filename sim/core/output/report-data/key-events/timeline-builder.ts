@@ -5,12 +5,13 @@
 import type { History } from '../../../analysis/facts/cluster/history.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
+import { LONG_WAIT_US } from '../../../analysis/facts/messages/accounts.ts';
+import type { ClientWait } from '../../../analysis/result/wait.ts';
 import type { FateEvent } from './fate-events.ts';
 import type { TimelineStep } from '../format/run-report.ts';
 import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';
 import { addQueuePeriods, watchQueues } from './queue-events.ts';
-import type { WaitSpan } from '../../../analysis/facts/messages/availability.ts';
 import { listPartitionedPairs } from '../../clauses/stall-texts.ts';
 import {
   quoteFew,
@@ -27,7 +28,6 @@ import { proxyRefused, proxyServerDown, proxyServerUp } from '../../../../model/
 import type { PerformedChaos } from '../../../analysis/why/chain/steps.ts';
 import { findClientWords } from '../../clauses/client-words.ts';
 import type { GapSpan } from '../../../analysis/facts/messages/gap-meter.ts';
-import type { QueueWait } from '../../../analysis/result/outage.ts';
 import { findWorkloadName } from '../../../analysis/result/client-names.ts';
 import { createStepWording } from '../../clauses/step-clauses.ts';
 
@@ -72,7 +72,17 @@ export class TimelineBuilder {
   }
 
   /** Adds a line about a publisher that got no confirm for a while. */
-  addStall({ client, fromUs, untilUs, isLast, isAfterStop }: WaitSpan): void {
+  addConfirmWait({
+    clients: [client = ''],
+    fromUs,
+    untilUs,
+    end,
+    isAfterStop,
+    isPause,
+    isIdle,
+  }: ClientWait): void {
+    if (isPause || (isIdle && untilUs - fromUs < LONG_WAIT_US)) return;
+    const isLast = end === 'cut_short';
     const workload = findWorkloadName(client);
     if (workload !== client) this.multiClientWorkloads.add(workload);
     this.board.add(fromUs, {
@@ -99,15 +109,16 @@ export class TimelineBuilder {
   }
 
   /** Adds a line about a time in which the consumers of a queue got no new message. */
-  addQueueWait({ queue, reader, from, until, ongoing }: QueueWait): void {
-    if (until - from < QUEUE_WAIT_MIN_SECONDS) return;
-    this.board.add(Math.round(from * 1_000_000), {
+  addDeliveryWait({ queue = '', reader, fromUs, untilUs, end }: ClientWait): void {
+    if (untilUs - fromUs < QUEUE_WAIT_MIN_SECONDS * 1_000_000) return;
+    const ongoing = end === 'never';
+    this.board.add(fromUs, {
       kind: 'silence',
       about: reader === undefined ? `${ongoing}` : `${ongoing} ${queue}`,
       weight: 1,
       isWait: true,
       name: reader ?? queue,
-      lastedUs: (until - from) * 1_000_000,
+      lastedUs: untilUs - fromUs,
       sentence: (names, _from, _until, lastedUs) => {
         const source =
           reader === undefined

@@ -8,6 +8,7 @@ import * as cluster from '../../../../../sim/model/world/records/cluster.ts';
 import * as messages from '../../../../../sim/model/world/records/messages.ts';
 import type { Observation, ObservedQueue } from '../../../../../sim/model/world/records/observation.ts';
 import type { Workload } from '../../../../../sim/core/scenario/model.ts';
+import { listWaits } from '../../list-waits.ts';
 import { consumer, publisher, Script } from '../../script.ts';
 
 const workloads = [publisher('shop', 1_000_000, 60_000_000), consumer('warehouse', 0)];
@@ -175,18 +176,21 @@ describe('availability', () => {
     const { script, ledger } = open();
     script.at(2).wholeLife('shop-1', 'q').at(59).publish('shop-2', 'q').store('shop-2', 'q', 'rabbit1');
     script.at(75).confirm('shop-2');
-    const { availability, worstClients, confirmGaps } = close(ledger);
+    const { availability, waits } = close(ledger);
     expect(availability.longest_without_confirm).toBe(73);
-    expect(worstClients.without_confirm).toEqual({ client: 'shop', from: 2, until: 75 });
-    expect(confirmGaps).toMatchObject([{ client: 'shop', isLast: false }]);
+    expect(listWaits({ waits }, 'confirm')).toMatchObject([
+      { clients: ['shop'], from: 2, until: 75, end: 'recovered' },
+    ]);
   });
 
   test('a publisher without an answer waits to the end of the run, and so does its consumer', () => {
     const { script, ledger } = open();
     script.at(2).wholeLife('shop-1', 'q').at(59).publish('shop-2', 'q').store('shop-2', 'q', 'rabbit1');
-    const { worstClients } = close(ledger);
-    expect(worstClients.without_confirm).toEqual({ client: 'shop', from: 2, until: 80, cut_short: true });
-    expect(worstClients.without_delivery).toEqual({ client: 'warehouse', from: 2, until: 80 });
+    const { waits, byWorkload } = close(ledger);
+    expect(listWaits({ waits }, 'confirm')).toMatchObject([
+      { clients: ['shop'], from: 2, until: 80, end: 'cut_short' },
+    ]);
+    expect(byWorkload.get('warehouse')?.longest_without_delivery).toBe(78);
   });
 
   test('a publisher without confirms does not lengthen the wait of a publisher that has finished', () => {

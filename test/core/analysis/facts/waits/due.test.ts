@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { measureWait } from '../../../../../sim/core/analysis/result/waits.ts';
+import { listWaits } from '../../list-waits.ts';
 import { run } from '../jobs/run-jobs.ts';
 
 describe('a publisher with a message every 20 s', () => {
@@ -24,9 +25,9 @@ chaos: [{ ${step} }]`);
   });
 
   test('waits for ever from its first missed turn', () => {
-    const { scorecard, worst_clients: worst } = publish('at: 45s, kill: lb');
+    const { scorecard, waits } = publish('at: 45s, kill: lb');
     expect(scorecard.outage.end).toBe('never');
-    expect(worst.without_confirm).toMatchObject({ from: 60, cut_short: true });
+    expect(listWaits({ waits }, 'confirm')).toMatchObject([{ from: 60, end: 'cut_short' }]);
   });
 
   test('keeps the gap between its confirms as a metric', () => {

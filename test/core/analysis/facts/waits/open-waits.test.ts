@@ -1,6 +1,7 @@
 /** A wait whose end the run does not show meets no upper limit. */
 import { expect, test } from 'vitest';
 import { PollPauses } from '../../../../../sim/core/analysis/facts/waits/poll-pauses.ts';
+import { listWaits } from '../../list-waits.ts';
 import { run } from '../jobs/run-jobs.ts';
 
 const near = (seconds: number): unknown => expect.closeTo(seconds, -0.3);
@@ -94,11 +95,11 @@ test('a longer wait that has ended does not hide one that was cut short', () => 
 });
 
 test('a redelivery does not end the wait for a failed dependency', () => {
-  const { queue_waits: waits } = runWith(
+  const { waits } = runWith(
     '{ at: 10s, dependency_down: mailer, for: 40s }, { at: 25s, kill_client: mailer }',
     '{ name: mailer, consume: { queue: jobs, prefetch: 5, retry: { mode: in_process, delay: 500ms, attempts: 500 } } }',
   );
-  expect(waits).toMatchObject([{ from: near(10), until: near(50) }]);
+  expect(listWaits({ waits })).toMatchObject([{ from: near(10), until: near(50) }]);
 });
 
 test("a failed limit on one workload's latency does not weigh the lateness of another", () => {

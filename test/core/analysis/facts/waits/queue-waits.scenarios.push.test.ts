@@ -4,14 +4,15 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { drawPairCases } from '../../../../../bench/pairs/cases.ts';
+import { listWaits } from '../../list-waits.ts';
 
 function run(text: string): RunResult {
   return simulate(parse(`name: waits\nrabbitmq: "3.13"\n${text}`)[0]!).result;
 }
 
 /** In whole seconds, and in the order of time. */
-function listWaits({ queue_waits: waits }: RunResult, queue = 'jobs'): readonly (readonly number[])[] {
-  return waits!
+function listPeriods(result: RunResult, queue = 'jobs'): readonly (readonly number[])[] {
+  return listWaits(result)
     .filter((wait) => wait.queue === queue)
     .toSorted((a, b) => a.from - b.from)
     .map(({ from, until }) => [Math.round(from), Math.round(until)]);
@@ -47,7 +48,7 @@ describe('messages that never arrive', () => {
     ],
   ])('keep consumers waiting %s', (_, publish, consume, expected) => {
     const result = run(unbound(publish, worker(consume)));
-    expect(listWaits(result)).toEqual(expected);
+    expect(listPeriods(result)).toEqual(expected);
     expect(result.scorecard.outage.seconds).toBeCloseTo(expected[0]![1]! - expected[0]![0]!, 0);
   });
 
@@ -59,7 +60,7 @@ describe('messages that never arrive', () => {
       [worker(), '{ name: slow, consume: { queue: jobs, prefetch: 1, processing_time: 25s } }'],
     ],
   ])('keep a consumer waiting that %s', (_, consumers) => {
-    expect(listWaits(run(unbound('rate: 4/s, stop: 40s', ...consumers)))).toEqual([[10, 30]]);
+    expect(listPeriods(run(unbound('rate: 4/s, stop: 40s', ...consumers)))).toEqual([[10, 30]]);
   });
 
   test('keep every stage of a chain waiting, but are one stall', () => {
@@ -67,7 +68,7 @@ describe('messages that never arrive', () => {
     const result = run(
       unbound('rate: 4/s, stop: 40s', service, '{ name: sink, consume: { queue: results } }'),
     );
-    expect(listWaits(result, 'results')).toEqual([[10, 30]]);
+    expect(listPeriods(result, 'results')).toEqual([[10, 30]]);
     expect(result.standstills.map(({ clients }) => clients)).toEqual([['worker']]);
   });
 });
@@ -105,8 +106,8 @@ test.each([
   ['a queue', 'x-message-ttl: 20000,', ''],
   ['a message', '', 'expiration: 20s'],
 ])('the TTL of %s delays when it is due', (_, ttl, publish) => {
-  expect(listWaits(run(delayed(ttl, publish, '')))).toEqual([]);
-  expect(listWaits(run(delayed(ttl, publish, '{ at: 15s, freeze: mq2, for: 20s }')))).toEqual([[20, 35]]);
+  expect(listPeriods(run(delayed(ttl, publish, '')))).toEqual([]);
+  expect(listPeriods(run(delayed(ttl, publish, '{ at: 15s, freeze: mq2, for: 20s }')))).toEqual([[20, 35]]);
 });
 
 const steady = (publish: string, consume: string, rest = '') => `
@@ -129,7 +130,7 @@ test.each([
   ],
   ['starts late', 'start: 30s'],
 ])('a consumer that %s does not wait', (_, consume) => {
-  expect(run(steady('rate: 1/s, stop: 10s', consume)).queue_waits).toEqual([]);
+  expect(listWaits(run(steady('rate: 1/s, stop: 10s', consume)))).toEqual([]);
 });
 
 test('a shovel that is still starting and a consumer that polls cause no wait', () => {
@@ -137,12 +138,12 @@ test('a shovel that is still starting and a consumer that polls cause no wait', 
     ({ features }) => features.shovel && features.framework === 'symfony',
   );
   expect(cases.length).toBeGreaterThan(1);
-  expect(cases.flatMap(({ sound }) => simulate(parse(sound)[0]!).result.queue_waits)).toEqual([]);
+  expect(cases.flatMap(({ sound }) => listWaits(simulate(parse(sound)[0]!).result))).toEqual([]);
 });
 
 test('a message is not due before its planned commit', () => {
   const text = steady('rate: 1/s, stop: 30s', '').replace('confirms: true', 'transaction: 12');
-  expect(run(text).queue_waits).toEqual([]);
+  expect(listWaits(run(text))).toEqual([]);
 });
 
 test('no message is due during its delayed retry, however many are delayed at once', () => {
@@ -153,20 +154,20 @@ queues: [{ name: jobs, type: quorum, arguments: { x-delayed-retry-type: all, x-d
 workloads:
   - { name: source, publish: { routing_key: jobs, rate: 2000/s, stop: 11s, confirms: true } }
   - ${worker('prefetch: 100, processing_time: 100us, fail_first: 1, requeue: true')}`);
-  const { work, queue_waits: waits } = simulate(scenario!).result;
+  const { work, waits } = simulate(scenario!).result;
   expect(work.processed_once).toBeGreaterThan(21_000);
-  expect(waits).toEqual([]);
+  expect(listWaits({ waits })).toEqual([]);
 });
 
 test('a consumer with free handlers waits while its others work', () => {
   const consume = 'prefetch: 50, concurrency: 50, processing_time: 5s';
   const chaos = 'chaos: [{ at: 1s, freeze: mq1, for: 4500ms }]';
-  expect(listWaits(run(steady('rate: 4/s, stop: 10s', consume, chaos)))).toEqual([[1, 6]]);
+  expect(listPeriods(run(steady('rate: 4/s, stop: 10s', consume, chaos)))).toEqual([[1, 6]]);
 });
 
 test('each repeat of a fault has a wait of its own', () => {
   const chaos = 'chaos: [{ at: 5s, freeze: mq1, for: 4s }, { at: 15s, freeze: mq1, for: 4s }]';
-  expect(listWaits(run(steady('rate: 4/s, stop: 25s', '', chaos)))).toEqual([
+  expect(listPeriods(run(steady('rate: 4/s, stop: 25s', '', chaos)))).toEqual([
     [5, 9],
     [15, 19],
   ]);

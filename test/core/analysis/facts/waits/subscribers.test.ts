@@ -5,6 +5,7 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
+import { listWaits } from '../../list-waits.ts';
 
 function run(type: string, consumers: readonly object[], step: object): RunResult {
   const publish = { routing_key: 'log', via: 'b', rate: '2/s', start: '2s', stop: '50s', confirms: true };
@@ -60,7 +61,7 @@ describe('a healthy reader of a stream', () => {
       freeze_client: 'reader.2',
       for: length,
     });
-    expect(result.queue_waits).toMatchObject([{ consumers: ['reader'], reader: 'reader.2' }]);
+    expect(listWaits(result)).toMatchObject([{ clients: ['reader'], reader: 'reader.2' }]);
     expect(result.scorecard.outage.end).toBe(end);
   });
 

@@ -1,6 +1,7 @@
 /** A message is pending until it is finished, and a wait that has not ended is not shown as ended. */
 import { expect, test } from 'vitest';
 import { checkOutage, listOutageExperiments } from '../../../../../bench/outages/experiments.ts';
+import { listWaits } from '../../list-waits.ts';
 import { run } from '../jobs/run-jobs.ts';
 
 const SAMPLE = /^(classic burst 200|rpc burst 1 crash|(poller|transaction|delay-and-shovel) steady 1 none)/;
@@ -18,13 +19,15 @@ chaos: [{ ${step} }]`);
 const SHOP = '{ name: shop, publish: { routing_key: jobs, rate: 4/s, stop: 20s, confirms: true } }';
 
 test('a consumer still waits if the service before it does', () => {
-  const { queue_waits: waits } = runWith(
+  const { waits } = runWith(
     'at: 5s, kill_client: packer',
     SHOP,
     '{ name: packer, service: { queue: jobs, reconnect: never, publish: { routing_key: mails } } }',
     '{ name: mailer, consume: { queue: mails } }',
   );
-  expect(waits).toMatchObject(['jobs', 'mails'].map((queue) => ({ queue, from: near(5), ongoing: true })));
+  expect(listWaits({ waits })).toMatchObject(
+    ['jobs', 'mails'].map((queue) => ({ queue, from: near(5), end: 'never' })),
+  );
 });
 
 test('a consumer that stops while it waits has not recovered from the wait', () => {
@@ -57,22 +60,22 @@ test('a service that an alarm blocks to the end has not recovered', () => {
 });
 
 test('a consumer that freezes for good waits, although it has received everything', () => {
-  const { scorecard, queue_waits: waits } = runWith(
+  const { scorecard, waits } = runWith(
     'at: 2s, freeze_client: packer',
     '{ name: shop, publish: { routing_key: jobs, messages: 20, confirms: true } }',
     '{ name: packer, consume: { queue: jobs, prefetch: 50, processing_time: 300ms, heartbeat: 0 } }',
   );
-  expect(waits).toMatchObject([{ from: near(2) }]);
+  expect(listWaits({ waits })).toMatchObject([{ from: near(2) }]);
   expect(scorecard.outage.end).not.toBe('recovered');
 });
 
 test('the owner of a private queue waits alone', () => {
-  const { queue_waits: waits, services } = runWith(
+  const { waits, services } = runWith(
     'at: 5s, crash: screen.2, for: 8s',
     '{ name: shop, publish: { exchange: amq.fanout, rate: 4/s, start: 1s, stop: 20s } }',
     '{ name: screen, count: 2, consume: { queue: "inbox-{n}", declare: { exclusive: true }, bind: [{ exchange: amq.fanout }] } }',
   );
-  expect(waits).toMatchObject([{ consumers: ['screen'], from: near(5), until: near(13) }]);
+  expect(listWaits({ waits })).toMatchObject([{ clients: ['screen'], from: near(5), until: near(13) }]);
   expect(services!.nodes.map(({ wait }) => wait?.instances)).toEqual([undefined, 1]);
 });
 

@@ -5,7 +5,7 @@ import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
 import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
-import { measureLongestWait } from '../../../../../sim/core/analysis/result/waits.ts';
+import { measureLongestWait, findLongestWait } from '../../../../../sim/core/analysis/result/waits.ts';
 
 const unreachableNode = (step: string): string => `
 rabbitmq: "3.13"
@@ -160,7 +160,7 @@ workloads:
 chaos:
   - { at: 2s, for: 5s, fill_memory: mq1 }
 `);
-  expect(result.worst_clients.blocked?.client).toBe('shop');
+  expect(findLongestWait(result, 'unblock')?.clients).toEqual(['shop']);
   expect(measureLongestWait(result)).toBeGreaterThan(3);
 });
 
@@ -176,7 +176,7 @@ workloads:
 chaos:
   - { at: 2s, for: 5s, freeze: mq2 }
 `);
-  expect(result.worst_clients.with_backlog?.client).toBe('mailer');
+  expect(findLongestWait(result, 'delivery')?.clients).toEqual(['mailer']);
   expect(measureLongestWait(result)).toBeGreaterThan(4);
 });
 

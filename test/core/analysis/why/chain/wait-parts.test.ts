@@ -10,6 +10,8 @@ import { listCauses } from '../../problem-causes.ts';
 
 const findWait = ({ answer }: RunResult, workload: string): DividedWait =>
   answer.waits!.find(({ workloads }) => workloads.includes(workload))!;
+const findProblem = ({ answer }: RunResult, service: string) =>
+  answer.problems!.find(({ key }) => key === `wait:${service}`)!;
 const listKinds = ({ parts }: DividedWait): readonly string[] => parts.map(({ kind }) => kind);
 const listSettings = ({ parts }: DividedWait): readonly string[] =>
   parts.flatMap(({ settings }) => settings.map(({ key, value }) => `${key}: ${value}`));
@@ -124,13 +126,13 @@ test('a net tick timeout and the attempt to reconnect after it are parts of thei
   expect(listKinds(findWait(result, 'packer'))).toEqual(['net_tick_timeout', 'net_setup_timeout']);
 });
 
-test('a count of rounds that the records cut short is a lower bound', () => {
+test('a count of more rounds than are examined is a lower bound', () => {
   const result = simulateResult(`nodes: [oak]
 queues: [{ name: orders }]
 workloads: [{ name: till, publish: { routing_key: orders, rate: 1/s, stop: 30m, confirms: true, heartbeat: 0s } }]
 chaos: [{ at: 5s, freeze: oak, for: 12s, every: 15s, repeat: 110 }]`);
-  expect(describeWaitParts([findWait(result, 'till')]).recurrence).toContain(
-    'the longest of at least 100 such waits',
+  expect(describeWaitParts([findProblem(result, 'till')]).recurrence).toContain(
+    'the longest of at least 101 such waits',
   );
 });
 
@@ -215,7 +217,7 @@ describe('two slow disks', () => {
   });
 
   test('make a wait that recurs with each fsync', () => {
-    expect(findWait(result, 'till').recurrence).toEqual({
+    expect(findProblem(result, 'till').recurrence).toEqual({
       first: expect.closeTo(10, -1),
       count: 2,
       seconds: expect.closeTo(40, -1),

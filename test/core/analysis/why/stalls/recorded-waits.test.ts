@@ -152,9 +152,9 @@ workloads:
   - { name: north, consume: { queue: jobs } }
   - { name: south, consume: { queue: jobs } }
 chaos: [{ at: 2s, freeze: oak, for: 5s }]`);
-  expect(listLongestWaits(result).at(-1)!.shared).toMatchObject({
+  expect(listLongestWaits(result).at(-1)).toMatchObject({
     queue: 'jobs',
-    consumers: ['north', 'south'],
+    clients: ['north', 'south'],
   });
 });
 

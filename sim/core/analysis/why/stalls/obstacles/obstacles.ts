@@ -29,6 +29,8 @@ export interface ExplainedPiece extends WaitPiece {
   readonly upstream: string | undefined;
 }
 
+type TracedPiece = Omit<ExplainedPiece, 'step'>;
+
 /** Pieces with the same kind of reason and the same fault. */
 type AlikePieces = readonly (ExplainedPiece & { readonly reason: WaitReason })[];
 
@@ -40,6 +42,8 @@ const SEND_STOPPERS: readonly (readonly RecordedWait['kind'][])[] = [['blocked']
 
 export class Obstacles {
   private readonly tiers: ObstacleTiers;
+  /** The reason of a wait and its parts both come from these pieces, so that it is traced once. */
+  private readonly traced = new Map<string, readonly TracedPiece[]>();
 
   constructor(
     private readonly history: History,
@@ -52,12 +56,15 @@ export class Obstacles {
   /** Divides the period into pieces, for the client whose records account for most of it. */
   divide(period: HeldPeriod): readonly ExplainedPiece[] {
     const { tiers, history } = this;
-    if (period.workloads.length === 0)
-      return this.divideBy(tiers.listForLink(history.queue(period.queue).link, period), period);
-    return this.chooseBest(
-      tiers.listRepresentatives(period).map((client) => tiers.list(client, period)),
-      period,
+    const pieces = getOrInsert(this.traced, identifyPeriod(period), () =>
+      period.workloads.length === 0
+        ? trace(tiers.listForLink(history.queue(period.queue).link, period), period)
+        : traceBest(
+            tiers.listRepresentatives(period).map((client) => tiers.list(client, period)),
+            period,
+          ),
     );
+    return this.addSteps(pieces);
   }
 
   /** The reason for a period; null if no record shows it. `endless` is the lasting wait that it explains. */
@@ -147,42 +154,77 @@ export class Obstacles {
     return this.explain({ ...period, ...span, wants: 'episode', isLasting: false, unsent: 0 }, period);
   }
 
-  private chooseBest(
-    clients: readonly (readonly ObstacleTier[])[],
-    period: HeldPeriod,
-  ): readonly ExplainedPiece[] {
-    // A piece counts once for its reason and once for its ending, because an ending also explains its length.
-    const rate = (pieces: readonly ExplainedPiece[]): number =>
-      measureSpansUs(pieces.filter(({ reason }) => reason !== null)) +
-      measureSpansUs(pieces.filter(({ ending }) => ending));
-    let best = this.divideBy(clients[0] ?? [], period);
-    for (const tiers of clients.slice(1)) {
-      const pieces = this.divideBy(tiers, period);
-      if (rate(pieces) > rate(best) + SHORT_WAIT_US) best = pieces;
-    }
-    return best;
+  private divideBy(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly ExplainedPiece[] {
+    return this.addSteps(trace(tiers, period));
   }
 
-  private divideBy(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly ExplainedPiece[] {
-    const { wants, isLasting, isCutShort, fromUs, untilUs } = period;
-    const hasResumed = !INTERMITTENT.has(wants) && !isLasting && isCutShort !== true;
-    const reasons = new Map<PathStep, WaitReason>();
-    return divideWait(tiers, { fromUs, untilUs }, hasResumed).map((piece) => {
-      const { path } = piece;
-      const deepest = path.findLast(({ obstacle }) => obstacle.explain !== undefined);
-      const own = deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
-      const reason = own
-        ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, own)
-        : null;
-      const step = reason && findStep(listRecords(reason), this.history);
-      return {
-        ...piece,
-        reason,
-        step,
-        upstream: path.find(({ obstacle }) => obstacle.upstream)?.obstacle.upstream,
-      };
-    });
+  /** The steps are not kept with the pieces, because a record can gain an inferred cause later. */
+  private addSteps(pieces: readonly TracedPiece[]): readonly ExplainedPiece[] {
+    return pieces.map((piece) => ({
+      ...piece,
+      step: piece.reason && findStep(listRecords(piece.reason), this.history),
+    }));
   }
+}
+
+/** Equal for periods that have the same pieces. */
+function identifyPeriod(period: HeldPeriod): string {
+  const {
+    workloads,
+    queue,
+    wants,
+    fromUs,
+    untilUs,
+    isLasting,
+    isUpstream = false,
+    unsent = 0,
+    targets = [],
+  } = period;
+  const names = workloads.map(({ name }) => name);
+  return JSON.stringify([
+    names,
+    queue,
+    wants,
+    fromUs,
+    untilUs,
+    isLasting,
+    hasResumed(period),
+    isUpstream,
+    unsent > 0,
+    targets,
+  ]);
+}
+
+function hasResumed({ wants, isLasting, isCutShort }: HeldPeriod): boolean {
+  return !INTERMITTENT.has(wants) && !isLasting && isCutShort !== true;
+}
+
+function traceBest(
+  clients: readonly (readonly ObstacleTier[])[],
+  period: HeldPeriod,
+): readonly TracedPiece[] {
+  // A piece counts once for its reason and once for its ending, because an ending also explains its length.
+  const rate = (pieces: readonly TracedPiece[]): number =>
+    measureSpansUs(pieces.filter(({ reason }) => reason !== null)) +
+    measureSpansUs(pieces.filter(({ ending }) => ending));
+  let best = trace(clients[0] ?? [], period);
+  for (const tiers of clients.slice(1)) {
+    const pieces = trace(tiers, period);
+    if (rate(pieces) > rate(best) + SHORT_WAIT_US) best = pieces;
+  }
+  return best;
+}
+
+function trace(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly TracedPiece[] {
+  const { fromUs, untilUs } = period;
+  const reasons = new Map<PathStep, WaitReason>();
+  return divideWait(tiers, { fromUs, untilUs }, hasResumed(period)).map((piece) => {
+    const { path } = piece;
+    const deepest = path.findLast(({ obstacle }) => obstacle.explain !== undefined);
+    const own = deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
+    const reason = own ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, own) : null;
+    return { ...piece, reason, upstream: path.find(({ obstacle }) => obstacle.upstream)?.obstacle.upstream };
+  });
 }
 
 /** Groups the explained pieces by reason and fault. The longest group of the longest fault comes first. */

@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../../sim/core/scenario/load.ts';
 import { queueDeclared, queueDeleted } from '../../../../../../sim/model/world/records/cluster.ts';
+import { listWaits } from '../../../../../core/analysis/list-waits.ts';
 import { listTimes } from '../../../../../language/one-run.ts';
 
 const SHOP = { name: 'shop', publish: { routing_key: 'scans', via: 'a', messages: 5, confirms: true } };
@@ -141,7 +142,7 @@ test('the consumer of a deleted queue that still runs waits without end (K-40)',
     { name: 'board', consume: { queue: 'scans', via: 'b' } },
   ];
   const result = run(chaos, { queues: [{ name: 'scans', declare_on: 'b', durable: false }], workloads });
-  expect(result.queue_waits?.[0]).toMatchObject({ consumers: ['board'], ongoing: true });
+  expect(listWaits(result)[0]).toMatchObject({ clients: ['board'], end: 'never' });
 });
 
 test('a stream gets no leader on a silent node (CLU-30)', () => {

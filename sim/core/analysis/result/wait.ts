@@ -1,0 +1,42 @@
+/** A period in which clients could not work. The outage, the problems, the lanes and the pages all read these. */
+import type { LongestOutage } from './measured-run.ts';
+
+/**
+ * What the clients waited for. `publish`: the chance to send a message that was due. `unblock`: the end of an alarm
+ * that blocked their connection. `subscription`: a consumer that is absent at the end. `recovery`: the end of a stall,
+ * such as a queue that is down, or a broker that refuses them.
+ */
+export type WaitedFor =
+  | 'confirm'
+  | 'publish'
+  | 'unblock'
+  | 'delivery'
+  | 'subscription'
+  | 'declaration'
+  | 'reply'
+  | 'recovery';
+
+export interface ClientWait {
+  /**
+   * Names of clients, or of workloads for all their instances. Of the consumers that compete for a queue, the one that
+   * was idle for longest comes first. Empty if everybody waited, as for a cluster that is down.
+   */
+  readonly clients: readonly string[];
+  readonly awaited: WaitedFor;
+  readonly fromUs: number;
+  /** The end of the run if the wait never ends. */
+  readonly untilUs: number;
+  readonly end: LongestOutage['end'];
+  /** The queue that the clients consume. */
+  readonly queue?: string | undefined;
+  /** The client that waited, if it is one of several readers of a stream. */
+  readonly reader?: string | undefined;
+  /** The RPC clients that waited with their server. */
+  readonly callers?: readonly string[];
+  /** The publisher had finished, and only waited for the confirms of earlier messages. */
+  readonly isAfterStop?: true;
+  /** A workload's longest time between two confirms, in part of which no confirm may have been due. */
+  readonly isPause?: true;
+  /** The wait is no outage, because perhaps no work was due, as for an absent consumer. */
+  readonly isIdle?: true;
+}
