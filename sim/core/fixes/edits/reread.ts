@@ -2,6 +2,7 @@
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { inspectText, loadText, type TextOptions } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { recallWritten } from '../../scenario/reading/load-text.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import { isMap, type Draft } from './draft.ts';
@@ -34,7 +35,9 @@ export function replaceSteps(scenario: Scenario, steps: readonly Data[]): Scenar
 /** The scenario as data, with the keys of the scenario language. */
 export function toScenarioData(scenario: Scenario): Draft {
   const { file, text } = scenario.source;
-  const [written] = inspectText(file, text, buildOptions(scenario, toRereadOptions(scenario, []))).written();
+  const written =
+    recallWritten(scenario) ??
+    inspectText(file, text, buildOptions(scenario, toRereadOptions(scenario, []))).written()[0];
   return isMap(written) ? written : {};
 }
 

@@ -13,7 +13,7 @@ import {
 } from '../../scenario/text/document.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Override } from '../../scenario/settings/overrides.ts';
-import { inspect, type Inspection } from '../../scenario/reading/load-text.ts';
+import { inspect, type Inspection, recallWritten } from '../../scenario/reading/load-text.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { getElementSchema, getShape, unwrap } from '../../scenario/checks/schema-keys.ts';
 import { scenario as scenarioSchema } from '../../scenario/schema/scenario.ts';
@@ -82,7 +82,7 @@ export function classifySite({ numberedPath, context }: SettingSite): string {
 /** The scenario as one file would have it. */
 export function toWrittenForm(scenario: Scenario): DataMap {
   return getOrInsert(writtenForms, scenario, () =>
-    toMap(inspectCopy(scenario, scenario.source.text).written()[0]),
+    toMap(recallWritten(scenario) ?? inspectCopy(scenario, scenario.source.text).written()[0]),
   );
 }
 

@@ -20,7 +20,7 @@ import {
 import type { ReadHandler } from '../files/handler-modules.ts';
 import { expandMatrix, type ExpandedCell } from './matrix.ts';
 import { LeftOut } from '../imports/left-out.ts';
-import type { Scenario } from '../model.ts';
+import type { Scenario, ScenarioSource } from '../model.ts';
 import { applyOverride, type Override } from '../settings/overrides.ts';
 import { sortProblems, problemLimit, ScenarioError, type Problem } from '../problem.ts';
 import { scenario as schema } from '../schema/scenario.ts';
@@ -92,6 +92,13 @@ export function inspect(file: string, text: string, options: InspectOptions): In
       problems: sortProblems([...others, ...stuck], imported),
     };
   }
+}
+
+const writtenData = new WeakMap<ScenarioSource, Data>();
+
+/** What `written` gave for this scenario. Undefined for a cell of a matrix, and if another process has loaded it. */
+export function recallWritten({ source, matrix }: Scenario): Data | undefined {
+  return Object.keys(matrix).length === 0 ? writtenData.get(source) : undefined;
 }
 
 function addLeftOut(scenario: Scenario, { parts, warnings }: LeftOut): Scenario {
@@ -196,7 +203,8 @@ function loadCell(
   files: Map<string, DefinitionsFile>,
   leftOut: LeftOut,
 ): { readonly scenario?: Scenario; readonly found: readonly Problem[]; readonly checked?: FileContext } {
-  const { data, replaced } = replacePluginExchanges(toData(document));
+  const written = toData(document);
+  const { data, replaced } = replacePluginExchanges(written);
   if (typeof data !== 'object' || data === null || Array.isArray(data)) {
     const odd = findLookAlike(text);
     if (odd !== undefined)
@@ -254,6 +262,7 @@ function loadCell(
       },
     }),
   };
+  if (Object.keys(values).length === 0) writtenData.set(source, written);
   const built = buildScenario(checker, parsed.data, source, values);
   const scenario = addWarnings(checker, { ...built, matrix: concealCellCookies(built.matrix, source) });
   return { scenario, found: checker.file.problems, checked: checker.file };

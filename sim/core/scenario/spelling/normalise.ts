@@ -11,12 +11,12 @@ import {
   locateNode,
   locateOffset,
   type Path,
-  readDocument,
   readKeyText,
   type SourceDocument,
   toData,
 } from '../text/document.ts';
 import { formatFlowValue } from '../text/flow-text.ts';
+import { readOwnCopy } from '../text/own-copy.ts';
 import { listNodeNames, mapNodeNames, replaceNodeNames } from './node-names.ts';
 import { LanguageSection } from './section.ts';
 import {
@@ -41,7 +41,7 @@ export interface ScenarioDocument extends SourceDocument {
 
 /** Reads a scenario without aliases, merge keys and alternative spellings. Throws ScenarioError. */
 export function readScenarioDocument(file: string, text: string): ScenarioDocument {
-  const document = readDocument(file, text);
+  const document = readOwnCopy(file, text);
   return normaliseDocument(document, expandAliases(document));
 }
 
