@@ -192,14 +192,12 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     netTicktimeUs: spec.netTicktimeUs ?? scenario.netTicktimeUs,
     partitionHandling: scenario.partitionHandling,
     metadataLeader: joined.find((node) => node.name === scenario.metadataLeader)?.name ?? null,
-    config: {
-      ...spec.config,
-      ...pickBehaviours(patched),
-      readNodeTags: (node) => scenario.nodes.find((each) => each.name === node)?.config.nodeTags,
+    config: mergeLargeObjects(spec.config, pickBehaviours(patched), {
+      readNodeTags: (node: string) => scenario.nodes.find((each) => each.name === node)?.config.nodeTags,
       ...(placed.size > 0 && {
-        startingMembers: (queue) => (formation.over ? undefined : placed.get(queue)),
+        startingMembers: (queue: string) => (formation.over ? undefined : placed.get(queue)),
       }),
-    },
+    }),
     resourceLimits: { memory: spec.config.vmMemoryHighWatermark, disk: getDiskFreeLimit(scenario, spec) },
     resources: {
       sizes: computeNodeSizes(scenario, { ...spec, rabbitmq: version.name }),
@@ -234,6 +232,18 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     queueTypes: () => createQueueTypes(patched, safety),
     protocols: () => createProtocols(listProtocols(scenario)),
   };
+}
+
+/**
+ * Like `{ ...a, ...b, ...c }`. With well over a hundred keys, V8 gives each result of that a shape of its own, and
+ * discards the optimised code that has read the last one. Nearly every part of a node reads its configuration.
+ */
+function mergeLargeObjects<A extends object, B extends object, C extends object>(
+  a: A,
+  b: B,
+  c: C,
+): A & B & C {
+  return Object.fromEntries([a, b, c].flatMap(Object.entries)) as A & B & C;
 }
 
 /**
