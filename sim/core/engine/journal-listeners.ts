@@ -18,7 +18,7 @@ export class JournalListeners {
   readonly ledger: Ledger;
   readonly reportBuilder: RunReportBuilder | null;
   readonly stepLog: StepLog | null;
-  readonly keyEvents: TimelineBuilder;
+  readonly keyEvents: TimelineBuilder | null;
   readonly noteMoments: NoteMoments;
   readonly flows: FlowWatch;
   readonly handlerLog: HandlerLogLine[] = [];
@@ -27,7 +27,8 @@ export class JournalListeners {
   constructor({ journal }: Simulation, scenario: Scenario, options: RunOptions) {
     const { forReport, isSketch, onTraceLine, onJournal } = options;
     this.ledger = new Ledger(journal, scenario, listWindowEdgesUs(scenario.expect));
-    this.keyEvents = new TimelineBuilder(journal, this.ledger.history);
+    this.keyEvents =
+      scenario.stopsAt === undefined ? new TimelineBuilder(journal, this.ledger.history) : null;
     this.noteMoments = new NoteMoments(journal);
     this.flows = new FlowWatch(journal, scenario);
     this.reportBuilder =

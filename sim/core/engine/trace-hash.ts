@@ -20,6 +20,7 @@ const uncounted: ReadonlySet<string> = new Set([
   'lacking',
   'warnings',
   'seedsNemesisByLine',
+  'stopsAt',
 ]);
 
 /** Fixed, so that a release that leaves a run alone also leaves its hash alone, and stored baselines still match. */

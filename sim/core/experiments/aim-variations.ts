@@ -144,14 +144,14 @@ export function isDetectionUntried(scenario: Scenario): boolean {
   );
 }
 
-/** The run stops where its fault would end. */
+/** The run stops where its fault would end. Only its timeline is read. */
 function buildPilot(long: Scenario, endUs: number): Scenario {
   const limits = {
     ...long.limits,
     events: Math.min(long.limits.events, PILOT_EVENTS_MAX),
     virtualTimeUs: Math.min(long.limits.virtualTimeUs, endUs),
   };
-  return { ...thinTraffic(long), limits };
+  return { ...thinTraffic(long), limits, stopsAt: 'scorecard' };
 }
 
 /** In an order in which a small budget still gets some of each kind. */

@@ -130,7 +130,7 @@ export class Reruns {
     const chaos = this.scenario.chaos.filter(
       ({ line, action }) => isStaging(action) || !without.includes(line),
     );
-    const varied = { ...this.scenario, chaos, seed, expect: null };
+    const varied: Scenario = { ...this.scenario, chaos, seed, expect: null, stopsAt: 'causes' };
     return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
   }
 }

@@ -8,7 +8,12 @@ import { buildMessageFlow, type FlowSources } from './report-data/steps/message-
 import type { HandlerLogLine, RunResult } from '../analysis/result/result.ts';
 import type { MessageFlow, MessageLife, TimelineStep, RunReport } from './report-data/format/run-report.ts';
 import type { RunReportBuilder } from './report-data/run-report-builder.ts';
-import { buildRunResult } from './single-run/run-result.ts';
+import {
+  buildRunResult,
+  type UnexplainedResult,
+  measureResult,
+  type ResultParts,
+} from './single-run/run-result.ts';
 import { listFinalConditions } from './timeline/at-end.ts';
 import { buildRunLanes, buildAllLanes } from './timeline/build-lanes.ts';
 import { classifyGroup } from '../analysis/result/job-outcomes.ts';
@@ -33,7 +38,8 @@ import { describeLink } from './clauses/describe-chain.ts';
 interface AnswerListeners {
   readonly ledger: Ledger;
   readonly timeline: Timeline;
-  readonly keyEvents: TimelineBuilder;
+  /** Null in a trial. */
+  readonly keyEvents: TimelineBuilder | null;
   readonly handlerLog: readonly HandlerLogLine[];
   readonly reportBuilder: RunReportBuilder | null;
   readonly stepLog: StepLog | null;
@@ -70,36 +76,25 @@ export function* answerRun(
   listeners: AnswerListeners,
   { version, isChanged, rerun }: RunAnswerOptions,
 ): Generator<void, AnsweredRun> {
-  const { metrics, causes } = facts;
+  const { metrics } = facts;
   const { ledger, reportBuilder, stepLog } = listeners;
-  const { result, problems } = buildDrawnResult(facts, verdict, listeners, isChanged);
+  const parts = collectResultParts(facts, verdict, listeners, isChanged);
+  if (facts.scenario.stopsAt === 'scorecard') return toUnexplainedRun(measureResult(parts));
+  const explained = explainRun(facts, parts);
+  if (listeners.keyEvents === null) return explained;
+  const result = drawResult(facts, explained.result, ledger);
   yield;
   const groups = listShownGroups(metrics);
   const keyEvents = buildTimeline(
     facts,
     metrics,
     describeFates(tabulateDamage(metrics), findPublisherWords(result)),
-    listeners,
+    listeners.keyEvents,
   );
-  const described = new Map(causes.map((cause) => [cause, describeCause(cause)]));
   let texts: MessageTexts | undefined;
   return {
+    ...explained,
     result,
-    verdictSentence: result.answer.sentence,
-    causeSentences: [...described.values()].map(({ sentence }) => sentence),
-    causes: [...described.values()],
-    problems: problems.map(({ evidence, ...problem }) => ({
-      ...problem,
-      evidence: {
-        ...evidence,
-        stalls: evidence.stalls.map((stall) => ({
-          ...describeFoundStall(stall),
-          reasonKind: stall.reason?.kind,
-        })),
-        causes: evidence.causes.map((cause) => described.get(cause)!),
-      },
-    })),
-    faults: facts.explainer.listFaults().map(describeLink),
     story: keyEvents,
     report:
       reportBuilder &&
@@ -127,31 +122,61 @@ export function* answerRun(
   };
 }
 
-/** The result, with the lanes and the final state that the first screen draws beside its answer. */
-function buildDrawnResult(
+function collectResultParts(
   facts: SettledFacts,
   verdict: RunVerdict,
-  { timeline, handlerLog, ledger }: AnswerListeners,
+  { timeline, handlerLog }: AnswerListeners,
   isChanged: boolean,
-): ReturnType<typeof buildRunResult> {
-  const { scenario, metrics } = facts;
-  const { result, problems } = buildRunResult({
+): ResultParts {
+  return {
     ...facts,
     ...verdict,
     scenario: facts.performed,
     observation: facts.atEnd ?? facts.observations.at(-1) ?? NOTHING_SEEN,
-    unsent: describeUnsent(scenario.workloads, metrics.byWorkload),
+    unsent: describeUnsent(facts.scenario.workloads, facts.metrics.byWorkload),
     exercised: facts.coverage.exercised(),
     timeline,
     handlerLog,
     isChanged,
-  });
+  };
+}
+
+/** What such a run lacks is absent and not empty, so that a reader fails instead of finding nothing wrong. */
+function toUnexplainedRun(result: UnexplainedResult): AnsweredRun {
+  return { result, report: null } as AnsweredRun;
+}
+
+/** The run with its problems and their causes. */
+function explainRun({ causes, explainer }: SettledFacts, parts: ResultParts): AnsweredRun {
+  const { result, problems } = buildRunResult(parts);
+  const described = new Map(causes.map((cause) => [cause, describeCause(cause)]));
+  return {
+    result,
+    verdictSentence: result.answer.sentence,
+    causeSentences: [...described.values()].map(({ sentence }) => sentence),
+    causes: [...described.values()],
+    problems: problems.map(({ evidence, ...problem }) => ({
+      ...problem,
+      evidence: {
+        ...evidence,
+        stalls: evidence.stalls.map((stall) => ({
+          ...describeFoundStall(stall),
+          reasonKind: stall.reason?.kind,
+        })),
+        causes: evidence.causes.map((cause) => described.get(cause)!),
+      },
+    })),
+    faults: explainer.listFaults().map(describeLink),
+    story: [],
+    report: null,
+  };
+}
+
+/** Adds the lanes and the final state, which the first screen draws beside the answer. */
+function drawResult(facts: SettledFacts, result: RunResult, { traffic }: Ledger): RunResult {
   const atEnd = listFinalConditions(result, facts);
   const answer = { ...result.answer, ...(atEnd.length > 0 && { at_end: atEnd }) };
-  return {
-    result: { ...result, answer, lanes: buildRunLanes(facts, metrics, result, ledger.traffic) },
-    problems,
-  };
+  return { ...result, answer, lanes: buildRunLanes(facts, facts.metrics, result, traffic) };
 }
 
 /** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
@@ -159,7 +184,7 @@ function buildTimeline(
   facts: RunFacts,
   { waits, unattended }: LedgerMetrics,
   fates: readonly FateEvent[],
-  { keyEvents }: AnswerListeners,
+  keyEvents: TimelineBuilder,
 ): readonly TimelineStep[] {
   const { endUs, durationUs, atEnd } = facts;
   keyEvents.close(endUs, facts);

@@ -98,6 +98,11 @@ export interface Scenario {
   readonly chaos: readonly ChaosRow[];
   /** Only in Watership's own rehearsals of a recovery. */
   readonly rehearsal?: readonly RehearsalStage[];
+  /**
+   * Only in Watership's own trials, whose answers nobody reads: the last stage of their analysis. Up to `scorecard`, a
+   * run has no problems, headline, notes or answer. Up to `causes`, it has no caveats, lanes, key events or report.
+   */
+  readonly stopsAt?: 'scorecard' | 'causes';
   /** How the jobs of queues may end without counting as a loss; absent if the file does not say. */
   readonly intendedLoss?: readonly { readonly queue: string; readonly endings: readonly IntendedLoss[] }[];
   /** The time for which the run continues after its last step. With `settlesUntilQuiet`, the least such time. */

@@ -14,7 +14,7 @@ export interface BrokenTrial {
 
 /** Null if `--set` cannot express the trial. Only the whole search then repeats it. */
 export function formatTrialCommand(trial: BrokenTrial, written: Scenario, file: string): string | null {
-  const { rehearsal: _, ...scenario } = trial.scenario;
+  const { rehearsal: _, stopsAt: __, ...scenario } = trial.scenario;
   const { seed, limits, source } = scenario;
   const [again] = tryIfValid(() => createReader(written)(toRereadOptions(scenario, []))) ?? [];
   if (JSON.stringify({ ...again, seed, limits, source }) !== JSON.stringify(scenario)) return null;

@@ -9,7 +9,7 @@ import { UNSET } from '../../scenario/settings/setting.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { isOriginator, isPublisher } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import type { Steps, Trials } from '../trials/trials.ts';
+import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
 import { ClientCopies } from './client-copies.ts';
 import { type EndState, listForgottenNodes, listNodesApart } from './end-state.ts';
 import { measureLosses, type PlanLosses } from './losses.ts';
@@ -42,8 +42,14 @@ const CLOSING_PAUSES_US = [0, LONG_WAIT_US];
 /** Repeats the run as written, for its inventory. Null if that is beyond the budget. */
 export function* prepareRehearsals(trials: Trials): Steps<Rehearsals | null> {
   const scenario = { ...trials.scenario, seed: trials.own.seed, rehearsal: [] };
-  const outcome = trials.countRunsLeft() > 0 ? (yield* trials.run(scenario))?.rehearsal : undefined;
+  const outcome =
+    trials.countRunsLeft() > 0 ? (yield* runToScorecard(trials, scenario))?.rehearsal : undefined;
   return outcome === undefined ? null : new Rehearsals(trials, outcome);
+}
+
+/** A plan is judged by the state that it leaves, so no cause is traced. */
+function runToScorecard(trials: Trials, scenario: Scenario): Steps<TriedRun | null> {
+  return trials.run({ ...scenario, stopsAt: 'scorecard' });
 }
 
 export class Rehearsals {
@@ -88,7 +94,7 @@ export class Rehearsals {
     const changed = trials.countRunsLeft() > 0 ? trials.apply(changes) : null;
     if (changed === null) return null;
     const scenario = { ...changed, seed: trials.own.seed, rehearsal };
-    const run = yield* trials.run(scenario);
+    const run = yield* runToScorecard(trials, scenario);
     if (run?.rehearsal === undefined || run.result.verdict === 'unknown') return null;
     const { inventory, timesUs } = run.rehearsal;
     const stagesLeft = rehearsal.length - timesUs.length;
@@ -106,7 +112,7 @@ export class Rehearsals {
     const { trials, clients } = this;
     const probes = new Map([...clients.probed].filter(([, each]) => hasProbeMessages || !isOriginator(each)));
     const scenario = trials.apply(this.schedule(plan.moves, plan.timesUs, probes));
-    const run = scenario && (yield* trials.run({ ...scenario, seed: trials.own.seed }));
+    const run = scenario && (yield* runToScorecard(trials, { ...scenario, seed: trials.own.seed }));
     return run === null || run.result.verdict === 'unknown'
       ? null
       : this.measure(plan, scenario!, run.result, probes);

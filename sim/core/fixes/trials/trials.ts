@@ -103,7 +103,8 @@ export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRu
   let step = steps.next();
   while (step.done !== true) {
     const runs: (ScenarioRun | null)[] = [];
-    yield { scenarios: step.value.scenarios, onRun: (_, run) => void runs.push(run) };
+    const scenarios = step.value.scenarios.map((each) => (onRun ? { ...each, stopsAt: undefined } : each));
+    yield { scenarios, onRun: (_, run) => void runs.push(run) };
     for (const run of runs) if (run !== null) onRun?.(run);
     step = steps.next(runs);
   }
@@ -279,7 +280,7 @@ export class Trials {
       const events = Math.ceil(Math.min(scenario.limits.events, room, this.budget / 2));
       // Charged in advance, so that a batch cannot outgrow the budget.
       this.spent += expected + this.overhead;
-      const limited = { ...scenario, limits: { ...scenario.limits, events } };
+      const limited: Scenario = { stopsAt: 'causes', ...scenario, limits: { ...scenario.limits, events } };
       const name = `${key} ${events}`;
       // A known run still waits for its batch, so that the budget is charged in the same order.
       const isKnown = this.made.has(name);

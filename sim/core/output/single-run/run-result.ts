@@ -86,6 +86,7 @@ export interface ResultParts {
     | 'warnings'
     | 'pluginParts'
     | 'netTicktimeUs'
+    | 'stopsAt'
   > &
     VersionFacts;
   readonly seed: number;
@@ -129,11 +130,11 @@ const SURVIVAL_CAVEAT =
 /** The answer lists at most this many faults, because a link can flap thousands of times. */
 const FAULTS_MAX = 100;
 
-/** The result, and the problems from which its answer is made. */
-export function buildRunResult(parts: ResultParts): {
-  readonly result: RunResult;
-  readonly problems: readonly FoundProblem[];
-} {
+/** The part of a result that needs no cause to be traced. */
+export type UnexplainedResult = Omit<RunResult, 'answer' | 'headline' | 'notes'> &
+  Pick<LedgerMetrics, 'services'>;
+
+export function measureResult(parts: ResultParts): UnexplainedResult {
   const { scenario, metrics, observation, judgement } = parts;
   const failures = [...judgement.failures, ...parts.moreFailures].toSorted((a, b) => a.line - b.line);
   const verdict = decideVerdict(parts.brokenOff !== null, failures);
@@ -141,11 +142,72 @@ export function buildRunResult(parts: ResultParts): {
   const hasSurvival = scenario.expect?.survival !== undefined;
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
   const { stalls, waits } = metrics;
-  const checked = parts.isChanged ? [] : judgement.checked;
-  const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
   const scorecard = measureLedger(metrics, observation, verdict, protocols);
   const services = weighLateness(metrics.services, judgement.checked);
   const usedRules = listExercisedRules(getVersion(scenario.rabbitmq).name, parts.exercised, metrics.causes);
+  return {
+    scenario: scenario.name,
+    rabbitmq: getVersion(scenario.rabbitmq).name,
+    ...describeOldRelease(scenario, observation, parts.explainer?.history),
+    seed: parts.seed,
+    matrix: Object.fromEntries(
+      Object.entries(scenario.matrix).map(([path, value]) => [
+        path,
+        toScalar(maskSetting(`matrix.${path}`, value)),
+      ]),
+    ),
+    verdict,
+    failures,
+    expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
+    scorecard,
+    proof: parts.proof,
+    ...(parts.stepOutcomes && { steps: parts.stepOutcomes }),
+    duration: parts.durationUs / 1_000_000,
+    ...(parts.unsettled && { unsettled: parts.unsettled }),
+    work: metrics.work,
+    services,
+    messages: { ...metrics.messages },
+    series: metrics.series,
+    breakdown: metrics.breakdown,
+    ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),
+    ...(parts.fastForward && { fast_forward: parts.fastForward }),
+    ...(parts.resources && { resources: parts.resources }),
+    ...(metrics.atStake && { at_stake: metrics.atStake }),
+    availability: metrics.availability,
+    waits,
+    ...(metrics.deliveryPause && { delivery_pause: metrics.deliveryPause }),
+    ...(metrics.outboxWaits.length > 0 && { outbox_waits: metrics.outboxWaits }),
+    ...(metrics.clients && { clients: metrics.clients }),
+    ...(parts.assumedTimeouts?.[0] !== undefined && { assumed_timeouts: parts.assumedTimeouts }),
+    ...protocols,
+    by_workload: keyByName(metrics.byWorkload),
+    by_queue: keyByName(metrics.byQueue),
+    causes: metrics.causes,
+    unroutable: metrics.unroutable,
+    standstills: stalls.map(describeFoundStall),
+    members: observation.members,
+    running: observation.running,
+    nodes: observation.nodes,
+    queues: observation.queues,
+    views: findDifferingViews(observation),
+    timeline: parts.timeline.toJson(),
+    rules: usedRules,
+    trace_hash: parts.traceHash,
+  };
+}
+
+/** The result, and the problems from which its answer is made. */
+export function buildRunResult(parts: ResultParts): {
+  readonly result: RunResult;
+  readonly problems: readonly FoundProblem[];
+} {
+  const { scenario, metrics, observation, judgement } = parts;
+  const measured = measureResult(parts);
+  const { failures, scorecard, services, rules: usedRules } = measured;
+  const protocols = listPublisherProtocols(parts);
+  const { waits } = metrics;
+  const checked = parts.isChanged ? [] : judgement.checked;
+  const stopsUs = scenario.workloads.map((each) => (each.kind === 'publish' ? (each.stopUs ?? Infinity) : 0));
   const { explainer, causes, resources } = parts;
   const tracing = { ...metrics, services, causes, explainer };
   const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
@@ -161,7 +223,7 @@ export function buildRunResult(parts: ResultParts): {
     const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
     return {
       notes: fitToRelease(notes, findRelease(scenario)),
-      caveats: listCaveats(parts, kind, usedRules),
+      caveats: scenario.stopsAt === undefined ? listCaveats(parts, kind, usedRules) : [],
     };
   };
   const { problems, headline, notes, answer } = answerProblems(
@@ -221,55 +283,10 @@ export function buildRunResult(parts: ResultParts): {
       ...(divided.length > 0 && { waits: divided }),
       faults: faults.slice(0, FAULTS_MAX),
     },
-    scenario: scenario.name,
-    rabbitmq: getVersion(scenario.rabbitmq).name,
-    ...describeOldRelease(scenario, observation, parts.explainer?.history),
-    seed: parts.seed,
-    matrix: Object.fromEntries(
-      Object.entries(scenario.matrix).map(([path, value]) => [
-        path,
-        toScalar(maskSetting(`matrix.${path}`, value)),
-      ]),
-    ),
-    verdict,
+    ...measured,
     failures: scenario.expect?.strictness ? addFailureCauses(failures, judgement.checked, answer) : failures,
     headline,
-    expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
-    scorecard,
-    proof: parts.proof,
-    ...(parts.stepOutcomes && { steps: parts.stepOutcomes }),
-    duration: parts.durationUs / 1_000_000,
-    ...(parts.unsettled && { unsettled: parts.unsettled }),
-    work: metrics.work,
-    services,
-    messages: { ...metrics.messages },
-    series: metrics.series,
-    breakdown: metrics.breakdown,
-    ...(parts.handlerLog?.[0] && { handler_log: parts.handlerLog }),
-    ...(parts.fastForward && { fast_forward: parts.fastForward }),
-    ...(parts.resources && { resources: parts.resources }),
-    ...(metrics.atStake && { at_stake: metrics.atStake }),
-    availability: metrics.availability,
-    waits,
-    ...(metrics.deliveryPause && { delivery_pause: metrics.deliveryPause }),
-    ...(metrics.outboxWaits.length > 0 && { outbox_waits: metrics.outboxWaits }),
-    ...(metrics.clients && { clients: metrics.clients }),
-    ...(parts.assumedTimeouts?.[0] !== undefined && { assumed_timeouts: parts.assumedTimeouts }),
-    ...protocols,
-    by_workload: keyByName(metrics.byWorkload),
-    by_queue: keyByName(metrics.byQueue),
-    causes: metrics.causes,
-    unroutable: metrics.unroutable,
-    standstills: stalls.map(describeFoundStall),
     notes,
-    members: observation.members,
-    running: observation.running,
-    nodes: observation.nodes,
-    queues: observation.queues,
-    views: findDifferingViews(observation),
-    timeline: parts.timeline.toJson(),
-    rules: usedRules,
-    trace_hash: parts.traceHash,
   };
   return { result, problems };
 }
