@@ -126,6 +126,7 @@ export class OpenRun {
       onStage: options.onStage,
       formsInSlices: options.formsInSlices === true,
       countsMetrics: options.countsMetrics === true,
+      takesInventory: options.takesInventory === true && !hasLargeCluster(scenario),
       keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
       prepare: (simulation) => {
         listeners = new JournalListeners(simulation, scenario, options);

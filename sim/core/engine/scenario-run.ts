@@ -49,6 +49,8 @@ export interface RunOptions extends SimulateOptions {
   readonly onInterrupted?: (timeUs: number, messages: MessageMetrics) => void;
   /** For a run in slices: awaited now and then while a large cluster forms. It rejects to abandon the run. */
   readonly checkpoint?: () => Promise<unknown>;
+  /** Collects `rehearsal`, so that a recovery need not repeat the run for its inventory. The run stays the same. */
+  readonly takesInventory?: boolean;
   /** The caller forms the cluster, with `formOn`. */
   readonly formsInSlices?: boolean;
   /** Does each step of a run in slices, from forming the cluster to the analysis. It may abandon one and throw. */
@@ -75,7 +77,7 @@ export interface ScenarioRun {
   readonly flows?: RunFlows;
   /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */
   readonly coverage?: SetupCoverage;
-  /** Only of Watership's own rehearsals of a recovery. */
+  /** Only of Watership's own rehearsals of a recovery, and with `takesInventory`. */
   readonly rehearsal?: RehearsalOutcome;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;

@@ -37,7 +37,9 @@ export interface Round<Output = ScenarioRun> {
    * For a feature whose only experiment is one run. It is made in this process, so it can be observed with these
    * options, and if it is cancelled, `onOutcome` still gets what is known so far.
    */
-  readonly observed?: Pick<SeededRunOptions, 'forReport' | 'onTraceLine' | 'onInterrupted'> | undefined;
+  readonly observed?:
+    | Pick<SeededRunOptions, 'forReport' | 'onTraceLine' | 'onInterrupted' | 'takesInventory'>
+    | undefined;
 }
 
 /** Returns a command line. `file` is a copy of the scenario file to use instead of the original. */

@@ -33,3 +33,10 @@ test('a trial up to its scorecard has all figures of the whole run, and no answe
   expect(result).toEqual(measured);
   expect(problems).toBeUndefined();
 });
+
+test('a run that takes the inventory stays the same, and finds what a rehearsal without stages finds', () => {
+  const { result, events, rehearsal } = simulate(scenario!, { takesInventory: true });
+  expect([result, events]).toEqual([whole.result, whole.events]);
+  expect(rehearsal!.inventory.queues).toHaveLength(1);
+  expect(rehearsal).toEqual(simulate({ ...scenario!, rehearsal: [] }).rehearsal);
+});

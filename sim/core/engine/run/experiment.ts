@@ -60,6 +60,8 @@ export interface ExperimentOptions {
   readonly createCluster: CreateCluster;
   /** True: nodes count what their clients do, for their metrics. The run stays the same. */
   readonly countsMetrics?: boolean;
+  /** True: the run counts as a rehearsal without stages, and so ends with an inventory. The run stays the same. */
+  readonly takesInventory?: boolean;
   /** True: memory and disk are kept over time. The run stays the same. */
   readonly keepsResourceSeries?: boolean;
   /** Absent: every message is simulated. Otherwise the caller must check `fastForward.surprisesUs` at the end. */
@@ -252,7 +254,10 @@ export class OpenExperiment {
     });
     const proxies = makeProxies(this.clientContext, scenario.proxies);
     for (const name of proxies.keys()) links.addClient(name);
-    const operator = scenario.rehearsal && new RehearsalOperator(simulation, scenario, world, this.schedule);
+    const isRehearsal = scenario.rehearsal !== undefined || options.takesInventory === true;
+    const operator = isRehearsal
+      ? new RehearsalOperator(simulation, scenario, world, this.schedule)
+      : undefined;
     this.operator = operator;
     const clients: Client[] = [];
     this.clients = clients;

@@ -87,7 +87,12 @@ export class SetRunner {
     try {
       yield* runEach(listJobs(held.length === 0 ? plan.sets : []), {
         observed: isSingle
-          ? { forReport, ...(onTraceLine && { onTraceLine }), ...(onInterrupted && { onInterrupted }) }
+          ? {
+              forReport,
+              takesInventory: remedies,
+              ...(onTraceLine && { onTraceLine }),
+              ...(onInterrupted && { onInterrupted }),
+            }
           : undefined,
         getRerun:
           ({ set, seed }) =>

@@ -39,11 +39,13 @@ const PAUSE_STRIDE_MS = 9_271;
 /** The pauses before the probes start, and before the final check. A client that still fails then is stalled. */
 const CLOSING_PAUSES_US = [0, LONG_WAIT_US];
 
-/** Repeats the run as written, for its inventory. Null if that is beyond the budget. */
+/** Repeats the run as written, unless it has its inventory. Null if that is beyond the budget. */
 export function* prepareRehearsals(trials: Trials): Steps<Rehearsals | null> {
+  if (trials.countRunsLeft() === 0) return null;
   const scenario = { ...trials.scenario, seed: trials.own.seed, rehearsal: [] };
-  const outcome =
-    trials.countRunsLeft() > 0 ? (yield* runToScorecard(trials, scenario))?.rehearsal : undefined;
+  const { rehearsal: known } = trials.baseline.run;
+  if (known !== undefined) trials.chargeRepeat();
+  const outcome = known ?? (yield* runToScorecard(trials, scenario))?.rehearsal;
   return outcome === undefined ? null : new Rehearsals(trials, outcome);
 }
 

@@ -201,6 +201,11 @@ export class Trials {
     return Math.max(0, Math.floor((share * (this.budget - this.spent)) / cost));
   }
 
+  /** Charges a repeat of the user's run that was saved, so that the advice does not depend on how that run was made. */
+  chargeRepeat(): void {
+    this.spent += this.baseline.run.events + this.overhead;
+  }
+
   /** True if only the reserve is left. */
   get isExhausted(): boolean {
     return this.spent > (1 - BUDGET.reserveShare) * this.budget || this.countRunsLeft() < 2;

@@ -67,7 +67,7 @@ export class RehearsalOperator {
     clients: readonly Client[],
     onStage?: (timeUs: number) => void,
   ): Task {
-    const stages = this.scenario.rehearsal!;
+    const stages = this.scenario.rehearsal ?? [];
     for (const [nth, stage] of stages.entries()) {
       yield* this.sleep(Math.max(0, stage.writtenUs - this.nowUs) + stage.pauseUs);
       this.timesUs.push(this.nowUs);
