@@ -34,10 +34,15 @@ export function clearProgressOnOutput(terminal: Terminal) {
   };
 }
 
+interface CallOptions extends Pick<OutputOptions, 'jobs' | 'showsProgress'> {
+  /** Says how a long run of the scenario with this name could be faster. */
+  readonly findSpeedHint?: (scenario: string) => string | undefined;
+}
+
 /** `call` must use `clearProgress` before it prints anything. Rejects with Interrupted, too. */
 export async function callFeature<Result>(
   call: (options: FeatureOptions, clearProgress: () => void) => Promise<Result>,
-  { jobs, showsProgress }: Pick<OutputOptions, 'jobs' | 'showsProgress'>,
+  { jobs, showsProgress, findSpeedHint }: CallOptions,
   context: CommandContext,
 ): Promise<Result> {
   const { terminal } = context;
@@ -54,7 +59,10 @@ export async function callFeature<Result>(
         line: new ProgressDisplay(terminal, !showsProgress),
         release: terminal.onInterrupt((signal) => controller.abort(new Interrupted(signal))),
       };
-      running.line.show(progress);
+      running.line.show(
+        progress,
+        progress.running === null ? undefined : findSpeedHint?.(progress.running.name),
+      );
     },
   };
   try {

@@ -11,6 +11,8 @@ const redrawMs = 100;
 const loggedMs = 30_000;
 const clearLine = '\r\u001b[2K';
 const barCharacters = 24;
+/** A run that ends sooner is not worth starting again with another option. */
+const hintedMs = 10_000;
 
 export class ProgressDisplay {
   /** True if stderr is not a terminal, so lines cannot be redrawn. */
@@ -34,14 +36,20 @@ export class ProgressDisplay {
     this.stop = quiet ? () => undefined : terminal.periodically(() => this.draw());
   }
 
-  show({ done, total, status, remainingMs, running, phase, unconfirmed }: FeatureProgress): void {
+  /** `hint` says how the current run could be faster. */
+  show(
+    { done, total, status, remainingMs, running, phase, unconfirmed }: FeatureProgress,
+    hint?: string,
+  ): void {
+    const advice = hint !== undefined && (running?.remainingMs ?? 0) >= hintedMs ? `; ${hint}` : '';
     this.unconfirmed = unconfirmed;
     if (phase !== undefined) this.latest = () => `${phase.name}, ${formatTimeLeft(phase.remainingMs)}`;
-    else if (running !== null && (total === 1 || done === total)) this.latest = () => runText(running);
+    else if (running !== null && (total === 1 || done === total))
+      this.latest = () => runText(running) + advice;
     // A long run would leave the bar standing still.
     else if (running !== null && running.remainingMs !== null)
       this.latest = () =>
-        `${formatBar(done, total, status, remainingMs)}; this run: ${formatTimeLeft(running.remainingMs)}`;
+        `${formatBar(done, total, status, remainingMs)}; this run: ${formatTimeLeft(running.remainingMs)}${advice}`;
     // A bar for a single run says nothing.
     else if (total !== 1) this.latest = () => formatBar(done, total, status, remainingMs);
     this.draw();

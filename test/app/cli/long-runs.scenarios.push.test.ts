@@ -101,7 +101,15 @@ test.each([
   expect([code, started]).toEqual([runs === 0 ? 2 : 0, runs]);
 });
 
-test('the progress line estimates the time left from the pace of the run', async () => {
+test.each([
+  ['and suggests --fast-forward', [], '40 s left; try --fast-forward'],
+  ['and suggests nothing to a fast-forwarded run', ['--fast-forward'], '40 s left'],
+  [
+    'and suggests nothing if the scenario rules that out',
+    ['--set', 'workloads.shop.publish.countdown=1s'],
+    '40 s left',
+  ],
+])('the progress line estimates the time left from the pace of the run, %s', async (_, flags, end) => {
   let nowMs = 0;
   const runner: Simulate = (scenario, options) => {
     for (const minutes of [1, 2]) {
@@ -111,8 +119,8 @@ test('the progress line estimates the time left from the pace of the run', async
     return instant(scenario, options);
   };
   const file = publishing('rate: 1/s, stop: 9m', 'settle: 1m');
-  const { err } = await perform(['run', file], { runner, errIsTerminal: true, nowMs: () => nowMs });
-  expect(err).toContain('long, seed 1, 2 min of 10 min simulated, 40 s left');
+  const { err } = await perform(['run', file, ...flags], { runner, errIsTerminal: true, nowMs: () => nowMs });
+  expect(err.split('\r\u001b[2K')).toContain(`long, seed 1, 2 min of 10 min simulated, ${end}`);
 });
 
 test('a slow start, in which all clients connect, does not set the pace', () => {

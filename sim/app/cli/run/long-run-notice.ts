@@ -38,3 +38,11 @@ export function printLongRunNotice({ sets, total }: RunPlan, terminal: Terminal)
   const hint = long.some(mayFastForward) ? ' To compute steady traffic in bulk, add --fast-forward.' : '';
   terminal.err(`${subject} simulates about ${messages} messages.${hint}\n`);
 }
+
+/** What the progress line of a long run suggests, by the name of the scenario. */
+export function collectSpeedHints({ sets }: RunPlan): ReadonlyMap<string, string> {
+  const exact = sets
+    .map(({ plan }) => plan.scenario)
+    .filter((each) => mayFastForward(each) && !isFastForwarded(each));
+  return new Map(exact.map(({ name }) => [name, 'try --fast-forward']));
+}

@@ -116,7 +116,11 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
         progress.onStart(clear);
         return runScenarios(kind, observed, run, listener);
       },
-      { jobs: options.jobs, showsProgress: !options.quiet },
+      {
+        jobs: options.jobs,
+        showsProgress: !options.quiet,
+        findSpeedHint: (name) => printer.speedHints.get(name),
+      },
       context,
     ).catch(async (error: unknown) => {
       // Print what is known, but write no more files: a partial report or trace would look complete.

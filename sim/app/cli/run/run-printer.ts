@@ -34,11 +34,18 @@ import { type Terminal, wantsColour } from '../terminal.ts';
 import { printLeftOut } from '../left-out.ts';
 import { print } from '../presenter.ts';
 import { printErr, printOut } from '../print-blocks.ts';
-import { printHeapNotice, printLongRunNotice, printValidationWarnings } from './long-run-notice.ts';
+import {
+  printHeapNotice,
+  printLongRunNotice,
+  printValidationWarnings,
+  collectSpeedHints,
+} from './long-run-notice.ts';
 import { formatCommand, type RunCommandOptions } from './run-options.ts';
 import { writeResult } from '../../../core/document/json/write-result.ts';
 
 export class RunPrinter {
+  /** For the progress line, by the name of the scenario. */
+  speedHints: ReadonlyMap<string, string> = new Map();
   private readonly terminal: Terminal;
   private plan: RunPlan = {
     files: [],
@@ -98,6 +105,7 @@ export class RunPrinter {
     printValidationWarnings(plan, this.terminal);
     printLeftOut(plan.files, this.terminal);
     printLongRunNotice(plan, this.terminal);
+    this.speedHints = collectSpeedHints(plan);
   }
 
   internalError({ error, rerun }: BrokenRun): void {
