@@ -250,6 +250,10 @@ function listenToBulk(
         if (!nodes.includes(journal.text(node))) nodes.push(journal.text(node));
     }
   });
+  journal.on(bulk.bulkRedelivered, ({ timeUs, workload, publisher, sequence, queue, rounds }) => {
+    for (let round = 0; round < rounds; round += 1)
+      deliver({ timeUs, workload, publisher, sequence, queue, redelivered: true });
+  });
   journal.on(bulk.bulkDelivered, ({ timeUs, workload, publisher, sequence, messages, stride, queue }) => {
     for (const record of each({
       timeUs,

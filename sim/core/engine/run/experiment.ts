@@ -34,6 +34,7 @@ import { observe, observeClients } from './observe.ts';
 import { listPods, startKubernetes } from './pods.ts';
 import { RehearsalOperator } from './rehearsal/operator.ts';
 import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
+import { RequeueLoops } from './requeue-loops.ts';
 import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
 import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
@@ -170,6 +171,7 @@ export class OpenExperiment {
   private readonly schedule: Schedule;
   private readonly timings: TimingDraws;
   private settling!: Settling;
+  private requeueLoops!: RequeueLoops;
   private clients!: readonly Client[];
   private readonly observations: Observation[] = [];
   private changeWatch: ChangeWatch | null = null;
@@ -202,6 +204,7 @@ export class OpenExperiment {
       ),
       markRule: (rule) => this.coverage.mark(rule.index),
       answerTimeoutUs: scenario.timings.answerUs ?? getVersion(scenario.rabbitmq).answerTimeoutUs,
+      requeuePacer: { pace: (requeue) => this.requeueLoops.pace(requeue) },
       findCluster: createClusterLookup(scenario.nodes, scenario.proxies),
       ...(scenario.statefulSet !== undefined && {
         resolveEndpoint: (name: string) =>
@@ -236,6 +239,13 @@ export class OpenExperiment {
     this.originUs = simulation.nowUs;
     simulation.journal.startClock();
     this.resources = new ResourceWatch(simulation, world, alarms, options.keepsResourceSeries === true);
+    this.requeueLoops = new RequeueLoops({
+      simulation,
+      network,
+      world,
+      schedule: this.schedule,
+      workloads: scenario.workloads,
+    });
     const findLink = createLinkLookup(scenario);
     network.setDefaults(findLink);
     const links = new LinkFaults(network, findLink, (between, isCut, isOfAllClients) => {

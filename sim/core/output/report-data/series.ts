@@ -4,7 +4,12 @@
  * half with more confirms.
  */
 import type { Journal } from '../../../model/kernel/journal.ts';
-import { bulkConfirmed, bulkDelivered, bulkPublished } from '../../../model/world/records/bulk.ts';
+import {
+  bulkConfirmed,
+  bulkDelivered,
+  bulkPublished,
+  bulkRedelivered,
+} from '../../../model/world/records/bulk.ts';
 import { confirmed, delivered, published } from '../../../model/world/records/messages.ts';
 import { LatencyHistogram } from '../../analysis/facts/messages/latency-histogram.ts';
 import { PublishTimes } from '../../analysis/facts/messages/publish-times.ts';
@@ -46,6 +51,7 @@ export class Series {
     journal.on(delivered, ({ timeUs }) => {
       this.rates.add('delivered', timeUs, 1);
     });
+    journal.on(bulkRedelivered, ({ timeUs, rounds }) => this.rates.add('delivered', timeUs, rounds));
     // A bulk record covers the second before it.
     const inBulk = (metric: RateMetric) => (record: { timeUs: number; messages: number }) => {
       if (record.timeUs > 0) this.rates.add(metric, record.timeUs - 1, record.messages);

@@ -26,6 +26,7 @@ import type {
   Headline,
 } from '../../analysis/result/result.ts';
 import type { Timeline } from '../../analysis/verdict/expectations/timeline.ts';
+import { listLoopCaveats } from '../caveats/loop-caveat.ts';
 import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
 import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
@@ -326,6 +327,7 @@ function listCaveats(
     ...listTimingCaveats(parts, kind),
     ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
     ...listResourceCaveats(scenario, parts.resources),
+    ...listLoopCaveats(parts.explainer?.history.computedRedeliveries ?? 0),
     ...markAsLimits('single messages during fast-forward', listFastForwardCaveats(parts.fastForward)),
   ];
 }

@@ -9,6 +9,7 @@ import type { QueueId } from '../records/names.ts';
 import { toQueueKey } from '../records/queue-key.ts';
 import { toResourceName } from '../records/resource-name.ts';
 import type { Library } from './library.ts';
+import type { RequeuePacer } from './requeue-pacer.ts';
 
 /** The surroundings that every client needs. */
 export interface ClientContext {
@@ -21,6 +22,8 @@ export interface ClientContext {
   readonly findCluster?: (host: string) => string;
   /** The node behind the name of a Service, for a new connection; other names stay. Absent: there is no Service. */
   readonly resolveEndpoint?: (name: string) => string;
+  /** Absent: each rejection is sent at once. */
+  readonly requeuePacer?: RequeuePacer;
   /** Opens a connection to a real node. Absent: connections are simulated. */
   readonly connect?: (options: ConnectionOptions, owner: ConnectionOwner) => ClientConnection;
 }

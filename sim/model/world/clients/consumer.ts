@@ -93,6 +93,7 @@ export class Consumer extends Subscriber {
       keepsId: keepsId === true,
       published: 0,
       refused: new Map(),
+      requeuePacer: this.context.requeuePacer,
       nodeId: () => this.nodeId,
       send: (method) => this.send(method),
       sendSmall: (method) => this.connection?.sendSmall(method),

@@ -23,6 +23,7 @@ import type { RecordedMessage } from '../../kernel/record-values.ts';
 import type { Publication, Settlement } from './handler.ts';
 import type { Job, Lane } from './lane.ts';
 import type { OutboxContext, PublishOutcome } from './outbox.ts';
+import type { RequeuePacer } from './requeue-pacer.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 import { outputDelayed } from '../records/announcements.ts';
 import { DueTime } from '../records/due-time.ts';
@@ -31,6 +32,7 @@ import { SECOND_US } from '../../time.ts';
 const { MIR_42 } = rulesByName;
 
 export interface SettlerOwner extends OutboxContext {
+  readonly requeuePacer: RequeuePacer | undefined;
   sendSmall(method: BasicAck): void;
   cite(record: number, settings: CitedSettings): number;
   citeOnce(record: number, settings: CitedSettings): void;
@@ -247,13 +249,27 @@ export class Settler {
 
   private reject(job: Job, requeue: boolean, settings: CitedSettings): void {
     if (!this.canAnswer(job) || this.spec.ack === 'never') return;
-    const { deliveryTag } = job;
-    const channel = job.lane.channel.number;
     this.noteIfStale(job);
     this.explain(this.journal.record(rejectSent, { ...this.identify(job), requeue }), job, settings);
     if (!requeue) this.owner.finished(job);
-    if (this.spec.nacks === true) this.owner.send(new BasicNack(channel, deliveryTag, false, requeue));
-    else this.owner.send({ type: 'basic.reject', channel, deliveryTag, requeue });
+    const { requeuePacer, mode } = this.owner;
+    const { lane, generation } = job;
+    if (!requeue || requeuePacer === undefined || mode === 'transactions' || generation !== lane.generation)
+      return this.sendRejection(job, requeue, 0);
+    const { workload, queue } = this.identify(job);
+    const send = (computedRounds: number): void => {
+      if (generation === lane.generation) this.sendRejection(job, true, computedRounds);
+    };
+    requeuePacer.pace({ workload, message: job.message, queue, send });
+  }
+
+  private sendRejection({ lane, deliveryTag }: Job, requeue: boolean, computedRounds: number): void {
+    const channel = lane.channel.number;
+    const method =
+      this.spec.nacks === true
+        ? new BasicNack(channel, deliveryTag, false, requeue)
+        : ({ type: 'basic.reject', channel, deliveryTag, requeue } as const);
+    this.owner.send(computedRounds === 0 ? method : { ...method, computedRounds });
   }
 
   private noteIfStale(job: Job): void {

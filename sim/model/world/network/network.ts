@@ -235,6 +235,12 @@ export class Network {
     private defaults: (from: string, to: string) => LinkParameters,
   ) {}
 
+  get hasNarrowOrLossyLink(): boolean {
+    return [...this.links.values()].some((row) =>
+      [...row.values()].some((link) => link.isNarrow || link.isLossy),
+    );
+  }
+
   link(from: string, to: string): Link {
     const row = getOrInsert(this.links, from, () => new Map<string, Link>());
     return getOrInsert(row, to, () => new Link(this.simulation, from, to, this.defaults(from, to)));

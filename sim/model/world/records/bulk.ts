@@ -1,6 +1,7 @@
 /**
- * Records that stand for many messages: those of a fast-forwarded period, and a queue's starting backlog. `message` is
- * the first of `messages` messages of one publisher, whose sequence numbers are `stride` apart, or else consecutive.
+ * Records that stand for many messages: those of a fast-forwarded period or a requeue loop, and a queue's starting
+ * backlog. `message` is the first of `messages` messages of one publisher, whose sequence numbers are `stride` apart,
+ * or else consecutive.
  */
 import { record } from './record.ts';
 
@@ -24,3 +25,5 @@ export const bulkDrained = record('bulk_drained', 'message messages stride queue
 export const bulkRefilling = record('bulk_refilling', 'queue messages');
 /** Like `followed`, but only announced. The outputs are consecutive, and their causes `stride` apart in `queue`. */
 export const bulkFollowed = record('bulk_followed', 'workload message cause messages stride queue');
+/** A consumer has received one message `rounds` more times, and has rejected and requeued it each time. */
+export const bulkRedelivered = record('bulk_redelivered', 'workload message queue rounds');

@@ -50,6 +50,7 @@ const fieldTypes = {
   ready: 'int',
   receivers: 'int',
   retriesLeft: 'int',
+  rounds: 'int',
   rule: 'int',
   stride: 'int',
   term: 'int',

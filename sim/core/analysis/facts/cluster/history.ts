@@ -8,6 +8,7 @@
  */
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import { requestAbandoned } from '../../../../model/world/records/applications.ts';
+import { bulkRedelivered } from '../../../../model/world/records/bulk.ts';
 import type { HeardRecord } from '../../../../model/world/records/record.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import type { LinkSaturation } from '../../../../model/world/records/link-saturation.ts';
@@ -62,6 +63,8 @@ const INTERNAL_ERROR = 541;
 export class History extends FactLog {
   readonly nodes: NodeHistories;
   readonly queues: QueueHistories;
+  /** The redeliveries of requeue loops that were computed in bulk. */
+  computedRedeliveries = 0;
   readonly clients: ClientHistories;
   readonly links: LinkHistories;
   readonly pods: PodHistories;
@@ -128,6 +131,7 @@ export class History extends FactLog {
       if (this.givenUp.length >= GIVEN_UP_MAX) this.givenUp.shift();
       this.givenUp.push(this.add('given_up', timeUs, node, because, rule));
     });
+    journal.on(bulkRedelivered, ({ rounds }) => void (this.computedRedeliveries += rounds));
     journal.on(records.deadLetterCycle, ({ timeUs, queue, from, kept }) => {
       const names = { queue: journal.text(queue), keptIn: kept ? journal.text(from) : null };
       const known = this.letterCircles.find(

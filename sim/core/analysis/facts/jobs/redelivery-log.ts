@@ -22,10 +22,10 @@ export class RedeliveryLog {
     this.countsBefore = new StateTable(pool);
   }
 
-  add(sequence: number, mark: number): void {
+  add(sequence: number, mark: number, times = 1): void {
     const previous = this.lastEntries.get(sequence);
     const before = this.counts.get(sequence);
-    this.counts.set(sequence, before + 1);
+    this.counts.set(sequence, before + times);
     if (this.marks.get(previous) === mark) return;
 
     const isShared =

@@ -127,3 +127,21 @@ export function joinDeliveries(a: JobDeliveries, b: JobDeliveries): JobDeliverie
         .toSorted((x, y) => x.mark.timeUs - y.mark.timeUs) ?? a.lastRedeliveries,
   };
 }
+
+/** Notes the computed rounds of a requeue loop. Simulated rounds have come before them. */
+export function noteRounds(
+  jobs: JobAccounts,
+  copies: CopyAccount,
+  { repetitions }: JobBook,
+  { timeUs, sequence, rounds }: MessageMoment & { readonly rounds: number },
+): void {
+  const mark = jobs.addMark(
+    'repeated',
+    copies.queue.nameId,
+    timeUs,
+    null,
+    copies.handOutDecisions.get(sequence),
+  );
+  repetitions!.redeliveries.add(sequence, mark, rounds);
+  repetitions!.furtherDeliveries.add(sequence, rounds);
+}

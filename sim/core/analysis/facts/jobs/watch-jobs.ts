@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as applications from '../../../../model/world/records/applications.ts';
-import { bulkDelivered, bulkPublished } from '../../../../model/world/records/bulk.ts';
+import { bulkDelivered, bulkPublished, bulkRedelivered } from '../../../../model/world/records/bulk.ts';
 import { consumerStarted, deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import { linkRouted } from '../../../../model/world/records/links.ts';
 import * as messages from '../../../../model/world/records/messages.ts';
@@ -29,7 +29,7 @@ import type { ProcessedSeries } from './processed-series.ts';
 import { ProcessingOrder } from './processing-order.ts';
 import type { Roles } from './roles.ts';
 import { proxySession } from '../../../../model/world/records/proxies.ts';
-import { noteDelivery, noteRepeatedSuccess } from './repetitions.ts';
+import { noteDelivery, noteRepeatedSuccess, noteRounds } from './repetitions.ts';
 import { splitSeries, watchComputedOutputs } from './watch-computed-outputs.ts';
 import { watchHolders } from './watch-holders.ts';
 
@@ -151,6 +151,11 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     const word = book.flags.get(sequence);
     if (role.reportsWork) book.flags.set(sequence, take(word));
     else succeed(book, record, word);
+  });
+
+  journal.on(bulkRedelivered, (record) => {
+    const copies = findCopies(jobs, record);
+    noteRounds(jobs, copies, jobs.getBook(copies, record.workload), record);
   });
 
   journal.on(bulkDelivered, (record) => {

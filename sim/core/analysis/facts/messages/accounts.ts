@@ -261,6 +261,11 @@ export class CopyAccount {
     else this.furtherDeliveries.add(sequence, 1);
   }
 
+  /** For a copy with more deliveries than its flags can count. */
+  addFurtherDeliveries(sequence: number, deliveries: number): void {
+    this.furtherDeliveries.add(sequence, deliveries);
+  }
+
   removeDelivery(sequence: number, word: number): void {
     const further = this.furtherDeliveries.get(sequence);
     if (further === 0) this.flags.set(sequence, word - 1);

@@ -1,5 +1,6 @@
 /** Accounts of deliveries to consumers and to the drain: repeats, acknowledgements, order. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
+import { bulkRedelivered } from '../../../../model/world/records/bulk.ts';
 import { phase } from '../../../../model/world/records/cluster.ts';
 import {
   acked,
@@ -31,7 +32,7 @@ export type LateListener = (timeUs: number, copies: CopyAccount, sequence: numbe
 
 /** Receives redeliveries, and the second delivery of each copy. */
 interface RedeliveryListener {
-  redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number): void;
+  redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number, times?: number): void;
   deliveredTwice(timeUs: number, client: number, copies: CopyAccount, sequence: number): void;
 }
 
@@ -64,6 +65,10 @@ export function watchDeliveries(
   journal.on(delivered, ({ timeUs, workload, publisher, sequence, queue, redelivered }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'delivered');
     deliveries.deliver(timeUs, workload, copies, sequence, redelivered);
+  });
+  journal.on(bulkRedelivered, ({ timeUs, workload, publisher, sequence, queue, rounds }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'bulk_redelivered');
+    deliveries.redeliverInBulk(timeUs, workload, copies, sequence, rounds);
   });
   journal.on(settledUnprocessed, ({ reason }) => {
     deliveries.acksFailure = ['republished', 'gave_up'].includes(journal.text(reason));
@@ -144,6 +149,22 @@ class Deliveries {
     const isPutBack = (word & CopyFlag.finished) === 0;
     if (!isPutBack && (word & CopyFlag.requeued) !== 0) copies.returnDecisions.set(sequence, 0);
     copies.flags.set(sequence, (isPutBack ? word : word & ~CopyFlag.requeued) + 1);
+  }
+
+  /** Counts the computed rounds of a requeue loop. The simulated rounds before them have set the copy's flags. */
+  redeliverInBulk(
+    timeUs: number,
+    client: number,
+    copies: CopyAccount,
+    sequence: number,
+    rounds: number,
+  ): void {
+    this.count(client, copies, 'delivered', rounds);
+    this.count(client, copies, 'redelivered', rounds);
+    if ((copies.flags.get(sequence) & CopyFlag.acked) !== 0)
+      this.count(client, copies, 'delivered_after_ack', rounds);
+    copies.addFurtherDeliveries(sequence, rounds);
+    this.listeners.series.redelivered(timeUs, client, copies, sequence, rounds);
   }
 
   /** Counts a delivery from a stream. Deliveries to other consumers do not make it a repeat. */

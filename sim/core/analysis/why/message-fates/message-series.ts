@@ -108,12 +108,12 @@ export class MessageSeries {
     journal.on(delayEnded, discard);
   }
 
-  redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number): void {
+  redelivered(timeUs: number, client: number, copies: CopyAccount, sequence: number, times = 1): void {
     const { publisher, queue } = copies;
     const decision = copies.handOutDecisions.get(sequence);
     const copy = copies.flags.get(sequence);
     const key = `${client} ${decision} ${copy & CopyFlag.recovered} ${publisher.number} ${queue.name}`;
-    this.bins.redelivered.add(timeUs, key, 1, () => {
+    this.bins.redelivered.add(timeUs, key, times, () => {
       const again = this.accounts.decisions.at(decision);
       return {
         queue: queue.name,

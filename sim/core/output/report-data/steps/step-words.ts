@@ -11,7 +11,7 @@ import {
   outputUnsent,
   republished,
 } from '../../../../model/world/records/applications.ts';
-import { bulkPublished, bulkStored } from '../../../../model/world/records/bulk.ts';
+import { bulkPublished, bulkStored, bulkRedelivered } from '../../../../model/world/records/bulk.ts';
 import { deadLetterCycle } from '../../../../model/world/records/cluster.ts';
 import * as delays from '../../../../model/world/records/delays.ts';
 import { forwarded } from '../../../../model/world/records/links.ts';
@@ -187,6 +187,7 @@ const steps: readonly StepWording[] = [
     toLeader,
     'BRK-31',
   ],
+  [bulkRedelivered, CLIENT, 'receives and requeues it many more times, which are computed in bulk'],
   [records.worked, CLIENT, 'finishes processing it'],
   [handlerFailed, CLIENT, 'fails to process it'],
   [outputUnsent, CLIENT, 'cannot publish its output, because the channel is gone'],

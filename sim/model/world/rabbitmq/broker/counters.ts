@@ -221,6 +221,14 @@ export class ChannelCounters {
     }
   }
 
+  redeliveredInBulk(queue: string, rounds: number): void {
+    const type = this.types.get(queue);
+    for (const counts of type === undefined ? [] : this.getCounts(type, queue)) {
+      counts.deliveredManual += rounds;
+      counts.redelivered += rounds;
+    }
+  }
+
   acknowledged(queue: string, messages: number): void {
     const type = this.types.get(queue);
     if (type !== undefined) for (const counts of this.getCounts(type, queue)) counts.acknowledged += messages;

@@ -59,6 +59,8 @@ export class BasicAck {
 /** A negative acknowledgement, in the same two directions as `basic.ack`. The server's `requeue` has no meaning. */
 export class BasicNack {
   readonly type: 'basic.nack';
+  /** The redeliveries of the message that were computed in bulk. Used for metrics only. */
+  declare readonly computedRounds?: number;
 
   constructor(
     readonly channel: number,

@@ -193,6 +193,8 @@ export interface BasicGetOk extends MethodBase<'basic.get-ok'> {
 interface BasicReject extends MethodBase<'basic.reject'> {
   readonly deliveryTag: number;
   readonly requeue: boolean;
+  /** The redeliveries of the message that were computed in bulk. Used for metrics only. */
+  readonly computedRounds?: number;
 }
 /** Returns a mandatory message that was routed to no queue (BRK-9). The return comes before the confirm. */
 export interface BasicReturn extends MethodBase<'basic.return'> {

@@ -185,9 +185,15 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
           method.requeue ? 'release' : 'pass_over',
           method.deliveryTag,
           method.multiple,
+          method.computedRounds,
         );
       case 'basic.reject':
-        return this.delivering.settle(method.requeue ? 'requeue' : 'discard', method.deliveryTag, false);
+        return this.delivering.settle(
+          method.requeue ? 'requeue' : 'discard',
+          method.deliveryTag,
+          false,
+          method.computedRounds,
+        );
       case 'basic.recover':
         return this.delivering.recover();
       case 'basic.qos':

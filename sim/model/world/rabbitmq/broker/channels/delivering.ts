@@ -78,7 +78,7 @@ export class Delivering {
   }
 
   /** Settles one delivery, or all deliveries up to the tag. An unknown tag closes the channel (BRK-31). */
-  settle(operation: SettleOperation, tag: number, multiple: boolean): void {
+  settle(operation: SettleOperation, tag: number, multiple: boolean, computedRounds = 0): void {
     if (operation === 'requeue' || operation === 'release') this.channel.node.context.vm.markRule(BRK_32);
     const { transaction } = this.channel.publishing;
     if (!multiple) {
@@ -88,6 +88,7 @@ export class Delivering {
       else {
         const { queue, queuePid, consumerTag, messageId } = unacked.delivery;
         if (operation === 'complete') this.channel.counters?.acknowledged(queue, 1);
+        if (computedRounds > 0) this.channel.counters?.redeliveredInBulk(queue, computedRounds);
         const settler = this.channel.findSettler(unacked.client, queue);
         settler.settle(operation, queue, queuePid, consumerTag, [messageId]);
         this.channel.limit.settled(unacked.isGet ? 0 : 1);
