@@ -255,5 +255,6 @@ export const WITNESSES = {
   delay_node_away: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
   late_by_delay: 'test/core/analysis/why/message-fates/witnesses/delayed-messages.yaml',
   link_joined_routes: 'scenarios/hazards/HAZ-100-two-routes-lead-to-one-queue.yaml',
+  unwritten_at_exit: 'test/core/analysis/why/message-fates/witnesses/unwritten-at-exit.yaml',
   dropped_mirror_promoted: 'scenarios/hazards/HAZ-88-dropped-mirror-is-promoted.yaml',
 };

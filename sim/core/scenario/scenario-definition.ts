@@ -598,6 +598,8 @@ interface DefinedWorkloadsPublish {
   readonly rate?: string;
   /** the number of messages to publish; at least one of `rate` and `messages` is required */
   readonly messages?: number | string;
+  /** ends the process after the last of its `messages`, as a script does. It waits for its confirms or its commit, if it uses any, but does not close its connection (default: false) */
+  readonly exit?: boolean;
   /** whether to use publisher confirms (default: false) */
   readonly confirms?: boolean;
   /** whether messages are published as persistent (default: true) */

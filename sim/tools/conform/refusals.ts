@@ -53,6 +53,8 @@ export function refuseUndoable(scenario: Scenario): void {
       refuse(line, `workload "${name}": handler, retry, error_queue and ack: early are not supported`);
     if (isPublisher(workload) && workload.countdownUs !== undefined)
       refuse(line, `workload "${name}": countdown is not supported`);
+    if (isPublisher(workload) && workload.exit !== undefined)
+      refuse(line, `workload "${name}": exit is not supported`);
   }
   for (const row of listWrittenRows(scenario.chaos)) {
     const { action, when, line } = row;

@@ -1,11 +1,12 @@
 /** Builds a publisher, and checks the rules between its fields. */
-import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
+import { MESSAGE_HANDLING, UNWRITTEN_AT_EXIT } from '../../../model/catalog/clients/message-handling.ts';
 import { planDelayQueue } from '../../../model/world/clients/retries.ts';
 import type { ClientTopology, PublishOptions } from '../../../model/world/clients/workload-options.ts';
 import type { Workload } from '../workload-model.ts';
 import type { PublisherParts } from '../frameworks/framework.ts';
 import { configureFramework } from '../frameworks/frameworks.ts';
 import type { WrittenWorkload } from '../schema/scenario.ts';
+import type { Checker } from '../checks/checker.ts';
 import { checkSettings } from './frameworks.ts';
 import type { WrittenPublisher } from '../protocols/translation.ts';
 import { type WorkloadPlace, knownIn } from './workload-place.ts';
@@ -51,6 +52,7 @@ export function buildPublisher(
       'a buffer in memory requires rate',
       'without it, messages wait until they can be sent',
     );
+  if (given.exit) checkExit(at, given, confirms || transaction !== undefined);
   const queueDeclaration = buildTargetDeclaration(at, given);
   return {
     kind: 'publish',
@@ -71,6 +73,7 @@ export function buildPublisher(
     ...planRepublishing(given, confirms, parts),
     maxInFlight: given.max_in_flight ?? ofConfirming.maxInFlight ?? null,
     ...(watchdog !== undefined && { watchdogUs: watchdog }),
+    ...(given.exit && { exit: { losesLastTurn: UNWRITTEN_AT_EXIT[given.client] === 'last_turn' } }),
     ...(given.trace && { trace: true as const }),
     ...(transaction !== undefined && { transaction }),
     ...(queueDeclaration && { queueDeclaration }),
@@ -83,6 +86,23 @@ export function buildPublisher(
     ...(parts.closesWhenIdle && { closesWhenIdle: true }),
     ...planCountdown(given, parts, exchange, topology),
   };
+}
+
+/** `awaitsAnswers` is true if the publisher has nothing left to lose when it exits. */
+function checkExit(
+  at: Checker,
+  { messages, stop, protocol, client }: WrittenPublisher,
+  awaitsAnswers: boolean,
+): void {
+  const { key } = at.in('exit');
+  if (messages === undefined) key.problem('this requires messages');
+  if (stop !== undefined) key.problem('a publisher cannot have both exit and stop', 'remove one of them');
+  if (protocol !== undefined) key.unmodelled('exit is only modelled for AMQP 0-9-1');
+  else if (!awaitsAnswers && UNWRITTEN_AT_EXIT[client] === undefined)
+    key.unmodelled(
+      `what ${client} leaves unwritten when it exits without confirms is not modelled`,
+      'use confirms: true, or client: amqplib, bunny or pika',
+    );
 }
 
 /**

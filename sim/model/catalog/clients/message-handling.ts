@@ -29,6 +29,17 @@ export type HandlingClient =
   | 'stompit'
   | 'rhea';
 
+/**
+ * What a library has not written to its socket if its process exits right after a publish (CLI-35). `last_turn`: all
+ * that the application published since it last yielded to its event loop. Other libraries have not been recorded.
+ */
+export const UNWRITTEN_AT_EXIT: Readonly<Partial<Record<HandlingClient, 'nothing' | 'last_turn'>>> = {
+  default: 'last_turn',
+  amqplib: 'last_turn',
+  pika: 'nothing',
+  bunny: 'nothing',
+};
+
 function recorded<const Answer extends object>(answer: Answer, situation: string) {
   return { ...answer, basis: 'recorded', situation } as const;
 }

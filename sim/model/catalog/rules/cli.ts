@@ -99,4 +99,7 @@ CLI-33 The aio-pika client
 CLI-34 py-amqp gives up on unacknowledged data
   On Linux, py-amqp sets TCP_USER_TIMEOUT to 1 s. So Celery loses its connection a little over a second after a write that gets no TCP acknowledgement, even without heartbeats. A frozen node still acknowledges. Not modelled: its TCP keepalive, the timeout's effect on a full socket, and that Kombu then tries the same address again for up to 4 s.
   py-amqp 5.1 transport.DEFAULT_SOCKET_SETTINGS | observed
+CLI-35 A script that exits without confirms can lose its last publishes
+  amqplib writes only after the application has yielded to the event loop, so "process.exit" drops everything since. pika and Bunny write each publish before they return, and lose only what the broker has not yet routed when the socket closes (BRK-37). Not modelled: what amqplib still holds because its socket is full, and the reset that unread data causes.
+  amqplib 2.4, pika 1.2 and Bunny 2.19, against RabbitMQ 4.2.5 | observed
 `;

@@ -14,6 +14,7 @@ import { BasicMessage, type BasicProperties } from '../rabbitmq/broker/amqp/basi
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { EventHandle } from '../../kernel/simulation.ts';
 import { APPLICATION_BUFFER_BYTES } from '../network/socket-buffer.ts';
+import { clientExited } from '../records/applications.ts';
 import * as records from '../records/messages.ts';
 import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
@@ -36,13 +37,16 @@ import { recordNack } from './record-nack.ts';
 const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
 
-const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_32 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_32, CLI_35 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
  * the publisher would repeat the message as fast as the network allows.
  */
 const REFUSED_PAUSE_US = 1_000_000;
+
+/** The time from a script's last statement until its sockets close. Ruby took 11 to 18 ms, and Python 24 to 70 ms. */
+const EXIT_US = 10_000;
 
 export class Publisher extends Client {
   readonly turns: Turns;
@@ -89,6 +93,8 @@ export class Publisher extends Client {
   /** Until then, the application still waits for a confirm of its lost channel. */
   private blockedUntilUs = 0;
   private uncommitted: number[] = [];
+  /** The messages that the library will not have written when the process exits. */
+  private readonly unwritten: number[] = [];
   /** The method that ends the transaction and has not been answered yet. */
   private ending: 'tx.commit' | 'tx.rollback' | null = null;
 
@@ -249,6 +255,40 @@ export class Publisher extends Client {
       this.takeTurn();
       this.endTransactionIfDue();
     }
+    if (this.spec.exit !== undefined) this.exitIfDone();
+  }
+
+  /** Ends the process once it has published every message and awaits no answer. It does not close its connection. */
+  private exitIfDone(): void {
+    if (!this.isWorking || this.sequence === 0 || this.turns.areUnderWay) return;
+    if (this.messagesHeld + this.retrying.messages > 0 || this.ending !== null) return;
+    this.isTerminating = true;
+    this.markRule(CLI_35);
+    this.after(EXIT_US, () => {
+      if (!this.isLive || !this.isTerminating) return;
+      const { journal, nameId, nodeId } = this;
+      const reason = 'it has published its last message';
+      const because = journal.record(clientExited, {
+        workload: this.workloadId,
+        client: nameId,
+        reason,
+        because: 0,
+      });
+      for (const sequence of this.unwritten.splice(0)) {
+        const message = { publisher: nameId, sequence };
+        journal.record(records.publishDropped, { message, node: nodeId, rule: CLI_35, because });
+      }
+      this.connection?.abort(because);
+      this.close();
+    });
+  }
+
+  /** True if the process exits before its library writes this message (CLI-35). */
+  private staysUnwritten(sequence: number): boolean {
+    const { exit, confirms, transaction, ratePerSecond, messages, queueDeclaration } = this.spec;
+    if (exit?.losesLastTurn !== true || confirms || transaction !== undefined) return false;
+    const yieldsBetweenPublishes = ratePerSecond !== null || queueDeclaration !== undefined;
+    return !yieldsBetweenPublishes || sequence === messages;
   }
 
   roomMade(): void {
@@ -393,7 +433,8 @@ export class Publisher extends Client {
       if (spec.watchdogUs !== undefined) this.watch(spec.watchdogUs, () => this.window.oldestUs());
     }
     if (spec.transaction !== undefined) this.uncommitted.push(sequence);
-    this.connection!.send(method);
+    if (spec.exit !== undefined && this.staysUnwritten(sequence)) this.unwritten.push(sequence);
+    else this.connection!.send(method);
   }
 
   protected publishAgain(sequence: number, because: number, isNacked = false): void {
@@ -484,13 +525,13 @@ export class Publisher extends Client {
     switch (method.type) {
       case 'basic.ack':
         this.window.settle(method.deliveryTag, method.multiple, this.onConfirmed);
-        if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
+        this.goOn();
         return;
       case 'basic.nack':
         this.nack = method;
         this.window.settle(method.deliveryTag, method.multiple, this.onNacked, this.onNackedLate);
         if (this.refused.length > 0) this.retryRefusedLater();
-        if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
+        this.goOn();
         return;
       case 'basic.return': {
         this.journal.record(records.returned, {
@@ -511,6 +552,12 @@ export class Publisher extends Client {
         return this.pump();
       default:
     }
+  }
+
+  /** Called when a publish no longer awaits its answer. */
+  private goOn(): void {
+    if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
+    else if (this.spec.exit !== undefined) this.exitIfDone();
   }
 
   private readonly onConfirmed = (sequence: number): void => {
@@ -571,7 +618,7 @@ export class Publisher extends Client {
         this.publishAgain(sequence, because);
       }
       if (this.timeoutEvent === 0) this.watchTimeouts(timeoutUs);
-      if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
+      this.goOn();
     });
   }
 
@@ -622,6 +669,7 @@ export class Publisher extends Client {
 
   protected override channelLost(): void {
     const { simulation, spec } = this;
+
     this.hadBegun = this.begun;
     this.hasLostChannel = true;
     this.begun = false;

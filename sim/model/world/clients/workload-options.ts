@@ -54,6 +54,11 @@ export interface PublishOptions {
   readonly closesWhenIdle?: true;
   /** The time after its publish until which a consumer holds a message. Absent: none. */
   readonly countdownUs?: number;
+  /**
+   * Present if the process exits after its last message. With `losesLastTurn`, its library has not written what the
+   * application has published since it last waited (CLI-35).
+   */
+  readonly exit?: { readonly losesLastTurn: boolean };
 }
 
 /** The objects that a framework declares for an application. */

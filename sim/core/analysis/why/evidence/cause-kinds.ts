@@ -111,6 +111,7 @@ export type FateCauseKind =
   | 'never_reached_home'
   | 'never_reached_replicas'
   | 'unread'
+  | 'unwritten_at_exit'
   | 'reply_to_nobody'
   | 'routed_nowhere_by_link'
   | 'too_large_for_link'

@@ -39,10 +39,16 @@ const whenUnreachable = (message: LostCase): DecisionMoment => {
 };
 
 /**
- * Rows for direct replies, which no queue keeps for the client that asked, and for messages that a shovel or federation
- * link had taken from one queue, and that were not, or not safely, in another.
+ * Rows for messages that never left their publisher, for direct replies, which no queue keeps for the client that asked,
+ * and for messages that a shovel or federation link had taken from one queue, and that were not safely in another.
  */
 export const beforeQueues: LossCauseRows = [
+  {
+    kind: 'unwritten_at_exit',
+    identity: [],
+    when: all(endedAs('publish_dropped'), cites('CLI-35')),
+    hazard: 'HAZ-21',
+  },
   {
     kind: 'reply_to_nobody',
     identity: [],

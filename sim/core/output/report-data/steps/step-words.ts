@@ -141,6 +141,7 @@ const LOSSES: Readonly<Record<records.CopyLoss, string>> = {
 /** Why a publish was dropped, by the rule of its record. The step cites the rule in any case. */
 const DROPS: Readonly<Record<string, string>> = {
   'BRK-37': 'drops it when the connection closes',
+  'CLI-35': 'never gets it: its publisher exits before writing it',
   'QQ-15': 'refuses it: the queue is full',
 };
 

@@ -72,6 +72,12 @@ export const publish = z.strictObject({
       .optional()
       .describe('the number of messages to publish; at least one of `rate` and `messages` is required'),
   ),
+  exit: fact(
+    flag(
+      false,
+      'ends the process after the last of its `messages`, as a script does. It waits for its confirms or its commit, if it uses any, but does not close its connection',
+    ),
+  ),
   confirms: setting(optionalFlag(false, 'whether to use publisher confirms'), {
     ...IN_CLIENT_CODE,
     values: [true],
