@@ -125,7 +125,8 @@ export class JobTracer {
       case 'stalled':
         return (
           holdUps.findHoldUp(consumers, queue, 'relief', this.endUs - 1, this.endUs) ??
-          this.findUnacknowledged(group)
+          this.findUnacknowledged(group) ??
+          this.findLinkHoldUp(queue)
         );
       case 'nacked':
         return records.endWith(
@@ -239,6 +240,12 @@ export class JobTracer {
 
   private findWorkloads(names: readonly string[]): readonly Workload[] {
     return this.workloads.filter(({ name }) => names.includes(name));
+  }
+
+  /** Consumers behind a shovel or federation link get nothing while that link is down. */
+  private findLinkHoldUp(queue: string): Explanation | null {
+    if (this.history.queue(queue).link === null) return null;
+    return this.holdUps.findHoldUp([], queue, 'relief', this.endUs - 1, this.endUs);
   }
 
   /** Without a prefetch limit, a consumer that never acknowledges does not wait for anything. */
