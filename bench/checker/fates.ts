@@ -59,6 +59,7 @@ export const fatesOf = perRecording((recording): Fates => {
     const fates = message.copies.map(decideCopyFate);
     const safe = (['received', 'waiting', 'dropped'] as const).find((fate) => fates.includes(fate));
     if (safe !== undefined) return safe;
+    if (message.delay?.heldFor.length) return message.delay.isStranded ? 'unreachable' : 'waiting';
     if (message.returns > 0) return 'returned';
     if (message.isRolledBack) return 'rolled_back';
     if (message.confirmedUs === null && message.isNacked) return 'nacked';

@@ -32,6 +32,8 @@ interface Outcome {
 
 /** A message that is still in its connection was refused if an alarm keeps it there. */
 const UNROUTED_STATES: Partial<Record<Fate, readonly JobState[]>> = {
+  waiting: ['waiting'],
+  unreachable: ['waiting'],
   returned: ['refused'],
   blocked: ['refused', 'gone'],
   unread: ['refused', 'gone'],

@@ -7,11 +7,13 @@ import type { Journal } from '../../sim/model/kernel/journal.ts';
 import { type RenderedRecord, renderRecord } from '../../sim/model/kernel/journal-text.ts';
 import * as bulk from '../../sim/model/world/records/bulk.ts';
 import { queueDepth } from '../../sim/model/world/records/cluster.ts';
+import { delayBegan, delayPending, delayStranded } from '../../sim/model/world/records/delays.ts';
 import { forwarded, linkRouted } from '../../sim/model/world/records/links.ts';
 import * as records from '../../sim/model/world/records/messages.ts';
 import type { Scenario, Workload } from '../../sim/core/scenario/model.ts';
 import { getWorkloadClients } from '../../sim/core/scenario/workload-clients.ts';
 import type { RunWithHistory } from '../../sim/core/engine/scenario-run.ts';
+import type { HeardRecord } from '../../sim/model/world/records/record.ts';
 import { createAttempts, listenToAttempts } from './attempts.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 
@@ -33,6 +35,8 @@ export interface TrackedMessage {
   unroutable: { readonly queue: string; readonly timeUs: number } | null;
   /** The time at which a broker discarded the last attempt with its connection. */
   discardedUs: number | null;
+  /** Set if the delayed message plugin took it. `heldFor` are its queues if the plugin still has it at the end. */
+  delay: { readonly dueUs: number; readonly heldFor: string[]; isStranded: boolean } | null;
   /** The nodes and proxies to which it was sent, and the nodes that routed or discarded it. */
   readonly passed: Set<string>;
   readonly copies: TrackedCopy[];
@@ -170,6 +174,7 @@ export class RunRecording {
     listenToAttempts(journal, { getMessage, getCopy }, this.attempts);
     listenToBulk(journal, { publish, deliver, getMessage, getCopy });
     listenToPublishes(journal, getMessage);
+    listenToDelays(journal, getMessage);
     listenToReplicas(journal, getCopy);
     listenToConsumers(journal, getCopy);
     journal.on(records.publishSkipped, ({ timeUs, durationUs }) =>
@@ -277,6 +282,18 @@ function listenToBulk(
       finish(copy, timeUs);
     }
   });
+}
+
+function listenToDelays(journal: Journal, getMessage: (id: MessageId) => TrackedMessage): void {
+  journal.on(delayBegan, (record) => {
+    getMessage(record).delay = { dueUs: record.timeUs + record.delayUs, heldFor: [], isStranded: false };
+  });
+  for (const type of [delayPending, delayStranded])
+    journal.on<HeardRecord<'message queue'>>(type, (record) => {
+      const delay = getMessage(record).delay!;
+      delay.heldFor.push(journal.text(record.queue));
+      delay.isStranded = type === delayStranded;
+    });
 }
 
 function listenToPublishes(journal: Journal, getMessage: (id: MessageId) => TrackedMessage): void {
@@ -405,6 +422,7 @@ function newMessage(client: string, sequence: number, publishedUs: number): Trac
     isRolledBack: false,
     unroutable: null,
     discardedUs: null,
+    delay: null,
     passed: new Set(),
     copies: [],
   };

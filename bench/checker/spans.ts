@@ -365,6 +365,9 @@ function lastGap(
         : copy.deliveries.length === 0 && ['waiting', 'unreachable'].includes(judgeCopy(copy)),
     )
     .map(({ storedUs }) => storedUs!);
+  // A delayed message on a node that is down is awaited from the time at which it is due.
+  for (const { delay } of recording.messages)
+    if (delay?.isStranded && delay.heldFor.includes(queue)) waiting.push(delay.dueUs);
   // A consumer of several queues is not starved if one of them is merely no longer routed to.
   const servedUs = recording.deliveries.findLast(({ client }) => present.includes(client))?.timeUs ?? 0;
   // A returned message is its publisher's again.
