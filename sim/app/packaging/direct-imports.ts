@@ -1,12 +1,12 @@
 /**
- * Bundlers load all that a module of sim/core/public or a stage of the analysis exports, although a file imports a few
- * names. The page of `serve` would be seven times as large, and commands would start later. So the build skips them.
+ * Bundlers load all that a module of sim/core/public, a stage of the analysis or the output exports, although a file
+ * imports a few names. Pages would be seven times as large, and commands would start later. So the build skips them.
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 const NAMED = /^(import|export) \{([^}]*)\} from ['"](.+)['"];$/gm;
-const ONLY_EXPORTS = /[/\\]core[/\\](?:public[/\\][\w-]+|analysis[/\\]\w+[/\\]index)\.[jt]s$/;
+const ONLY_EXPORTS = /[/\\]core[/\\](?:public[/\\][\w-]+|(?:analysis[/\\]\w+|output)[/\\]index)\.[jt]s$/;
 
 /** Rewrites the imports of such modules in `source`, the text of `file`, to name the files that declare them. */
 export function makeImportsDirect(source: string, file: string): string {
