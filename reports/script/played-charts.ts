@@ -31,7 +31,7 @@ export class PlayedCharts {
   private readonly panel: MomentPanel;
   private data: ChartData | null = null;
   private stack: ChartStack | null = null;
-  /** Null: the whole run. */
+  /** The range as it was chosen, although a shorter run cannot show it. Null: the whole run. */
   private zoom: TimeRange | null = null;
 
   /** `hint` is displayed while the pointer is elsewhere. */
@@ -54,11 +54,11 @@ export class PlayedCharts {
         panel.point(us);
         actions.point(us);
       },
-      drawn: (scene) => {
-        this.zoom = stack.isZoomed ? { fromUs: scene.fromUs, toUs: scene.endUs } : null;
-        actions.redrawn(this.describeAxis(scene));
+      drawn: (scene) => actions.redrawn(this.describeAxis(scene)),
+      zoomed: (zoom) => {
+        this.zoom = zoom;
+        actions.zoomed();
       },
-      zoomed: actions.zoomed,
     });
     this.stack = stack;
     stack.showZoom(this.zoom);

@@ -1,8 +1,8 @@
 /** The style sheets of the playground, beside that of reports. */
 const CONTROLS = `
 .lab .bar{display:flex;flex-wrap:wrap;gap:.4rem .8rem;align-items:center;padding:12px 0 8px;border-bottom:1px solid var(--hairline);font-size:.86rem}
-.lab .bar label{display:flex;gap:.4em;align-items:center}.lab .bar input[type=number]{width:5.5rem}.lab .bar select{max-width:20rem}
-.lab .bar [aria-haspopup]{font-weight:650;max-width:24rem}.lab .bar [aria-haspopup]::after{content:" ▾";color:var(--muted)}.lab .version{color:var(--muted);margin-right:auto}
+.lab .bar label{display:flex;gap:.4em;align-items:center;min-width:0}.lab .bar input[type=number]{width:5.5rem}.lab .bar select{min-width:0;max-width:20rem}
+.lab .bar [aria-haspopup]{font-weight:650;max-width:min(100%,24rem)}.lab .bar [aria-haspopup]::after{content:" ▾";color:var(--muted)}.lab .version{color:var(--muted);margin-right:auto}
 .picker{width:min(46rem,calc(100vw - 1.5rem));height:min(40rem,calc(100dvh - 3rem));padding:.9rem 1rem;color:var(--ink);background:var(--surface);border:1px solid var(--muted);border-radius:8px;overflow:hidden}.picker[open]{display:flex;flex-direction:column}.picker::backdrop{background:#0006}
 .picker .search{display:flex;gap:.6rem}.picker input{flex:1;padding:.4rem .7rem}.picker .cut{margin:.4rem 0}.picker [role=group]{overflow-y:auto;min-height:0}
 .picker [role=group] button{display:grid;grid-template-columns:minmax(0,1fr) auto;gap:0 .8rem;width:100%;text-align:left;border:0;border-top:1px solid var(--hairline);border-radius:0;padding:.35rem .4rem;line-height:1.35}.picker b{overflow-wrap:anywhere}.picker button span{grid-column:1/-1;color:var(--muted)}
