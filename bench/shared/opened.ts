@@ -21,6 +21,8 @@ export interface Opening {
   readonly javaScriptEnabled?: boolean;
   /** The part of the address after `#`. */
   readonly fragment?: string;
+  /** Runs before the page's own scripts, also after a reload. */
+  readonly initScript?: string;
 }
 
 export class Opener {
@@ -58,6 +60,7 @@ export class Opener {
     await page.addInitScript(
       `addEventListener('securitypolicyviolation', (e) => console.error('CSP ' + e.violatedDirective))`,
     );
+    if (opening.initScript !== undefined) await page.addInitScript(opening.initScript);
     await page.goto(fragment === '' ? url : `${url}#${fragment}`);
     return { page, complaints };
   }

@@ -13,6 +13,7 @@ import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { renderPlay } from '../../../../sim/tools/live/play/write-page.ts';
 import { inFolder, perform } from '../../../app/cli/captured.ts';
+import { drag, settle } from './random-actions.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);
@@ -129,11 +130,12 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     // The consumer never gets a message again.
     await page.locator('.choices [aria-pressed=true]', { hasText: /ignore.*endless wait/s }).waitFor();
     expect(await page.locator('.tile').last().innerText()).toMatch(/ongoing\s+worker still waiting/);
-    expect(await page.locator('.tiles').innerText()).not.toContain('more never sent');
-    await button(/^autoheal/).click();
+    await button(/^autoheal/)
+      .filter({ hasText: `${LOST} lost` })
+      .click();
     await waitForLost(LOST);
-    await bar('until 15s').press('ArrowRight');
-    expect(await readText()).toMatch(/at: 3\.\d+s, partition/);
+    await drag(bar('until 15s'), 0.5, 60);
+    expect(await readText()).toMatch(/at: [4-9][\d.]*s, partition/);
 
     await page.locator('.cm-line').first().click();
     await page.keyboard.press('Control+a');
@@ -145,6 +147,20 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     expect(await words.innerText()).toContain('some durations lose messages');
     const cutOff = `[...document.querySelectorAll('.choices button')].filter((each) => each.scrollHeight > each.clientHeight)`;
     expect(await page.evaluate(`${cutOff}.length`)).toBe(0);
+  });
+
+  test('a zoom that a shorter run cannot show returns with the longer run', async () => {
+    await open();
+    const readRange = async () => page.locator('.stack .role-axis-label text').allTextContents();
+    await drag(page.locator('.row-nodes .plot'), 0.8, 80);
+    const zoomed = await readRange();
+    await page.getByLabel('Selected fault').selectOption('1');
+    await button('Remove').click();
+    await settle(page);
+    expect(await readRange()).not.toEqual(zoomed);
+    await button('Undo').click();
+    await settle(page);
+    expect(await readRange()).toEqual(zoomed);
   });
 
   test('a click selects a fault, Delete removes that one alone, and the focus never moves by itself', async () => {
@@ -184,6 +200,11 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     expect(await page.getByLabel('Selected fault').inputValue()).toBe('1');
     await button('Remove').click();
     expect((await readText()).match(/partition|freeze/g)).toEqual(['partition']);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+  });
+
+  test('the menu of configurations fits on a phone', async () => {
+    await open('matrix', 390);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
   });
 

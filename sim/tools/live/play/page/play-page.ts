@@ -151,6 +151,7 @@ export class PlayPage {
   /** Shows the outcome that came with the page, or else runs the experiment. */
   begin(first: { readonly ran: RunAnswer; readonly details: DetailsAnswer } | null): void {
     this.controls.show();
+    this.markBusy(true);
     if (first === null) return void this.settle();
     this.isStale = false;
     const shown = { ran: first.ran, number: 0, experiment: toExperiment(this.store.state) };
@@ -283,6 +284,7 @@ export class PlayPage {
     this.untilChange.abort();
     this.untilChange = new AbortController();
     this.isStale = true;
+    this.markBusy(true);
     this.background.stop();
     this.engine.drop(this.isLong);
     this.settleLater();
@@ -317,7 +319,7 @@ export class PlayPage {
     }
     this.showProblems();
     const { shown } = this;
-    if (shown === null) return;
+    if (shown === null) return this.markBusy(false);
     // The details are drawn even if the text has an error by now: all parts then show the last experiment that could
     // be run.
     const details = await this.ask({ ask: 'details', number: shown.number, experiment: shown.experiment });
@@ -465,6 +467,12 @@ export class PlayPage {
     parts.rules.querySelector('details')!.open = isOpen;
     parts.version.textContent = `RabbitMQ ${details.rabbitmq}`;
     if (this.problems.length === 0) this.controls.settings.showPresent(ran.summary);
+    this.markBusy(false);
+  }
+
+  /** The metrics are drawn last, and belong to an older experiment until then. */
+  private markBusy(isBusy: boolean): void {
+    this.parts.metrics.setAttribute('aria-busy', String(isBusy));
   }
 
   private async save(): Promise<void> {
