@@ -8,8 +8,10 @@
  */
 import { SECOND_US } from '../../model/time.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
+import type { ProblemCause } from '../analysis/result/problems.ts';
 import type { RunResult } from '../analysis/result/result.ts';
-import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
+import { findMainCause } from '../analysis/verdict/index.ts';
 import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
@@ -149,8 +151,20 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     else if (known.length > 0) finding = { cause: 'unknown', lines };
   }
 
+  const isConfirmed = !reruns.isExhausted;
+
+  const otherCauses = new Map<ProblemCause, readonly number[]>();
+  for (const other of scorecardColumns.filter((each) => each !== column && isMeasured(result, each))) {
+    const cause = findMainCause(result.answer, other);
+    if (cause === undefined || cause.in_chain) continue;
+    const steps = new ColumnSteps(reruns, rows, result, other);
+    const corrected = yield* steps.correct(cause.faults.map(({ line }) => line));
+    otherCauses.set(cause, corrected.length > 0 ? corrected : yield* steps.findContributing());
+  }
+
   const confirmed = assignBlame(result, faults, needed, {
-    confirmed: !reruns.isExhausted,
+    confirmed: isConfirmed,
+    otherCauses,
     needsFault,
     finding,
     findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.answer.chain,

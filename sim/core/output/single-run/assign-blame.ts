@@ -1,5 +1,6 @@
 /** Corrects what a result blames on faults, by what reruns have shown. */
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
+import type { ProblemCause } from '../../analysis/result/problems.ts';
 import type { CauseSummary, RunResult, Stall } from '../../analysis/result/result.ts';
 import { formatWhy } from '../words/why-lines.ts';
 import { attribute } from './attribution.ts';
@@ -14,6 +15,8 @@ export interface RerunEvidence {
   /** What the headline's impact is due to, and the lines of the steps in question. Present in the same case. */
   readonly finding?: RerunFinding | undefined;
   readonly findChainWithout: (line: number) => Chain | undefined;
+  /** The lines of the steps that the main causes of other problems need. */
+  readonly otherCauses: ReadonlyMap<ProblemCause, readonly number[]>;
 }
 
 /** The result in which each claim names the lines that it `needed`. `faults` are the links of all steps. */
@@ -21,7 +24,7 @@ export function assignBlame(
   result: RunResult,
   faults: readonly ChainLink[],
   needed: ReadonlyMap<BlameClaim, readonly number[]>,
-  { confirmed, needsFault, finding, findChainWithout }: RerunEvidence,
+  { confirmed, needsFault, finding, findChainWithout, otherCauses }: RerunEvidence,
 ): RunResult {
   const blame = <Entry extends CauseSummary | Stall>(entry: Entry): Entry => {
     const lines = [...needed].find(([claim]) => claim.entry === entry)?.[1];
@@ -39,12 +42,31 @@ export function assignBlame(
     };
   const inQuestion = faults.filter(({ fault }) => finding?.lines.includes(fault!.line));
   const chain = cleared && finding ? attribute(cleared, finding.cause, inQuestion) : cleared;
+  const problems = answer.problems?.map((problem) => ({
+    ...problem,
+    causes: problem.causes.map((cause) => attributeCause(cause, otherCauses.get(cause), faults)),
+  }));
   return {
     ...result,
-    answer: chain === undefined ? answer : { ...answer, why: formatWhy(chain), chain },
+    answer: { ...answer, ...(problems && { problems }), ...(chain && { why: formatWhy(chain), chain }) },
     causes: result.causes.map(blame),
     standstills: result.standstills.map(blame),
   };
+}
+
+/** The cause with the steps of these lines.  */
+function attributeCause(
+  cause: ProblemCause,
+  lines: readonly number[] | undefined,
+  steps: readonly ChainLink[],
+): ProblemCause {
+  if (lines === undefined) return cause;
+  const kept = cause.faults.filter(({ line }) => lines.includes(line));
+  const added = lines
+    .filter((line) => kept.every((each) => each.line !== line))
+    .map((line) => steps.find(({ fault }) => fault!.line === line)!)
+    .map(({ fault, text }) => ({ ...fault!, text }));
+  return { ...cause, faults: [...kept, ...added].toSorted((a, b) => a.time - b.time) };
 }
 
 /** If the impact precedes all remaining faults, their first effect becomes the chain's impact instead. */
