@@ -16,7 +16,7 @@ export interface RerunEvidence {
   readonly finding?: RerunFinding | undefined;
   readonly findChainWithout: (line: number) => Chain | undefined;
   /** The lines of the steps that the main causes of other problems need. */
-  readonly otherCauses: ReadonlyMap<ProblemCause, readonly number[]>;
+  readonly otherCauses?: ReadonlyMap<ProblemCause, readonly number[]>;
 }
 
 /** The result in which each claim names the lines that it `needed`. `faults` are the links of all steps. */
@@ -44,7 +44,7 @@ export function assignBlame(
   const chain = cleared && finding ? attribute(cleared, finding.cause, inQuestion) : cleared;
   const problems = answer.problems?.map((problem) => ({
     ...problem,
-    causes: problem.causes.map((cause) => attributeCause(cause, otherCauses.get(cause), faults)),
+    causes: problem.causes.map((cause) => attributeCause(cause, otherCauses?.get(cause), faults)),
   }));
   return {
     ...result,
