@@ -149,6 +149,17 @@ describe.skipIf(browser === null)('the state of the playground', () => {
     expect(await page.evaluate(`${cutOff}.length`)).toBe(0);
   });
 
+  test('the tiles and the headline have one count of the messages that were never sent', async () => {
+    await open();
+    await page.locator('.cm-content').press('Control+a');
+    await page.keyboard.insertText(SPLIT.replace('partition: [a], for: 12s', 'kill: a'));
+    await settle(page);
+    const headline = await page.locator('.now h1').innerText();
+    const [, count] = /(\d+) of \d+ messages could not be sent/.exec(headline)!;
+    const tiles = await page.locator('.tile', { hasText: 'never sent' }).allInnerTexts();
+    expect(tiles).toEqual([`never sent\n${count}`]);
+  });
+
   test('a zoom that a shorter run cannot show returns with the longer run', async () => {
     await open();
     const readRange = async () => page.locator('.stack .role-axis-label text').allTextContents();
