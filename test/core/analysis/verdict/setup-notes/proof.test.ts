@@ -47,3 +47,21 @@ chaos: [{ at: 5s, kill: mq1, for: 15s }]
   expect(scorecard.lost).toBeGreaterThan(9);
   expect(scorecard.lost).toBe(clients['mailer']!.delivered! - clients['auditor']!.delivered!);
 });
+
+test.each(['', 'dedupe: true'])('a fault that repeats finished deliveries is not idle (%s)', (option) => {
+  const { proof, messages } = simulateResult(`rabbitmq: "4.2"
+nodes: [elm, oak, ash]
+queues:
+  - name: later
+    type: quorum
+    declare_on: elm
+    arguments: { x-quorum-initial-group-size: 1, x-message-ttl: 10000, x-dead-letter-exchange: "", x-dead-letter-routing-key: parcels }
+  - { name: parcels, type: quorum, declare_on: oak }
+workloads:
+  - { name: depot, publish: { routing_key: later, via: oak, rate: 20/s, messages: 20, confirms: true } }
+  - { name: courier, consume: { queue: parcels, via: oak, prefetch: 10, ${option} } }
+chaos: [{ at: 12s, kill: elm, for: 5s }, { at: 60s, kill: ash, for: 5s }]
+`);
+  expect(messages.delivered).toBe(40);
+  expect(proof.gaps).toMatchObject([{ kind: 'idle_fault', sentence: expect.stringContaining('1:00') }]);
+});
