@@ -116,6 +116,11 @@ export function isSubscriber(workload: Workload): workload is Extract<Workload, 
   return describeRole(workload).subscribes;
 }
 
+/** True for a client that declares, binds and deletes a queue at each turn. */
+export function isDeclarer(workload: Workload): workload is Extract<Workload, { readonly kind: 'declare' }> {
+  return describeRole(workload).churnsQueues;
+}
+
 /** True for a subscriber that publishes a message for each one that it has handled. */
 export function isForwarder(workload: Workload): workload is Extract<Workload, ServiceSpec> {
   return isSubscriber(workload) && describeRole(workload).publishes !== null;

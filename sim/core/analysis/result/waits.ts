@@ -33,11 +33,9 @@ export function measureOutage({ waits }: WaitedResult): LongestOutage {
   const endless = pickLongest(waits.filter(({ end }) => end === 'never'));
   if (endless !== undefined) return { seconds: measureSeconds(endless), end: 'never' };
   const seconds = measureLongestWait({ waits });
-  const cutShort = waits.filter(({ end, isIdle }) => end === 'cut_short' && !isIdle);
-  // A subscriber's shorter wait might have become the longest.
-  const isOpen = (wait: ClientWait): boolean =>
-    wait.awaited === 'delivery' || Math.round((seconds - measureSeconds(wait)) * SECOND_US) <= 0;
-  return { seconds, end: cutShort.some(isOpen) ? 'cut_short' : 'recovered' };
+  // A shorter wait that was cut short might have become the longest.
+  const isOpen = waits.some(({ end, isIdle }) => end === 'cut_short' && !isIdle);
+  return { seconds, end: isOpen ? 'cut_short' : 'recovered' };
 }
 
 /** The length of the outage in seconds, apart from the waits that never end. */

@@ -1,7 +1,7 @@
 /** The part of the ledger that measures how long clients waited, and finds the stalls of a run with their reasons. */
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { describeRole } from '../../scenario/workload-roles.ts';
+import { isDeclarer } from '../../scenario/workload-roles.ts';
 import { type Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../facts/messages/accounts.ts';
 import { type Applications } from '../facts/messages/applications.ts';
 import {
@@ -168,20 +168,21 @@ export class WaitLedger {
   }
 
   private listDeclarationWaits(endUs: number): readonly ClientWait[] {
-    return this.scenario.workloads
-      .filter((workload) => describeRole(workload).churnsQueues)
-      .flatMap((workload) => {
-        const stopUs = Math.min(workload.stopUs ?? endUs, endUs);
-        return listClientNames(workload).flatMap((name) =>
-          this.applications.listSlowDeclarations(name, workload.startUs, stopUs).map((span): ClientWait => ({
-            clients: [name],
-            awaited: 'declaration',
-            ...span,
-            // After the last answer, the client may have had nothing more to declare.
-            ...(span.untilUs === stopUs ? { end: 'cut_short', isIdle: true } : { end: 'recovered' }),
-          })),
-        );
-      });
+    return this.scenario.workloads.filter(isDeclarer).flatMap((workload) => {
+      const pace = {
+        startUs: workload.startUs,
+        endUs: Math.min(workload.stopUs ?? endUs, endUs),
+        turnUs: Math.round(SECOND_US / workload.ratePerSecond),
+      };
+      return listClientNames(workload).flatMap((name) =>
+        this.applications.listSlowDeclarations(name, pace).map((span): ClientWait => ({
+          clients: [name],
+          awaited: 'declaration',
+          ...span,
+          end: span.untilUs === pace.endUs ? 'cut_short' : 'recovered',
+        })),
+      );
+    });
   }
 
   private closeAvailability(endUs: number): AvailabilitySummary {

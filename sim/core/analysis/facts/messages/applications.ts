@@ -30,6 +30,12 @@ export interface UnansweredCalls {
   readonly series: readonly { readonly firstUs: number; readonly lastUs: number }[];
 }
 
+interface DeclarerPace {
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly turnUs: number;
+}
+
 class ApplicationAccount {
   calls = 0;
   answered = 0;
@@ -41,8 +47,8 @@ class ApplicationAccount {
   traces = 0;
   declarations = 0;
   longestDeclarationUs = 0;
-  /** The long waits for the answer to a declaration. */
-  readonly slowDeclarations: GapSpan[] = [];
+  /** The long periods between two answers to declarations, each with the time of the request that ended it. */
+  readonly declarationGaps: (GapSpan & { readonly askedUs: number })[] = [];
   lastDeclarationAtUs = 0;
   /** Highest counts of returns in message headers; -1 if no header had any. */
   returnsFailed = -1;
@@ -85,10 +91,11 @@ export class Applications {
     journal.on(declarationAnswered, ({ timeUs, workload, latencyUs }) => {
       const application = this.of(workload);
       application.declarations += 1;
-      application.lastDeclarationAtUs = timeUs;
       application.longestDeclarationUs = Math.max(application.longestDeclarationUs, latencyUs);
-      if (latencyUs >= LONG_WAIT_US)
-        application.slowDeclarations.push({ fromUs: timeUs - latencyUs, untilUs: timeUs });
+      const fromUs = application.lastDeclarationAtUs;
+      if (timeUs - fromUs >= LONG_WAIT_US)
+        application.declarationGaps.push({ fromUs, askedUs: timeUs - latencyUs, untilUs: timeUs });
+      application.lastDeclarationAtUs = timeUs;
     });
     journal.on(returnsCounted, ({ workload, failed, acquired }) => {
       const application = this.of(workload);
@@ -103,11 +110,19 @@ export class Applications {
     );
   }
 
-  /** The long waits of a client for the answers to its declarations. It worked from `startUs` until `endUs`. */
-  listSlowDeclarations(name: string, startUs: number, endUs: number): readonly GapSpan[] {
+  /**
+   * The long waits of a client for the answers to its declarations. It worked from `startUs` until `endUs`, with a turn
+   * every `turnUs`. A request that is never answered leaves no record, so a wait begins with the next turn at the latest.
+   */
+  listSlowDeclarations(name: string, { startUs, endUs, turnUs }: DeclarerPace): readonly GapSpan[] {
     const [own] = this.named([name]);
-    const last = { fromUs: Math.max(startUs, own?.lastDeclarationAtUs ?? 0), untilUs: endUs };
-    return [...(own?.slowDeclarations ?? []), ...(last.untilUs - last.fromUs >= LONG_WAIT_US ? [last] : [])];
+    const last = { fromUs: own?.lastDeclarationAtUs ?? 0, askedUs: endUs, untilUs: endUs };
+    return [...(own?.declarationGaps ?? []), last]
+      .map(({ fromUs, askedUs, untilUs }) => ({
+        fromUs: Math.min(askedUs, fromUs === 0 ? startUs : fromUs + turnUs),
+        untilUs,
+      }))
+      .filter(({ fromUs, untilUs }) => untilUs - fromUs >= LONG_WAIT_US);
   }
 
   /** Null if no call of the clients with these names timed out. */

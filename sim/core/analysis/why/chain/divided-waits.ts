@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
-import { describeRole, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
+import { isCaller, isOriginator, isDeclarer } from '../../../scenario/workload-roles.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
@@ -101,7 +101,7 @@ export class WaitDivider {
       .toSorted((a, b) => measureOverlapUs(b, base) - measureOverlapUs(a, base));
     const queue = shared?.queue ?? node.sources.flatMap(({ queues }) => queues)[0];
     const periods: HeldPeriod[] = [];
-    if (own.some(isOriginator) || own.some((each) => describeRole(each).churnsQueues)) {
+    if (own.some(isOriginator) || own.some(isDeclarer)) {
       const [target = ''] = own
         .flatMap(listClientNames)
         .flatMap((name) => this.metrics.queuesByPublisher.get(name) ?? []);

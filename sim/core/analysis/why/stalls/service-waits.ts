@@ -36,7 +36,7 @@ export function addServiceWaits(
     const unmeasured = node.processed === 0 && measured === null ? upstream[0] : undefined;
     const wait = unmeasured ?? [measured, starved].toSorted(compareWaits)[0] ?? null;
     const unfinished =
-      wait?.end === 'recovered' && node.kind !== 'publisher'
+      wait?.end === 'recovered'
         ? (chooseLaneWait(waits.filter(({ end }) => end === 'cut_short')) ?? starved)
         : null;
     settled.set(node.name, wait);

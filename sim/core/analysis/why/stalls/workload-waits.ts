@@ -94,9 +94,8 @@ function isShared({ awaited, clients, end }: ClientWait): boolean {
   return awaited === 'delivery' && clients.length > 1 && end !== 'never';
 }
 
-/** A workload is not held to a wait to publish that its own stop ended. One that ends with the run may have gone on. */
+/** A wait that ends with the run may have gone on. */
 function judgeOpenWait(wait: ClientWait, endUs: number): ClientWait {
-  if (wait.awaited === 'publish' && wait.end === 'cut_short') return { ...wait, isIdle: true };
   return wait.end === 'recovered' && wait.untilUs >= endUs ? { ...wait, end: 'cut_short' } : wait;
 }
 

@@ -1,6 +1,7 @@
 /** A wait whose end the run does not show meets no upper limit. */
 import { expect, test } from 'vitest';
 import { PollPauses } from '../../../../../sim/core/analysis/facts/waits/poll-pauses.ts';
+import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { listWaits } from '../../list-waits.ts';
 import { run } from '../jobs/run-jobs.ts';
 
@@ -120,4 +121,38 @@ test('the next pause of a poller is found at a steady and at a changing pace', (
   for (const { fromUs } of spans) pauses.add(fromUs, 5);
   for (let timeUs = 0; timeUs < 70; timeUs += 1)
     expect(pauses.findNext(timeUs)).toEqual(spans.find(({ untilUs }) => untilUs > timeUs));
+});
+
+const runPublisher = (options: string, chaos: string) =>
+  run(`nodes: [elm, oak, ash]
+queues: [{ name: parcels, type: quorum }]
+workloads:
+  - { name: depot, publish: { routing_key: parcels, via: ash, rate: 2/s, stop: 60s, ${options} } }
+  - { name: courier, consume: { queue: parcels, via: [elm, oak], prefetch: 10, stop: 45s } }
+chaos: [${chaos}]
+expect: { workloads: { depot: { outage: "< 30s" } } }`);
+
+test.each(['confirms: true', 'confirms: false'])(
+  'a longer wait of a publisher with %s does not hide one that its stop cut short',
+  (options) => {
+    const first = '{ at: 5s, kill: ash, for: 15s }';
+    const failsLimit = ({ failures }: RunResult): boolean =>
+      failures.some(({ expected }) => expected.startsWith('depot: outage'));
+    expect(failsLimit(runPublisher(options, first))).toBe(false);
+    const result = runPublisher(options, `${first}, { at: 47s, kill: ash, for: 20s }`);
+    expect(failsLimit(result)).toBe(true);
+    expect(result.scorecard.outage.end).toBe('cut_short');
+  },
+);
+
+test.each([
+  ['1/s', '', { seconds: 0, end: 'recovered' }],
+  ['0.02/s', '', { seconds: 0, end: 'recovered' }],
+  ['1/s', '{ at: 10500ms, freeze: oak, for: 50s }', { seconds: near(29), end: 'cut_short' }],
+  ['1/s', '{ at: 10500ms, kill: oak, for: 15s }', { seconds: expect.closeTo(20, -1), end: 'recovered' }],
+])('a client that declares at %s with the steps [%s] has the outage %j', (rate, steps, outage) => {
+  const { scorecard } = run(`nodes: [oak]
+workloads: [{ name: builder, declare: { rate: ${rate}, stop: 40s } }]
+chaos: [${steps}]`);
+  expect(scorecard.outage).toEqual(outage);
 });
