@@ -93,12 +93,15 @@ export interface LedgerMetrics extends SettledWaits, SeriesMetrics, WorkMetrics,
   /** How long messages of each priority waited, for queues with messages of several priorities. */
   readonly priorityWaits: readonly PriorityWait[];
   readonly ages: ReadonlyMap<string, QueueAges>;
+  readonly callLatencies: ReadonlyMap<string, LatencyHistogram>;
   /** For each stream, the number of messages that no consumer has reached. The drain does not read streams. */
   readonly unread: ReadonlyMap<string, number>;
 }
 
 /** The ages of a queue's messages. */
 export interface QueueAges {
+  /** Ages at which messages were processed. */
+  readonly processed: LatencyHistogram;
   /** Ages of the messages that still waited when the workloads had ended. */
   readonly waiting: LatencyHistogram;
   /** Ages at which messages left without a consumer, by publishing client. */
@@ -331,10 +334,11 @@ export class Ledger {
       lostFromQueues: fates.lostFromQueues.sorted(),
       priorityWaits: this.urgency.waits(endUs),
       unread: new Map(queues.filter(({ isStream }) => isStream).map(({ name, left }) => [name, left])),
+      callLatencies: this.applications.callLatencies,
       ages: new Map(
-        queues.map(({ name, waitingAges, leavingAges, deadLetters, ackedYetWaiting }) => [
+        queues.map(({ name, endToEnd, waitingAges, leavingAges, deadLetters, ackedYetWaiting }) => [
           name,
-          { waiting: waitingAges, leaving: leavingAges, deadLetters, ackedYetWaiting },
+          { processed: endToEnd, waiting: waitingAges, leaving: leavingAges, deadLetters, ackedYetWaiting },
         ]),
       ),
     };

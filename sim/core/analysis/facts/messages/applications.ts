@@ -125,6 +125,12 @@ export class Applications {
       .filter(({ fromUs, untilUs }) => untilUs - fromUs >= LONG_WAIT_US);
   }
 
+  /** The latencies of the answered calls, by the name of the RPC client. */
+  get callLatencies(): ReadonlyMap<string, LatencyHistogram> {
+    const callers = [...this.byName].filter(([, { calls }]) => calls > 0);
+    return new Map(callers.map(([client, { latency }]) => [this.journal.text(client), latency]));
+  }
+
   /** Null if no call of the clients with these names timed out. */
   unansweredCalls(names: readonly string[]): UnansweredCalls | null {
     const own = this.named(names);

@@ -58,7 +58,15 @@ export interface OpenWaits {
   readonly awaitsDelivery: (client: string) => boolean;
 }
 
+/** The latencies of what finished, for the run or for one client. */
+export interface FinishedLatencies {
+  readonly confirm: LatencyHistogram;
+  readonly endToEnd: LatencyHistogram;
+}
+
 export interface AvailabilitySummary {
+  readonly latencies: FinishedLatencies;
+  readonly clientLatencies: ReadonlyMap<string, FinishedLatencies & { readonly workload: Workload }>;
   readonly availability: AvailabilityMetrics;
   readonly byClient: ReadonlyMap<string, AvailabilityMetrics>;
   /** The waits for confirms, and the long periods in which a client published nothing. */
@@ -147,6 +155,10 @@ class Meters {
       confirm: this.confirms.longest(Math.min(endUs, Math.max(confirmingUntilUs, this.confirmsUntilUs))),
       delivery: this.deliveries.longest(Math.min(endUs, Math.max(publishingUntilUs, this.deliveriesUntilUs))),
     };
+  }
+
+  get latencies(): FinishedLatencies {
+    return { confirm: this.latency, endToEnd: this.endToEnd };
   }
 
   summarise(publishingUntilUs: number, endUs: number, confirmingUntilUs?: number): AvailabilityMetrics {
@@ -395,6 +407,10 @@ export class Availability {
         ([{ workload }, pause]) => (measureSpan(pause) ?? 0) < computeSlackUs(workload) + leastUs,
       );
     return {
+      latencies: this.total.latencies,
+      clientLatencies: new Map(
+        clients.map(({ name, workload, meters }) => [name, { ...meters.latencies, workload }]),
+      ),
       availability: this.total.summarise(publishingUntilUs, endUs, latestUs(wantsConfirms)),
       byClient: new Map(
         clients.map((client) => {
@@ -462,7 +478,7 @@ function publishes(workload: Workload): boolean {
   return describeRole(workload).originates;
 }
 
-function wantsConfirms(workload: Workload): boolean {
+export function wantsConfirms(workload: Workload): boolean {
   return isPublisher(workload) && workload.confirms;
 }
 

@@ -5,6 +5,7 @@ import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecar
 import type { WordedResult } from '../../../output/words/vocabulary.ts';
 import type { RunEvidence } from './expectations.ts';
 import { listWindowSeries, type WindowSeries } from './expect-series.ts';
+import { UnfinishedLatencies } from './unfinished-latencies.ts';
 
 export function collectEvidence(
   metrics: LedgerMetrics,
@@ -15,11 +16,16 @@ export function collectEvidence(
   >,
 ): RunEvidence {
   let series: WindowSeries | undefined;
+  const latencies = new UnfinishedLatencies(metrics, seen.durationUs);
   return {
     messages: { ...metrics.messages },
-    availability: { ...metrics.availability },
-    byWorkload: new Map([...metrics.byWorkload].map(([name, set]) => [name, { ...set }])),
-    byQueue: new Map([...metrics.byQueue].map(([name, set]) => [name, { ...set }])),
+    availability: { ...metrics.availability, ...latencies.measureRun() },
+    byWorkload: new Map(
+      [...metrics.byWorkload].map(([name, set]) => [name, { ...set, ...latencies.measureClient(name) }]),
+    ),
+    byQueue: new Map(
+      [...metrics.byQueue].map(([name, set]) => [name, { ...set, ...latencies.measureQueue(name) }]),
+    ),
     causes: metrics.causes,
     listSeries: () => (series ??= listWindowSeries(metrics)),
     work: metrics.work,

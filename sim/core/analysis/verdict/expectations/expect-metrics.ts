@@ -37,6 +37,9 @@ const impactByMetric: {
 /** Metrics that are 0 if nothing was measured: no message has such a header before its first return. */
 const RETURNS: ReadonlySet<string> = new Set(['highest_delivery_count', 'highest_acquired_count']);
 
+/** What a latency is if it has no number. */
+const NEVER_FINISHED = 'messages that never finished, or timed out';
+
 /** Checks each expectation against the metrics of its block. A metric that could not be measured holds no bound. */
 export function checkMetrics(
   expectations: readonly MetricExpectation[],
@@ -52,7 +55,7 @@ export function checkMetrics(
       line,
       path: [metric],
       expected: scope.of === 'run' ? text : `${scope.name}: ${text}`,
-      observed,
+      observed: observed === Infinity ? NEVER_FINISHED : observed,
       held,
       ...(scope.of === 'run' && { figure: metric }),
       ...(impact !== null && { harm: [impact] }),
