@@ -75,6 +75,8 @@ export interface AvailabilitySummary {
   readonly published: ReadonlyMap<string, number>;
   /** The longest time without a delivery, if the scenario had no consumer then. */
   readonly unattended: GapSpan | null;
+  /** The time of the last delivery to any client; 0 if there was none. */
+  readonly lastDeliveryUs: number;
   /** Consumers that received nothing before the workloads ended. */
   readonly idleConsumers: ReadonlySet<string>;
 }
@@ -90,7 +92,7 @@ class Meters {
   private confirmsUntilUs = 0;
   private deliveriesUntilUs = 0;
   firstDeliveryUs = Infinity;
-  private lastDeliveryUs = 0;
+  lastDeliveryUs = 0;
   private deliveryCount = 0;
 
   constructor(confirmWindows: readonly GapSpan[], deliveryWindows: readonly GapSpan[]) {
@@ -425,6 +427,7 @@ export class Availability {
       waits: [...clients.flatMap(({ waits }) => waits), ...(isBetweenTurns ? [] : listPauses(pauses))],
       published: new Map(clients.map(({ name, published: count }) => [name, count])),
       unattended: this.findUnattended(publishingUntilUs, endUs),
+      lastDeliveryUs: clients.reduce((lastUs, { meters }) => Math.max(lastUs, meters.lastDeliveryUs), 0),
       idleConsumers: new Set(
         clients
           .filter(({ workload, meters }) => isReceiver(workload) && meters.firstDeliveryUs >= endUs)

@@ -25,7 +25,7 @@ const UNPROCESSED: ReadonlySet<JobOutcome | null> = new Set([
   'failed calls',
 ]);
 
-interface Latencies {
+interface LatencySample {
   readonly finished: LatencyHistogram;
   /** The number of messages or calls in all. */
   readonly total: number;
@@ -137,7 +137,7 @@ export class UnfinishedLatencies {
 }
 
 /** In seconds. Infinity if `share` of all reaches into the unfinished ones. */
-function findPercentile({ finished, total, unfinished }: Latencies, share: number): number | null {
+function findPercentile({ finished, total, unfinished }: LatencySample, share: number): number | null {
   const rank = Math.ceil(share * total);
   if (rank > total - unfinished) return Infinity;
   const us = finished.percentileUs((rank - 0.5) / finished.count);

@@ -97,7 +97,7 @@ function createTrafficView(
 /** Infinity if queues hold messages to the end. Dead letters that were set aside are no traffic. */
 function findEndOfTrafficUs(
   { workloads }: Scenario,
-  { work, workCells, seriesCells, lastProgressUs, causes }: LedgerMetrics,
+  { work, workCells, lastProgressUs, lastDeliveryUs, causes }: LedgerMetrics,
 ): number {
   const isQueued = ({ state, reason }: JobGroup): boolean =>
     state === 'waiting' || (state === 'parked' && reason !== 'set_aside');
@@ -106,16 +106,14 @@ function findEndOfTrafficUs(
   // A surplus output of a service is no job, but it is traffic.
   if (work.end_to_end && causes.some(({ outcome, confirmed }) => outcome === 'lost' && confirmed > 0))
     return Infinity;
-  // A message that is delivered again is traffic until then, although its work was done before.
-  const repeats = seriesCells.filter(({ kind }) => kind === 'duplicated' || kind === 'redelivered');
-  const failedUs = [...workCells, ...repeats].reduce(
-    (lastUs, { atUs }) => Math.max(lastUs, findBinEndUs(atUs)),
-    0,
-  );
+  const failedUs = workCells
+    .filter(({ kind }) => kind !== 'repeated')
+    .reduce((lastUs, { atUs }) => Math.max(lastUs, findBinEndUs(atUs)), 0);
   // Intended losses have no times.
   const stopsUs =
     work.intended === 0 ? [] : workloads.filter(isOriginator).map(({ stopUs }) => stopUs ?? Infinity);
-  return Math.max(lastProgressUs, failedUs, ...stopsUs);
+  // A message that is delivered again is traffic until then, although its work was done before.
+  return Math.max(lastProgressUs, lastDeliveryUs, failedUs, ...stopsUs);
 }
 
 function noteFaults(
