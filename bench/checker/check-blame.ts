@@ -5,9 +5,15 @@
  * it makes the difference beside some subset of the other steps. Removing a step also shifts later random choices, so a
  * step that makes no difference with this seed gets other seeds before it is reported.
  */
+import {
+  type Stall,
+  listStalls,
+  listStalledWorkloads,
+  getPeriod,
+} from '../../sim/core/analysis/result/stall.ts';
 import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
 import { confirmBlame } from '../../sim/core/experiments/confirm-blame.ts';
-import type { CauseSummary, RunResult, Stall } from '../../sim/core/analysis/result/result.ts';
+import type { CauseSummary, RunResult } from '../../sim/core/analysis/result/result.ts';
 import type { ChaosRow } from '../../sim/core/scenario/model.ts';
 import { counters, duplicated, buildScope, wholeRun, countByFate } from './counts.ts';
 import { fatesOf, isServing, measureDepth } from './fates.ts';
@@ -48,7 +54,7 @@ export function checkBlame(
   reruns = new Reruns(recording),
 ): readonly Violation[] {
   const [cause] = result.causes;
-  const [stall] = result.standstills;
+  const [stall] = listStalls(result);
   const ofCause = cause?.fault === undefined ? [] : [blameOfCause(cause, cause.fault.line, recording)];
   const ofStall = stall?.fault === undefined ? [] : [blameStall(stall, stall.fault.line, recording)];
   const named = (result.answer.chain?.links ?? []).flatMap(({ key, fault }) => (key && fault?.line) || []);
@@ -70,7 +76,10 @@ function checkAttribution(result: RunResult, recording: RunRecording, reruns: Re
   // A consumer that gets nothing either way is no better off for keeping its subscription.
   const entry = findHeadlineEntry(result);
   const isStarving =
-    entry !== null && !('outcome' in entry) && entry.kind === 'not_consumed' && entry.clients.length > 0;
+    entry !== null &&
+    !('outcome' in entry) &&
+    entry.kind === 'not_consumed' &&
+    listStalledWorkloads(entry).length > 0;
   const { effect, measure, size } = isStarving
     ? blameWait(entry, 0, recording)
     : blameOfHeadline(result, 0, recording);
@@ -186,7 +195,9 @@ const WAIT_READINGS: readonly WaitReading[] = [
 ];
 
 function blameStall(stall: Stall, line: number, recording: RunRecording): Blame {
-  const { kind, clients, until } = stall;
+  const { kind } = stall;
+  const { until } = getPeriod(stall);
+  const clients = listStalledWorkloads(stall);
   // For a consumer that ends without a subscription, that is the effect, whether messages wait for it or not.
   const unsubscribed = (each: RunRecording): number =>
     clients.filter((name) => isUnsubscribed(name, each)).length;
@@ -222,11 +233,14 @@ function blameWait(stall: Stall, line: number, recording: RunRecording): Blame {
 }
 
 function measureStall(
-  { kind, nodes, queues, clients, messages, from, until }: Stall,
+  stall: Stall,
   recording: RunRecording,
   original: RunRecording,
   measureWaitUs: WaitReading,
 ): number {
+  const { kind, nodes, queues, messages } = stall;
+  const { from, until } = getPeriod(stall);
+  const clients = listStalledWorkloads(stall);
   const { result } = recording.run;
   if (kind === 'not_published' && messages > 0)
     return counters.unsent(buildScope(recording, clients))[0]!.min;

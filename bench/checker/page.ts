@@ -6,6 +6,7 @@ import { describeRow } from '../../reports/trace/row-words.ts';
 import { buildTrace, listTraceRows } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { chartStalls } from '../../reports/views/stall-data.ts';
+import { getPeriod } from '../../sim/core/analysis/result/stall.ts';
 import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
 import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
@@ -79,7 +80,9 @@ function* checkWaits(report: RunReport): Generator<Violation> {
   const bars = chartStalls(report).filter(({ isWait }) => isWait);
   const LENGTH =
     /(?:publisher|consumer) "([^"]+)"(?: got no confirms| received no new messages)? for (\d[\d.]* s)/gi;
-  for (const { kind, sentence, from, until } of report.result.standstills) {
+  for (const cause of report.result.wait_causes) {
+    const { kind, sentence } = cause;
+    const { from, until } = getPeriod(cause);
     if (kind !== 'long_wait' || until === null) continue;
     for (const [, client, length] of sentence.matchAll(LENGTH)) {
       const own = bars.filter(

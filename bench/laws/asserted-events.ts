@@ -1,4 +1,5 @@
 /** A cause is a conclusion, and has no record of its own. These are the records that its kind or hazard presupposes. */
+import { listStalls } from '../../sim/core/analysis/result/stall.ts';
 import type { CauseKind } from '../checker/witness-table.ts';
 import type { OutageKind } from '../../sim/model/world/records/cluster.ts';
 import type { JournalEvent, RunRecording } from '../checker/recording.ts';
@@ -101,7 +102,8 @@ interface StatedCause {
 }
 
 export function* checkAssertedEvents(recording: RunRecording): Generator<Violation> {
-  const { answer, standstills: stalls, causes } = recording.run.result;
+  const { answer, causes } = recording.run.result;
+  const stalls = listStalls(recording.run.result);
   const stated: readonly StatedCause[] = [
     ...(answer.chain?.links ?? []),
     ...(answer.problems ?? []).flatMap((problem) => problem.causes),

@@ -1,6 +1,7 @@
 /** Judges the answer to one textbook scenario. Each check reads the result, and none the code that words the answer. */
 import type { ChainLink } from '../../sim/core/analysis/result/chain.ts';
 import type { RunResult, TimelineEvent } from '../../sim/core/analysis/result/result.ts';
+import { listStalls, getPeriod } from '../../sim/core/analysis/result/stall.ts';
 import { findLongestWait, toLaneWait } from '../../sim/core/analysis/result/waits.ts';
 
 export interface TextbookFlaw {
@@ -16,7 +17,8 @@ export function checkWhy(result: RunResult): readonly TextbookFlaw[] {
 }
 
 function listMissingParts(result: RunResult): readonly string[] {
-  const { answer, standstills: stalls, timeline } = result;
+  const { answer, timeline } = result;
+  const stalls = listStalls(result);
   const effect = answer.lead;
   if (effect === undefined) return answer.why === '' ? ['the fault that it survived'] : [];
   const all = answer.chain?.links ?? [];
@@ -26,7 +28,8 @@ function listMissingParts(result: RunResult): readonly string[] {
   if (impact === undefined) return ['the harm'];
   if (fromS === Infinity) return ['the trigger'];
   const stall = stalls[effect.stall ?? -1];
-  const untilS = stall?.until ?? impact.time;
+  const period = stall && getPeriod(stall);
+  const untilS = period?.until ?? impact.time;
   const hasHappened = (isMeant: (event: TimelineEvent) => boolean): boolean =>
     timeline.some((event) => event.time >= fromS && event.time <= untilS && isMeant(event));
   const has = (isMeant: (link: ChainLink) => boolean): boolean => links.some(isMeant);
@@ -48,7 +51,7 @@ function listMissingParts(result: RunResult): readonly string[] {
     // A silence always ends: the peer answers, or is declared down.
     [
       'why the stall never ends',
-      stall?.until === null && impact.kind === 'wait_silence' && !hasStopped(result),
+      period?.until === null && impact.kind === 'wait_silence' && !hasStopped(result),
     ],
   ];
   return parts.flatMap(([part, isMissing]) => (isMissing ? part : []));

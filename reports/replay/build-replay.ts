@@ -1,5 +1,6 @@
 /** Makes the replay of a run from the data of its report. */
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
+import { listStalls, listStalledWorkloads, getPeriod } from '../../sim/core/analysis/result/stall.ts';
 import type { QueueLane, RunReport } from '../../sim/core/output/index.ts';
 import { formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
@@ -95,7 +96,8 @@ function selectShownLanes(
   { queueLanes, piles, result }: RunReport,
   affected: readonly Affected[],
 ): readonly QueueLane[] {
-  const { standstills: stalls, headline } = result;
+  const { headline } = result;
+  const stalls = listStalls(result);
   const of = (outcome: Affected['outcome']): ReadonlySet<string> =>
     new Set(affected.filter((each) => each.outcome === outcome).map(({ queue }) => queue));
   const stuck = new Set(stalls.filter(({ kind }) => kind === headline.kind).flatMap(({ queues }) => queues));
@@ -261,12 +263,15 @@ function keepCorners(pile: readonly PileEntry[]): PileEntry[] {
 
 /** The stalls of the result that begin within the replay. */
 function selectStalls({ result, endUs }: RunReport): readonly ReplayStall[] {
-  return result.standstills
-    .map(({ from, until, clients }) => ({
-      clients,
-      fromUs: Math.round(from * 1_000_000),
-      toUs: Math.min(endUs, Math.round((until ?? Infinity) * 1_000_000)),
-    }))
+  return listStalls(result)
+    .map((stall) => {
+      const { from, until } = getPeriod(stall);
+      return {
+        clients: listStalledWorkloads(stall),
+        fromUs: Math.round(from * 1_000_000),
+        toUs: Math.min(endUs, Math.round((until ?? Infinity) * 1_000_000)),
+      };
+    })
     .filter(({ fromUs, toUs }) => fromUs < toUs);
 }
 

@@ -6,6 +6,7 @@ import {
 } from '../../sim/core/analysis/result/job-outcomes.ts';
 import type { QueueRisk, QueueSurvey } from '../../sim/core/analysis/result/queue-risks.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import { listStalls } from '../../sim/core/analysis/result/stall.ts';
 import { formatNumber } from '../../sim/core/output/words/phrases.ts';
 import { type Blocks, details, figure } from '../../sim/core/document/blocks.ts';
 import {
@@ -70,7 +71,7 @@ export function renderQueueTable(result: RunResult): Html | false {
   ];
   const untested = new Set(result.queue_risks.untested);
   const outcomes = countOutcomesByQueue(result);
-  const stalled = new Set(result.standstills.flatMap(({ queues }) => queues));
+  const stalled = new Set(listStalls(result).flatMap(({ queues }) => queues));
   // Such messages may have been meant for any queue.
   const hasStrayLoss = result.work.groups.some(
     (group) => group.queue === '' && classifyGroup(group, result.messages) === 'lost',

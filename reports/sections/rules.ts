@@ -1,4 +1,5 @@
 /** Explains the rules that the run exercised, and the hazards that occurred or that the page links to. */
+import { listStalls } from '../../sim/core/analysis/result/stall.ts';
 import type { RunReport } from '../../sim/core/output/index.ts';
 import {
   type Hazard,
@@ -51,7 +52,8 @@ const KNOWN: Readonly<Record<Rule['confidence'], string>> = {
 export function renderRulesSection(report: RunReport, links: PageLinks): Html {
   const exercised = new Set(report.result.rules);
   const decided = new Set(report.result.causes.map(({ rule }) => rule));
-  const { answer, standstills: stalls } = report.result;
+  const { answer } = report.result;
+  const stalls = listStalls(report.result);
   const ofEvents = report.story.flatMap(({ because }) => because ?? []);
   const cited = new Set(
     [answer, ...stalls, ...report.timelines.causes, ...ofEvents].flatMap(({ hazard, rule }) => [

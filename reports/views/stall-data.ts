@@ -1,9 +1,16 @@
 /** The bars of the stall row: the waits of clients, and the stalls of queues and nodes. */
+import {
+  type Stall,
+  type StallPeriod,
+  isStandstill,
+  listStalls,
+  listStalledWorkloads,
+  getPeriod,
+} from '../../sim/core/analysis/result/stall.ts';
 import { findLongestWait } from '../../sim/core/analysis/result/waits.ts';
 import { formatStallKind } from '../../sim/core/output/words/outcome-words.ts';
 import type { RunReport } from '../../sim/core/output/index.ts';
 import { LONG_DELAY_US } from '../../sim/core/analysis/result/ordering.ts';
-import type { Stall } from '../../sim/core/analysis/result/result.ts';
 import {
   formatCounted,
   listFew,
@@ -28,7 +35,7 @@ export function chartStalls({
   endUs: lastUs,
 }: RunReport): readonly ChartedStall[] {
   const endUs = drainFromUs ?? lastUs;
-  const toSpan = ({ from, until }: Stall): TimeRange => ({
+  const toSpan = ({ from, until }: StallPeriod): TimeRange => ({
     fromUs: Math.round(from * 1_000_000),
     toUs: until === null ? endUs : Math.round(until * 1_000_000),
   });
@@ -57,13 +64,13 @@ export function chartStalls({
     longest.untilUs === toUs;
   const waitsOf = groupBy(waits, ({ name }) => name);
   const stallsOf = groupBy(
-    result.standstills.flatMap((stall) => stall.clients.map((name) => ({ name, stall }))),
+    listStalls(result).flatMap((stall) => listStalledWorkloads(stall).map((name) => ({ name, stall }))),
     ({ name }) => name,
   );
   /** A stall explains the longest wait of each of its clients. Their other waits may have other causes. */
   const findStall = (wait: (typeof waits)[number]): Stall | undefined =>
     stallsOf.get(wait.name)?.find(({ stall }) => {
-      const span = toSpan(stall);
+      const span = toSpan(getPeriod(stall));
       const measureUs = ({ fromUs, toUs }: TimeRange): number =>
         Math.min(toUs, span.toUs) - Math.max(fromUs, span.fromUs);
       return (
@@ -78,8 +85,9 @@ export function chartStalls({
     const found = group.flatMap((wait) => {
       const stall = findStall(wait);
       if (stall === undefined) return [];
-      const beganUs = Math.min(stall.from, stall.fault?.time ?? 0) * 1_000_000;
-      const since = beganUs - wait.fromUs >= LONG_DELAY_US ? `From ${formatMoment(stall.from)}: ` : '';
+      const { from: began } = getPeriod(stall);
+      const beganUs = Math.min(began, stall.fault?.time ?? 0) * 1_000_000;
+      const since = beganUs - wait.fromUs >= LONG_DELAY_US ? `From ${formatMoment(began)}: ` : '';
       return { stall, cause: stall.cause && since + (stall.client_causes?.[wait.name] ?? stall.cause) };
     });
     const causes = [...new Set(found.map(({ cause }) => cause))].filter(Boolean);
@@ -116,20 +124,16 @@ export function chartStalls({
     };
   });
   // A stall that only says that clients waited would repeat their bars. A partition is in the lanes of the nodes.
-  const others = result.standstills
+  const others = listStalls(result)
     .filter(({ kind }) => kind !== 'partitioned')
-    .filter(
-      ({ kind, clients }) =>
-        clients.length === 0 ||
-        !['long_wait', 'not_published', 'not_consumed'].includes(kind) ||
-        !waits.some(({ name }) => clients.includes(name)),
-    )
+    .filter((stall) => isStandstill(stall) || !listStalledWorkloads(stall).some((name) => waitsOf.has(name)))
     .map((stall): ChartedStall => {
-      const { kind, sentence, cause, queues, clients, nodes } = stall;
+      const { kind, sentence, cause, queues, nodes } = stall;
+      const clients = listStalledWorkloads(stall);
       const word = formatStallKind(kind);
       const who = quoteFew(queues, 'queues') || quoteFew(clients, 'clients') || listFew(nodes, 'nodes');
       return {
-        ...toSpan(stall),
+        ...toSpan(getPeriod(stall)),
         labels: [...(who === '' ? [] : [`${word}: ${who}`]), word],
         sentence,
         cause,

@@ -5,6 +5,7 @@ import { getClusterAt } from '../../reports/replay/frame.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { checkBursts } from '../../bench/checker/check-bursts.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
+import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
 
 function record(lines: string) {
   const [scenario] = loadText('bursts.yaml', `name: bursts\nrabbitmq: "3.13"\nnodes: [a, b, c]\n${lines}`);
@@ -72,7 +73,9 @@ policies: [{ name: ha, pattern: mail, definition: { ha-mode: all } }]
 queues: [{ name: mail, declare_on: a }]
 workloads: [${PUBLISHER}]
 chaos: [{ at: 5s, partition: [c], for: 15s, every: 40s, repeat: 2 }${restart}]`);
-  const split = result.standstills.find(({ kind }) => kind === 'cluster_split' || kind === 'partitioned');
+  const split = summariseStalls(result).find(
+    ({ kind }) => kind === 'cluster_split' || kind === 'partitioned',
+  );
   expect(split?.fault?.time).toBe(time);
 });
 

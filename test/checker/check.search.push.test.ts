@@ -271,7 +271,13 @@ describe('blame', () => {
   /** The result with its worst cause, and nothing else, blamed on this line. */
   function blaming({ run: { result } }: RunRecording, line: number): RunResult {
     const causes = [{ ...result.causes[0]!, fault: { line, time: 0 } }];
-    return { ...result, causes, standstills: [], answer: createAnswer({ label: '', sentence: '' }) };
+    return {
+      ...result,
+      causes,
+      standstills: [],
+      wait_causes: [],
+      answer: createAnswer({ label: '', sentence: '' }),
+    };
   }
 
   const alarmAndKill = lazily(`

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { listWaits } from '../core/analysis/list-waits.ts';
+import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 interface DelaySetup {
@@ -50,7 +51,7 @@ test.each([
     const result = runDelays({ delay });
     expect(result.work.processed_once).toBe(4);
     expect(result.by_queue['reminders']!.end_to_end_latency_max).toBeCloseTo(seconds, 0);
-    expect(result.standstills).toEqual([]);
+    expect(summariseStalls(result)).toEqual([]);
     expect(listWaits(result)).toEqual([]);
   },
 );
@@ -64,7 +65,7 @@ test('a message that is due in a month is neither lost nor stuck', () => {
   expect(listGroups(result)).toEqual(['4 not_due notifier']);
   expect(result.work.unfinished).toBe(0);
   expect(result.messages.confirmed_lost).toBe(0);
-  expect(result.standstills).toEqual([]);
+  expect(summariseStalls(result)).toEqual([]);
   expect(result.unsettled?.pending).toEqual([{ kind: 'delay', subject: 'mq1' }]);
 });
 
@@ -138,7 +139,7 @@ test('a service delays its output with a header of its own', () => {
   });
   expect(result.by_queue['reminders']!.end_to_end_latency_max).toBeCloseTo(40, 0);
   expect(listGroups(result)).toEqual([]);
-  expect(result.standstills).toEqual([]);
+  expect(summariseStalls(result)).toEqual([]);
 });
 
 test.each([

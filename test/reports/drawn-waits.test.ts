@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { chartStalls } from '../../reports/views/stall-data.ts';
 import { applyLaws } from '../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
+import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
 
 function simulateLawful(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "4.2"\nnodes: [a, b, c]\n${text}`);
@@ -33,7 +34,7 @@ chaos: [{ at: 5s, partition: [a], for: 40s }]`);
 test('a cause that was over long before its wait says so', () => {
   const { result } = simulateLawful(`${writeClients('quorum', 'via: [a, b], confirms: true', 'via: c')}
 chaos: [{ at: 2s, wipe_disk: b }, { at: 3s, start: b }, { at: 20s, kill: a, for: 15s }]`);
-  expect(result.standstills.find(({ kind }) => kind === 'long_wait')).toMatchObject({
+  expect(summariseStalls(result).find(({ kind }) => kind === 'long_wait')).toMatchObject({
     sentence: expect.not.stringContaining('unavailable'),
     cause: expect.stringContaining('only part of the wait'),
   });
@@ -45,7 +46,7 @@ queues: [{ name: bills, type: quorum }, { name: stock, type: classic, declare_on
 bindings: [{ source: sales, destination: bills }, { source: sales, destination: stock }]
 workloads: [{ name: till, publish: { exchange: sales, via: a, rate: 1/s, stop: 60s, confirms: true } }]
 chaos: [{ at: 5s, power_off: c, for: 30s }]`);
-  expect(result.standstills[0]!.cause).toMatch(/^Queue "stock"/);
+  expect(summariseStalls(result)[0]!.cause).toMatch(/^Queue "stock"/);
 });
 
 test('timeouts with answered calls between them are separate outages', () => {

@@ -175,6 +175,7 @@ export function sampleReport(): RunReport {
         omitted: { nodes: 0, queues: 0, workloads: 0 },
       },
       standstills: [],
+      wait_causes: [],
       breakdown: { series: {}, byQueue: {}, byPublisher: {}, byConsumer: {} },
       expectations: { held: 1, failed: 2, undecided: 0 },
       duration: 46,

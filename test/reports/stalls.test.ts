@@ -15,7 +15,7 @@ const stall = {
   rule: '',
   nodes: ['rabbit1'],
   queues: ['ha.q'],
-  clients: [],
+  waits: [],
   messages: 4,
   from: 12,
   until: null,

@@ -1,6 +1,7 @@
 /** What was the case at a moment of a run. It reads the history and the journal, and nothing that draws. */
 import { unpackFlow } from '../../../reports/data/flow.ts';
 import type { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
+import { listStalls, listStalledWorkloads, getPeriod } from '../../../sim/core/analysis/result/stall.ts';
 import { LANE_SPANS_MAX, type RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import {
@@ -47,11 +48,14 @@ export class Truth {
     readonly history: History,
     readonly report: RunReport,
   ) {
-    this.stalls = report.result.standstills.map(({ from, until, clients }) => ({
-      clients,
-      fromUs: Math.round(from * 1_000_000),
-      toUs: Math.round((until ?? Infinity) * 1_000_000),
-    }));
+    this.stalls = listStalls(report.result).map((stall) => {
+      const { from, until } = getPeriod(stall);
+      return {
+        clients: listStalledWorkloads(stall),
+        fromUs: Math.round(from * 1_000_000),
+        toUs: Math.round((until ?? Infinity) * 1_000_000),
+      };
+    });
     this.changes = [
       ...report.nodes.flatMap((node) => history.node(node).states.all.map(({ fromUs }) => fromUs)),
       ...[...report.linkCuts, ...this.stalls].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),

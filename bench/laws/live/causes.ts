@@ -1,5 +1,12 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
-import type { RunResult, Stall } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import {
+  type Stall,
+  listStalls,
+  listStalledWorkloads,
+  getPeriod,
+  lastsToEnd,
+} from '../../../sim/core/analysis/result/stall.ts';
 import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
 import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
@@ -66,7 +73,8 @@ function spread(from: number, until: number, count = LOOKS_PER_PERIOD): readonly
 
 /** A link is given for its own time, the cause of a wait for that wait, and the cause of an end state for the end. */
 function listStatedStates(result: RunResult): readonly StatedState[] {
-  const { answer, standstills: stalls, duration, clients = {} } = result;
+  const { answer, duration, clients = {} } = result;
+  const stalls = listStalls(result);
   const { chain, problems = [] } = answer;
   const atEnd = { momentsUs: [Math.round(duration * SECOND_US) - 1], when: 'at the end' };
   const before = (until: number) => ({
@@ -75,11 +83,12 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
   });
   const dateEnd = ({ ended_at: ended }: { readonly ended_at?: number }) =>
     ended === undefined ? atEnd : before(ended);
-  const isEndState = ({ until, clients: names }: Stall): boolean =>
-    until === null &&
-    (names.length === 0 ||
+  const isEndState = (stall: Stall): boolean =>
+    lastsToEnd(stall) &&
+    (listStalledWorkloads(stall).length === 0 ||
       Object.entries(clients).some(
-        ([name, ending]) => ending === 'not_recovered' && names.includes(findWorkloadName(name)),
+        ([name, ending]) =>
+          ending === 'not_recovered' && listStalledWorkloads(stall).includes(findWorkloadName(name)),
       ));
   const effect = answer.lead;
   const stall = stalls[effect?.stall ?? -1];
@@ -110,10 +119,10 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
         const { workloads = [], wait } =
           result.services?.nodes.find(({ name }) => name === problem.service) ?? {};
         const waits = stalls.filter((each) =>
-          each.clients.some((name) => workloads.includes(findWorkloadName(name))),
+          listStalledWorkloads(each).some((name) => workloads.includes(findWorkloadName(name))),
         );
         // A wait can be too short for a stall.
-        const momentsUs = [...waits, ...(wait ? [wait] : [])].flatMap(({ from, until }) =>
+        const momentsUs = [...waits.map(getPeriod), ...(wait ? [wait] : [])].flatMap(({ from, until }) =>
           spread(from, until ?? duration),
         );
         return { ...stated, momentsUs, when: 'during the wait' };

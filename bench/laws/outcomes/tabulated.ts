@@ -7,6 +7,7 @@ import {
 } from '../../../sim/core/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { type CountColumn, countColumns } from '../../../sim/core/analysis/result/scorecard-columns.ts';
+import { type Stall, listStalls, listStalledWorkloads } from '../../../sim/core/analysis/result/stall.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 
@@ -61,12 +62,11 @@ function listLaneMetrics({ lanes }: RunResult, rows: readonly OutcomeRow[]): rea
  * Any effect on messages can be the headline. It counts all rows of its outcome, or those that were confirmed or not.
  * Rows lack the reasons by which further sentences differ, so there they only give an upper bound.
  */
-function listHeadlineMetrics(
-  { answer, work, messages, standstills: stalls }: RunResult,
-  rows: readonly OutcomeRow[],
-): readonly RecountedMetric[] {
+function listHeadlineMetrics(result: RunResult, rows: readonly OutcomeRow[]): readonly RecountedMetric[] {
   // The sentence of a publisher's stall counts its messages, and a further sentence those of the other publishers.
-  const stalled = stalls.flatMap(({ kind, clients }) => (kind === 'not_published' ? clients : []));
+  const { answer, work, messages } = result;
+  const stalls = listStalls(result);
+  const stalled = stalls.filter(({ kind }) => kind === 'not_published').flatMap(listStalledWorkloads);
   const ofOthers = rows.filter(({ publisher }) => !stalled.includes(publisher));
   const outsideStalls = omitStalledQueues(rows, stalls);
   return [answer.lead ?? []].flat().flatMap(({ groups: stated = [], count }): readonly RecountedMetric[] => {
@@ -91,10 +91,7 @@ function listHeadlineMetrics(
 }
 
 /** Leaves out the stuck rows of each queue whose stall has a sentence with exactly their number. */
-function omitStalledQueues(
-  rows: readonly OutcomeRow[],
-  stalls: RunResult['standstills'],
-): readonly OutcomeRow[] {
+function omitStalledQueues(rows: readonly OutcomeRow[], stalls: readonly Stall[]): readonly OutcomeRow[] {
   const stated = new Set(
     stalls.flatMap(({ kind, queues, messages }) => {
       const own = rows.filter(({ queue, outcome }) => queues.includes(queue) && outcome === 'stuck');

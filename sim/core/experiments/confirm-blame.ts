@@ -11,6 +11,7 @@ import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
 import type { ProblemCause } from '../analysis/result/problems.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
+import { getPeriod } from '../analysis/result/stall.ts';
 import { findMainCause } from '../analysis/verdict/index.ts';
 import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -64,7 +65,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   function* isPreempted(line: number, claim: BlameClaim): Rounds<boolean> {
     const { entry, measure } = claim;
     const { time } = faults.find(({ fault }) => fault!.line === line)!;
-    if (entry === null || 'outcome' in entry || entry.from >= time) return false;
+    if (entry === null || 'outcome' in entry || getPeriod(entry).from >= time) return false;
     for (let nth = lines.indexOf(line) - 1; nth >= 0; nth -= 1) {
       const trial = removal(lines[nth]!, lines.slice(nth + 1));
       if (!(yield* reruns.make([trial]))) return false;

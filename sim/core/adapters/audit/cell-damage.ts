@@ -1,6 +1,12 @@
 /** Puts the columns in which a cell failed under the names that `audit` reports. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
-import type { Stall } from '../../analysis/result/result.ts';
+import {
+  type Stall,
+  listStalls,
+  listStalledWorkloads,
+  lastsToEnd,
+  isOutlived,
+} from '../../analysis/result/stall.ts';
 import { listLongestWaits, pickLongest } from '../../analysis/result/waits.ts';
 import {
   findEnding,
@@ -67,7 +73,7 @@ export function describeCellRun(
   const named = [
     ...nameLosses(run, 'lost'),
     ...nameLosses(run, 'stuck'),
-    ...run.result.standstills.flatMap((stall) => nameStall(stall, isPublishing)),
+    ...listStalls(run.result).flatMap((stall) => nameStall(stall, isPublishing)),
     ...nameMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
   ];
   const damage = named
@@ -103,13 +109,14 @@ function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readon
 }
 
 function nameStall(stall: Stall, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
-  if (stall.until !== null) return [];
-  const { hazard, queues, clients, cause } = stall;
+  if (!lastsToEnd(stall)) return [];
+  const { hazard, queues, cause } = stall;
+  const clients = listStalledWorkloads(stall);
   const found = { hazard, queues, clients, cause };
   const ending = findEnding(stall);
   if (ending !== undefined)
     return [{ ...found, kind: ending === 'queue_down' ? ending : 'cluster_split', column: 'ends' }];
-  if (stall.isOutlived) return [];
+  if (isOutlived(stall)) return [];
   const isOfPublishers =
     stall.kind === 'not_published' || (stall.kind === 'long_wait' && clients.every(isPublishing));
   if (isOfPublishers) return [{ ...found, kind: 'publisher_stuck', column: 'not_recovered' }];

@@ -1,4 +1,5 @@
 /** Summarises runs, and compares and counts their summaries. */
+import { listStalls } from '../../analysis/result/stall.ts';
 import { describeOutcomes, outcomeMarks, outcomeWords } from '../../output/words/outcome-words.ts';
 import { jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { HeadlineKind, Rating, RunResult } from '../../analysis/result/result.ts';
@@ -29,7 +30,8 @@ export interface PlaySummary {
 }
 
 export function summariseResult(result: RunResult): PlaySummary {
-  const { headline, standstills: stalls, work } = result;
+  const { headline, work } = result;
+  const stalls = listStalls(result);
   const run = rankRun(result);
   const { jobs: counts } = run;
   const { outage } = result.scorecard;

@@ -125,7 +125,7 @@ export interface AnswerLead {
   readonly kind: HeadlineKind;
   /** Absent for what the scorecard leaves out, such as a backlog that drains late. */
   readonly column?: ScorecardColumn;
-  /** For a stall: its index in `standstills`. */
+  /** For a stall: its index in `listStalls`. */
   readonly stall?: number;
   /** For messages: their entries in `work.groups`. */
   readonly groups?: readonly JobGroup[];

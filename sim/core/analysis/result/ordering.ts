@@ -1,6 +1,7 @@
 /** Classifies how jobs and stalls ended. */
 import { compareLevels, type DamageLevel } from './damage-levels.ts';
-import type { Stall, StallKind } from './result.ts';
+import type { StallKind } from './result.ts';
+import { type MeasuredStall, lastsToEnd } from './stall.ts';
 import type { JobGroup } from './work.ts';
 
 export function isUnfinished({ state, reason }: JobGroup): boolean {
@@ -43,8 +44,8 @@ const STALL_LEVELS: Readonly<Record<StallKind, DamageLevel>> = {
   long_wait: 'delayed',
 };
 
-export function rateStall({ kind, until }: Pick<Stall, 'kind' | 'until'>): DamageLevel {
-  return kind === 'not_published' && until === null ? 'unfinished' : STALL_LEVELS[kind];
+export function rateStall(stall: MeasuredStall): DamageLevel {
+  return stall.kind === 'not_published' && lastsToEnd(stall) ? 'unfinished' : STALL_LEVELS[stall.kind];
 }
 
 /** Below this share of the jobs, unsent messages are part of a short delay: even a quick reconnect skips a turn. */

@@ -26,6 +26,7 @@ import type { RunLanes } from './lanes.ts';
 import type { RunProof } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
 import type { ServiceGraph } from './services.ts';
+import type { RunStalls } from './stall.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import type { Rating, HeadlineKind, StallKind } from './headline-kind.ts';
@@ -66,43 +67,6 @@ export interface UnconfirmedCounts {
   /** They are in an unavailable queue. */
   readonly unreachable: number;
 }
-
-export interface Stall {
-  readonly kind: StallKind;
-  /** A sentence that says what is stalled, and for whom. */
-  readonly sentence: string;
-  /** The cause as a sentence; empty if no record shows it. */
-  readonly cause: string;
-  /** The hazard, such as `HAZ-60`; empty if the registry has none for the stall. */
-  readonly hazard: CitedHazard;
-  /** The rule, such as `PAR-16`; empty if none is known. */
-  readonly rule: string;
-  /**
-   * The step of `chaos` behind the stall: its line in the scenario and the time at which it began. Left out if no
-   * step is known.
-   */
-  readonly fault?: { readonly line: number; readonly time: number };
-  readonly nodes: readonly string[];
-  readonly queues: readonly string[];
-  readonly clients: readonly string[];
-  /** Number of messages that wait because of the stall, or that could not be sent. */
-  readonly messages: number;
-  /** The beginning and the end in seconds. `until` is null if the stall lasts to the end of the run. */
-  readonly from: number;
-  readonly until: number | null;
-  /** What each of `clients` waited for, in order, where that is not just `cause`. */
-  readonly client_causes?: Readonly<Record<string, string>>;
-  /**
-   * Present if `until` is null only because the publishers stopped while they waited: nothing would hold them up at the
-   * end of the run.
-   */
-  readonly isOutlived?: true;
-  /** Present if the queues are down, but no client or message of the run needs them. That is no outage of clients. */
-  readonly unused?: true;
-}
-
-/** A stall without its sentences. */
-export type MeasuredStall = Omit<Stall, 'sentence' | 'cause' | 'client_causes'>;
 
 /** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst stall. */
 export interface Headline {
@@ -205,7 +169,7 @@ export interface TimelineEvent {
 }
 
 /** The result of one run, field by field. */
-export interface RunResult {
+export interface RunResult extends RunStalls {
   readonly answer: Answer;
   readonly scenario: string;
   /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
@@ -264,8 +228,6 @@ export interface RunResult {
   readonly queue_risks?: QueueRisks;
   readonly causes: readonly CauseSummary[];
   readonly unroutable: readonly UnroutableSummary[];
-  /** Stalls, the worst first. */
-  readonly standstills: readonly Stall[];
   /** Notes. Those that explain an impact come first. */
   readonly notes: readonly NoteSummary[];
   /** The members of the cluster, as the metadata of each node lists them. */

@@ -3,8 +3,8 @@ import type { LongestOutage } from './measured-run.ts';
 
 /**
  * What the clients waited for. `publish`: the chance to send a message that was due. `unblock`: the end of an alarm
- * that blocked their connection. `subscription`: a consumer that is absent at the end. `recovery`: the end of a stall,
- * such as a queue that is down, or a broker that refuses them.
+ * that blocked their connection. `subscription`: a consumer that is absent at the end. `recovery`: the return of
+ * something that they need, such as a queue that is down, or a broker that refuses them.
  */
 export type WaitedFor =
   | 'confirm'
@@ -22,11 +22,18 @@ export interface ClientWait {
    * was idle for longest comes first. Empty if everybody waited, as for a cluster that is down.
    */
   readonly clients: readonly string[];
+  /** The workload that an answer names for the wait, in place of its instance, or of all competing consumers. */
+  readonly owner?: string;
   readonly awaited: WaitedFor;
   readonly fromUs: number;
   /** The end of the run if the wait never ends. */
   readonly untilUs: number;
   readonly end: LongestOutage['end'];
+  /**
+   * The clients were still waiting when the run ended, or when the scenario stopped them. A wait for a delivery never
+   * has it, because a subscriber that is stuck also waits for its recovery.
+   */
+  readonly isLasting?: boolean;
   /** The queue that the clients consume. */
   readonly queue?: string | undefined;
   /** The client that waited, if it is one of several readers of a stream. */

@@ -2,32 +2,14 @@
 import { SECOND_US } from '../../../model/time.ts';
 import type { LanePeriod, LaneWait } from './lanes.ts';
 import type { LongestOutage } from './measured-run.ts';
-import type { RunResult, Stall, StallKind } from './result.ts';
+import type { RunResult } from './result.ts';
+import { type RunStalls, listStalls, lastsToEnd } from './stall.ts';
 import type { WaitedFor, ClientWait } from './wait.ts';
 
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
 
 export type WaitedResult = Pick<RunResult, 'waits'>;
-
-/** Both sides of a split-brain serve their clients. */
-const STOPS_CLIENTS: ReadonlySet<StallKind> = new Set([
-  'cluster_down',
-  'queue_down',
-  'not_consumed',
-  'left_behind',
-  'not_published',
-]);
-
-/** True if clients still cannot work when the run ends. */
-export function isEndlessOutage({
-  kind,
-  until,
-  isOutlived,
-  unused,
-}: Pick<Stall, 'kind' | 'until' | 'isOutlived' | 'unused'>): boolean {
-  return until === null && !isOutlived && !unused && STOPS_CLIENTS.has(kind);
-}
 
 export function measureOutage({ waits }: WaitedResult): LongestOutage {
   const endless = pickLongest(waits.filter(({ end }) => end === 'never'));
@@ -98,11 +80,8 @@ export function measureWait(wait: LanePeriod | null | undefined): number {
 }
 
 /** True if a wait or an outage was still going on when its client stopped or the run ended. */
-export function hasOpenWait(result: WaitedResult & Pick<RunResult, 'standstills'>): boolean {
-  return (
-    findLongestWait(result, 'confirm')?.end === 'cut_short' ||
-    result.standstills.some(({ until }) => until === null)
-  );
+export function hasOpenWait(result: WaitedResult & RunStalls): boolean {
+  return findLongestWait(result, 'confirm')?.end === 'cut_short' || listStalls(result).some(lastsToEnd);
 }
 
 /**

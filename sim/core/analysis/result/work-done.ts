@@ -1,5 +1,6 @@
 import { isUnfinished, rateStall } from './ordering.ts';
 import type { RunResult } from './result.ts';
+import { type RunStalls, listStalls } from './stall.ts';
 import type { JobGroup } from './work.ts';
 
 /** How much work a run had, and how much of it the run evaded. Comparisons use it to see through a false lead. */
@@ -18,12 +19,13 @@ export interface WorkDone {
   readonly backlog?: number;
 }
 
-export function measureWork(result: Pick<RunResult, 'work' | 'services' | 'standstills'>): WorkDone {
-  const { work, standstills } = result;
+export function measureWork(result: Pick<RunResult, 'work' | 'services'> & RunStalls): WorkDone {
+  const { work } = result;
   return {
     jobs: countDistinctJobs(result),
     gone: work.gone,
-    unfinished: countStuck(result) + standstills.filter((stall) => rateStall(stall) === 'unfinished').length,
+    unfinished:
+      countStuck(result) + listStalls(result).filter((stall) => rateStall(stall) === 'unfinished').length,
     acknowledgedEarly: work.acknowledged_early,
     discarded: work.gone - sumJobs(work.groups.filter(hasVanished)),
   };

@@ -1,15 +1,16 @@
 /** The part of the ledger that measures how long clients waited, and finds the stalls of a run with their reasons. */
 import type { Journal } from '../../../model/kernel/journal.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { isDeclarer } from '../../scenario/workload-roles.ts';
+import type { Scenario, Workload } from '../../scenario/model.ts';
+import { isCaller, isDeclarer } from '../../scenario/workload-roles.ts';
 import { type Accounts, LONG_WAIT_US, SHORT_WAIT_US } from '../facts/messages/accounts.ts';
-import { type Applications } from '../facts/messages/applications.ts';
+import type { Applications, UnansweredCalls } from '../facts/messages/applications.ts';
 import {
   type Availability,
   listClientNames,
   storesUnsent,
   type AvailabilitySummary,
 } from '../facts/messages/availability.ts';
+import { listStalledWorkloads } from '../result/stall.ts';
 import type { ClientWait } from '../result/wait.ts';
 import type { CauseGroup } from './message-fates/cause-tally.ts';
 import { createZeroCounts } from '../result/counts.ts';
@@ -19,13 +20,17 @@ import { countBySide, type OneSidedMessages } from '../facts/messages/at-a-momen
 import { type Stays } from '../facts/messages/stays.ts';
 import type { StallScenario } from './evidence/stall-scenario.ts';
 import { SECOND_US } from '../../../model/time.ts';
-import { chooseLongWaits, omitRepeated, type PublisherFacts } from './stalls/long-waits.ts';
+import {
+  chooseLongWaits,
+  omitRepeated,
+  type PublisherFacts,
+  assignToWorkloads,
+} from './stalls/long-waits.ts';
 import { Reasons } from './stalls/reasons.ts';
 import type { StallDraft, StallFacts } from './stalls/facts.ts';
-import { listStallWaits } from './stalls/stall-waits.ts';
 import { findStalls, type FoundStall } from './stalls/stalls.ts';
 import { accountForClients, outlastsClients } from './stalls/client-endings.ts';
-import { listAbsences } from './stalls/starved-clients.ts';
+import { listAbsences, listReplyWaits } from './stalls/starved-clients.ts';
 import { Consumers } from './stalls/waits.ts';
 import { type JobLedger, type WorkMetrics } from '../facts/jobs/job-ledger.ts';
 import type { AvailabilityMetrics, RunResult } from '../result/result.ts';
@@ -36,7 +41,7 @@ import { type MeasuredSubscriber, settleWaits } from '../facts/waits/settle-wait
 import { WaitMeter } from '../facts/waits/wait-meter.ts';
 import { compareByLength } from '../facts/messages/gap-meter.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { endDeliveryWaits } from './stalls/overdue.ts';
+import { endDeliveryWaits, assignToConsumer } from './stalls/overdue.ts';
 import type { OutboxWait } from '../result/outage.ts';
 import { addServiceWaits } from './stalls/service-waits.ts';
 import { groupWaitsByWorkload } from './stalls/workload-waits.ts';
@@ -110,20 +115,34 @@ export class WaitLedger {
     const { subscribers, deliveryWaits, outboxWaits } = this.settleWaits(endUs, work);
     const pauses = this.consumers.listDeliveryPauses(this.accounts.queues);
     const describePublisher = this.describePublishers(published, work);
-    const ofSenders = [
-      ...this.omitUnhurried(ofPublishers, describePublisher),
-      ...this.listDeclarationWaits(endUs),
-    ];
+    const ofSenders = assignToWorkloads(
+      [...this.omitUnhurried(ofPublishers, describePublisher), ...this.listDeclarationWaits(endUs)],
+      scenario.workloads,
+      endUs,
+    );
+    const replyWaits = scenario.workloads.flatMap((each) =>
+      listReplyWaits(each, this.findUnansweredCalls(each)),
+    );
     const longWaits = chooseLongWaits(scenario.workloads, ofSenders, endUs, describePublisher);
     const deliveryPauses = groupBy(pauses, ({ queue }) => queue!);
-    const drafts = this.findStalls(settled, { longWaits, deliveryWaits, deliveryPauses }, subscribers);
-    const stalls = reasons === null ? [] : finishStalls(drafts, reasons);
+    const drafts = this.findStalls(
+      settled,
+      { longWaits, deliveryWaits, replyWaits, deliveryPauses },
+      subscribers,
+    );
+    const ended = endDeliveryWaits(deliveryWaits, drafts, endUs, this.history.queues);
+    const withEnds = drafts.map((draft) => ({
+      ...draft,
+      waits: draft.waits.map((wait) => ended.get(wait) ?? wait),
+    }));
+    const stalls = reasons === null ? [] : finishStalls(withEnds, reasons);
     const waits = [
       ...omitRepeated(ofSenders, longWaits),
       ...this.blocks.list(endUs),
-      ...endDeliveryWaits(deliveryWaits, drafts, endUs, this.history.queues),
+      ...[...new Set(ended.values())].toSorted(compareByLength),
       ...this.listAbsences(endUs),
-      ...listStallWaits(drafts, endUs),
+      ...replyWaits,
+      ...drafts.flatMap((draft) => draft.waits.filter(({ awaited }) => awaited === 'recovery')),
     ];
     return {
       ...availability,
@@ -185,6 +204,10 @@ export class WaitLedger {
     });
   }
 
+  private findUnansweredCalls(workload: Workload): UnansweredCalls | null {
+    return isCaller(workload) ? this.applications.unansweredCalls(listClientNames(workload)) : null;
+  }
+
   private closeAvailability(endUs: number): AvailabilitySummary {
     const { consumers } = this;
     const { publishers, queues } = this.accounts;
@@ -215,7 +238,9 @@ export class WaitLedger {
     });
     return {
       subscribers,
-      deliveryWaits: subscribers.flatMap(({ waits }) => waits).toSorted(compareByLength),
+      deliveryWaits: subscribers
+        .flatMap(({ waits }) => waits.map((wait) => assignToConsumer(wait, this.history)))
+        .toSorted(compareByLength),
       outboxWaits,
     };
   }
@@ -223,7 +248,7 @@ export class WaitLedger {
   /** Clusters, queues and clients that stalled. */
   private findStalls(
     { endUs, observation, unroutable, work, groups, onOneSide }: SettledMessages,
-    waits: Pick<StallFacts, 'longWaits' | 'deliveryWaits' | 'deliveryPauses'>,
+    waits: Pick<StallFacts, 'longWaits' | 'deliveryWaits' | 'replyWaits' | 'deliveryPauses'>,
     subscribers: readonly MeasuredSubscriber[],
   ): readonly StallDraft[] {
     const { history, consumers, scenario, reasons } = this;
@@ -251,7 +276,7 @@ export class WaitLedger {
       unroutable,
       ...waits,
       hasRouted: queues.some(({ counts }) => counts.published > 0),
-      unansweredCalls: (workload) => this.applications.unansweredCalls(listClientNames(workload)),
+      unansweredCalls: (workload) => this.findUnansweredCalls(workload),
       onOneSide: countBySide(onOneSide, ({ publisher, firstSequence }) =>
         this.jobs.isLastMoment(publisher, firstSequence, endUs),
       ),
@@ -270,10 +295,9 @@ export class WaitLedger {
   ): RunResult['clients'] {
     const { scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return undefined;
-    const stalled = stalls.filter((stall) => outlastsClients(stall, stall.until === null));
     const hasWaited = (client: string): boolean =>
       getConfirmWaitSeconds(byClient.get(client)) * SECOND_US >= LONG_WAIT_US;
-    const workloads = new Set(stalled.flatMap(({ clients }) => clients));
+    const workloads = new Set(stalls.filter(outlastsClients).flatMap(listStalledWorkloads));
     return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
   }
 

@@ -4,10 +4,10 @@ import { classifyCounts, scoreCounters } from '../../analysis/result/counter-sco
 import { getHeadlineLabel, getHeadlinePredicate, getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
-import type { HeadlineKind, RunResult, Stall, TimelineEvent } from '../../analysis/result/result.ts';
+import type { HeadlineKind, RunResult, TimelineEvent, StallKind } from '../../analysis/result/result.ts';
 import { countColumns, getColumn } from '../../analysis/result/scorecard-columns.ts';
+import type { StallPeriod, RunStalls } from '../../analysis/result/stall.ts';
 import type { WaitedFor, ClientWait } from '../../analysis/result/wait.ts';
-import { isEndlessOutage } from '../../analysis/result/waits.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { writeProblems } from '../../document/json/write-answer.ts';
 import {
@@ -36,18 +36,31 @@ interface FormerWait {
   readonly between_turns?: true;
 }
 
+/** Format 1 lists the waits of clients among its standstills. */
+interface FormerStall extends StallPeriod {
+  readonly kind: StallKind;
+  readonly longest_wait?: number;
+  readonly waited_until_stop?: number;
+  readonly unused?: true;
+}
+
+/** The standstills of format 1 that left the clients able to work. */
+const WITHOUT_OUTAGE: ReadonlySet<StallKind> = new Set([
+  'cluster_split',
+  'partitioned',
+  'node_down',
+  'long_wait',
+]);
+
 /** Each release added fields, so all but those of the first can be absent. */
 type FormerResult = Pick<RunResult, FirstField> &
-  Partial<Omit<RunResult, 'answer' | 'standstills'>> & {
+  Partial<Omit<RunResult, 'answer' | keyof RunStalls>> & {
     readonly outcome?: { readonly kind: HeadlineKind };
     readonly worst_clients?: Partial<
       Record<'without_confirm' | 'blocked' | 'with_backlog', FormerWait | null>
     >;
     readonly queue_waits?: readonly FormerWait[];
-    readonly standstills?: readonly (Stall & {
-      readonly longest_wait?: number;
-      readonly waited_until_stop?: number;
-    })[];
+    readonly standstills?: readonly FormerStall[];
     readonly answer?: Pick<RunResult['answer'], 'label' | 'why' | 'caveats' | 'problems' | 'chain'> & {
       readonly what_happened: string;
     };
@@ -104,7 +117,7 @@ export function migrateResult(stored: object): SavedResult {
     unsettled: former.unsettled,
     handler_log: former.handler_log,
     trace_hash: former.trace_hash,
-    ...writeDetails({ ...former, answer: undefined }),
+    ...writeDetails({ ...former, answer: undefined, standstills: undefined }),
   };
 }
 
@@ -129,7 +142,8 @@ function listFormerWaits(former: FormerResult): readonly ClientWait[] {
   const ofStalls = standstills.flatMap((stall): FormerWait | readonly FormerWait[] => {
     const { kind, from, until, longest_wait: longest, waited_until_stop: waited } = stall;
     if (waited !== undefined) return { from, until: from + waited, cut_short: true };
-    if (isEndlessOutage(stall)) return { from, until: duration, ongoing: true };
+    if (until === null && !stall.unused && !WITHOUT_OUTAGE.has(kind))
+      return { from, until: duration, ongoing: true };
     if (until === null || (kind !== 'long_wait' && kind !== 'not_published')) return [];
     return { from, until: longest === undefined ? until : from + longest };
   });

@@ -4,8 +4,15 @@
  * losses and redeliveries with a single success are not in `work.groups`, so they never count.
  */
 import { findColumnTier, rankedColumns } from '../../analysis/result/scorecard-columns.ts';
+import {
+  type Stall,
+  listStalls,
+  listStalledWorkloads,
+  lastsToEnd,
+  listConcerned,
+} from '../../analysis/result/stall.ts';
 import type { HandlerModules } from '../../scenario/files/handler-modules.ts';
-import type { QueueAtEnd, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
+import type { QueueAtEnd, RunResult, StallKind } from '../../analysis/result/result.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -292,8 +299,8 @@ export class ImpactJudge {
     const reported = new Set(stuck.flatMap(({ queues }) => queues));
     const frozen = new Set(placed.flatMap(({ fault }) => (fault.isStalled ? fault.nodes : [])));
     // No limit allows a stall without end, whichever column measures it.
-    return result.standstills
-      .filter((stall) => stall.until === null && !this.isUsual(stall))
+    return listStalls(result)
+      .filter((stall) => lastsToEnd(stall) && !this.isUsual(stall))
       .filter(({ kind, hazard, nodes, queues }) => {
         switch (kind) {
           case 'queue_down':
@@ -318,27 +325,26 @@ export class ImpactJudge {
   }
 
   /** False if a stall stands for these jobs, or if their consumers do not keep up without a fault either. */
-  private isUnexplainedBacklog({ reason, queue }: JobGroup, { standstills: stalls }: RunResult): boolean {
-    const isStalled = stalls.some(
-      ({ until, queues }) => until === null && (queues.length === 0 || queues.includes(queue)),
-    );
+  private isUnexplainedBacklog({ reason, queue }: JobGroup, result: RunResult): boolean {
+    const isStalled = listStalls(result)
+      .filter(lastsToEnd)
+      .some(({ queues }) => queues.length === 0 || queues.includes(queue));
     if (isStalled || reason === 'unreachable' || reason === 'unattended') return false;
     const usual = reason === 'circling' ? [] : (this.usual?.work.groups ?? []);
     return !usual.some((group) => group.reason === reason && group.queue === queue);
   }
 
   /** True if the fault-free run has the same stall. */
-  private isUsual({ kind, nodes, queues, clients }: Stall): boolean {
-    const names = [...nodes, ...queues, ...clients];
-    return (this.usual?.standstills ?? []).some(
-      (usual) =>
-        usual.kind === kind &&
-        [...usual.nodes, ...usual.queues, ...usual.clients].some((name) => names.includes(name)),
+  private isUsual(stall: Stall): boolean {
+    const names = listConcerned(stall);
+    return (this.usual ? listStalls(this.usual) : []).some(
+      (usual) => usual.kind === stall.kind && listConcerned(usual).some((name) => names.includes(name)),
     );
   }
 
   private judgeStall(stall: Stall, result: RunResult): JudgedImpact {
-    const { sentence, cause, hazard, queues, clients, messages } = stall;
+    const { sentence, cause, hazard, queues, messages } = stall;
+    const clients = listStalledWorkloads(stall);
     const isConsumer = this.scenario.workloads.some((each) => each.name === clients[0] && isSubscriber(each));
     const kind = stall.kind === 'long_wait' && isConsumer ? 'consumer_starved' : kindsOfStalls[stall.kind];
     const known = queues.filter((queue) => queue in result.queues);
@@ -459,7 +465,9 @@ const kindsOfStalls: { readonly [kind in StallKind]: WeaknessKind } = {
 };
 
 /** An `expect` block that detects this stall. */
-function draftExpectation({ kind, nodes, queues, clients }: Stall, result: RunResult): Draft {
+function draftExpectation(stall: Stall, result: RunResult): Draft {
+  const { kind, nodes, queues } = stall;
+  const clients = listStalledWorkloads(stall);
   const states = (names: readonly string[], getState: (name: string) => Data): Data =>
     Object.fromEntries(names.map((name) => [name, getState(name)]));
   switch (kind) {

@@ -9,6 +9,7 @@ import {
 } from '../../../model/catalog/rules/instructions.ts';
 import { findUpgradePath } from '../../../model/catalog/versions/upgrade-path.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
 import { findImpactLink } from '../../analysis/why/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../output/words/phrases.ts';
@@ -83,13 +84,13 @@ export function prefersProcedure(scenario: Scenario, hazard: string): boolean {
 }
 
 function applies(when: InstructionCondition, { chaos }: Scenario, result: RunResult): boolean {
-  const { answer, standstills: stalls, causes } = result;
+  const { answer, causes } = result;
+  const stalls = listStalls(result);
   if (when === 'always') return true;
   if (when === 'unresolved')
-    return [
-      ...stalls.filter(({ until }) => until === null),
-      ...causes.filter(({ outcome }) => outcome === 'stuck'),
-    ].some(({ hazard }) => hazard === answer.hazard);
+    return [...stalls.filter(lastsToEnd), ...causes.filter(({ outcome }) => outcome === 'stuck')].some(
+      ({ hazard }) => hazard === answer.hazard,
+    );
   const links = answer.chain?.links.filter(({ key }) => key) ?? [];
   if ('link' in when) return links.some(({ kind }) => kind === when.link);
   return chaos

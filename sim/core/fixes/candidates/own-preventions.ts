@@ -9,6 +9,7 @@ import {
 } from '../../../model/catalog/rules/practices.ts';
 import { type Repair, repairs } from '../../../model/catalog/rules/repairs.ts';
 import { endsInSetting } from '../../../model/catalog/rules/setting-purposes.ts';
+import { listStalls } from '../../analysis/result/stall.ts';
 import { listLinkKinds, listOutcomes, listProblemCauses } from './causes.ts';
 import { findVersionHazard, hazards, listValidVersions } from '../../../model/catalog/rules/registry.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
@@ -24,7 +25,8 @@ const HAZARDS_MAX = 3;
 
 /** The hazards behind the headline, and then behind the other causes and stalls. */
 function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
-  const { answer, standstills: stalls } = run.result;
+  const { answer } = run.result;
+  const stalls = listStalls(run.result);
 
   const cited = [answer, ...listCausesToRemedy(run), ...stalls, ...listProblemCauses(answer)].map(
     ({ hazard = '' }) => hazard,

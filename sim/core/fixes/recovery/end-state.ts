@@ -1,7 +1,8 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
+import { type Stall, listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
 import { formatNounWithNames } from '../../output/words/phrases.ts';
-import type { NodeState, RunResult, Stall, StallKind } from '../../analysis/result/result.ts';
+import type { NodeState, RunResult, StallKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { findClusterKey } from '../../scenario/clusters.ts';
@@ -63,7 +64,7 @@ export function listNodesApart(state: EndState): readonly string[] {
 }
 
 export function listLastingStalls({ result }: EndState, ...kinds: StallKind[]): readonly Stall[] {
-  return result.standstills.filter(({ kind, until }) => until === null && kinds.includes(kind));
+  return listStalls(result).filter((stall) => lastsToEnd(stall) && kinds.includes(stall.kind));
 }
 
 /** For each side of a partition, the nodes outside it. Those of the largest side come first. */

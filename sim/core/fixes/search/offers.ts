@@ -8,6 +8,7 @@ import { endsInSetting, isDeadline } from '../../../model/catalog/rules/setting-
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { divideStalls } from '../../analysis/result/stall.ts';
 import { findProblemColumn, listCauses, selectColumn, findMainCause } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
@@ -211,7 +212,7 @@ function focusOnDamage(run: TriedRun, measure: Measure): TriedRun {
     ...run,
     problems,
     causes: [...listCauses(problems), ...run.causes.filter(({ outcome }) => outcome === column)],
-    result: { ...result, answer, standstills: problems.flatMap(({ evidence }) => evidence.stalls) },
+    result: { ...result, answer, ...divideStalls(problems.flatMap(({ evidence }) => evidence.stalls)) },
   };
 }
 

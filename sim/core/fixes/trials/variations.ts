@@ -3,6 +3,7 @@
  * and longer traffic. Each is a list of `--set` overrides, so anybody can repeat it.
  */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { listStalls } from '../../analysis/result/stall.ts';
 import {
   describeOwnRun,
   type FaultVariation,
@@ -50,7 +51,7 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
 /** The line of the step that a run's impact comes from. */
 export function findBlamedLine({ result, causes }: TriedRun): number | undefined {
   const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
-  return (onChain ?? causes[0]?.fault ?? result.standstills[0]?.fault)?.line;
+  return (onChain ?? causes[0]?.fault ?? listStalls(result)[0]?.fault)?.line;
 }
 
 function sortBlamedFirst(faults: readonly ChaosRow[], blamedLine: number | undefined): readonly ChaosRow[] {

@@ -1,4 +1,5 @@
 /** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
+import { getPeriod } from '../../analysis/result/stall.ts';
 import type { CauseGroup } from '../../analysis/why/message-fates/cause-tally.ts';
 import { countUnconfirmed } from '../../analysis/why/message-fates/unconfirmed.ts';
 import { describeRemark, describeReason } from '../clauses/describe-reason.ts';
@@ -45,7 +46,8 @@ function describeCauseOfGroup(group: CauseAcrossQueues): CauseSentences {
 }
 
 function describeCauseOfStall(stall: FoundStall): CauseSentences {
-  const { hazard, rule, reason, from } = stall;
+  const { hazard, rule, reason } = stall;
+  const { from } = getPeriod(stall);
   const text = describeStallReason(stall);
   const citation = formatCitation(hazard, rule, `at ${formatCitedTime(reason?.timeUs || from * SECOND_US)}`);
   return { sentence: `${text} ${citation}.`, plainSentence: `${text}.`, text };

@@ -1,6 +1,6 @@
 /** Words a stall for the result, which has its reason as a sentence only. */
+import type { Stall } from '../../analysis/result/stall.ts';
 import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
-import type { Stall } from '../../analysis/result/result.ts';
 import { describeStall } from './stall-texts.ts';
 import { describeReason } from './describe-reason.ts';
 

@@ -1,9 +1,9 @@
 /** Sentences that describe stalls. */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
+import type { Stall } from '../../analysis/result/stall.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
-import type { Stall } from '../../analysis/result/result.ts';
 import { compareByLength, type GapSpan } from '../../analysis/facts/messages/gap-meter.ts';
 import type { StatedWait } from '../../analysis/why/stalls/long-waits.ts';
 import {

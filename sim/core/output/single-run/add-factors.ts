@@ -1,4 +1,5 @@
 /** Completes "Why" with the settings that decided the damage. */
+import { listStalledWorkloads } from '../../analysis/result/stall.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
@@ -23,7 +24,7 @@ export function addFactors(
     .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
   const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
   const consumed = scenario.workloads
-    .filter(({ name }) => stall?.clients.includes(name))
+    .filter(({ name }) => stall !== undefined && listStalledWorkloads(stall).includes(name))
     .filter(isSubscriber)
     .flatMap(getWorkloadQueues);
   const queues = [...(stall?.queues ?? []), ...consumed, ...explained];

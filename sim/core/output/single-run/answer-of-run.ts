@@ -1,5 +1,6 @@
 /** The answer of one run: its headline, its causes and its caveats. */
 import type { Chain } from '../../analysis/result/chain.ts';
+import { lastsToEnd, listStalledWorkloads } from '../../analysis/result/stall.ts';
 import { describeBlindSpots } from '../../analysis/verdict/setup-notes/blind-spots.ts';
 import { getHeadlineLabel } from '../../analysis/result/headlines.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
@@ -116,7 +117,11 @@ function chooseServiceEffects(
   note: NoteSummary | undefined,
 ): readonly ServiceEffect[] {
   const lasting = minor.filter(
-    ({ stall }) => stall?.until === null && stall.clients.length === 0 && stall.queues.length === 0,
+    ({ stall }) =>
+      stall !== undefined &&
+      lastsToEnd(stall) &&
+      listStalledWorkloads(stall).length === 0 &&
+      stall.queues.length === 0,
   );
   const isStated = ({ kind, count }: ServiceEffect): boolean => {
     if (kind === 'locked_out') return count === 1 && note?.kind === 'consumer_away';

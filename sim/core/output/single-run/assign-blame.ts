@@ -1,7 +1,8 @@
 /** Corrects what a result blames on faults, by what reruns have shown. */
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
-import type { CauseSummary, RunResult, Stall } from '../../analysis/result/result.ts';
+import type { CauseSummary, RunResult } from '../../analysis/result/result.ts';
+import type { Stall } from '../../analysis/result/stall.ts';
 import { formatWhy } from '../words/why-lines.ts';
 import { attribute } from './attribution.ts';
 import { findImpactLink, listCauseLinks } from '../../analysis/why/chain/shorten.ts';
@@ -51,6 +52,7 @@ export function assignBlame(
     answer: { ...answer, ...(problems && { problems }), ...(chain && { why: formatWhy(chain), chain }) },
     causes: result.causes.map(blame),
     standstills: result.standstills.map(blame),
+    wait_causes: result.wait_causes.map(blame),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Chain } from '../../analysis/result/chain.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
+import { listStalledWorkloads, lastsToEnd } from '../../analysis/result/stall.ts';
 import { covers } from '../../analysis/verdict/problems/evidence.ts';
 import {
   failsOn,
@@ -89,11 +90,11 @@ function failsCheck(
     return problem.kind === 'late'
       ? failsOnLatency(ofRun)
       : column !== undefined && failsOn(ofRun, column, groups);
-  if (stall.until !== null) return failsOnWait(ofRun);
+  if (!lastsToEnd(stall)) return failsOnWait(ofRun);
   const held = problem.evidence.groups.filter((group) => covers(stall, group));
   return (
     failsOn(ofRun, 'ends', []) ||
-    (stall.clients.length > 0 && (failsOnWait(ofRun) || failsOn(ofRun, 'not_recovered', []))) ||
+    (listStalledWorkloads(stall).length > 0 && (failsOnWait(ofRun) || failsOn(ofRun, 'not_recovered', []))) ||
     (stall.messages > 0 && failsOn(ofRun, 'stuck', held))
   );
 }

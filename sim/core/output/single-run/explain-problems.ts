@@ -2,6 +2,7 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { Chain } from '../../analysis/result/chain.ts';
 import { type ProblemCause, type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
 import { type ServiceNode, listSourceQueues } from '../../analysis/result/services.ts';
+import { listStalledWorkloads, lastsToEnd } from '../../analysis/result/stall.ts';
 import { findProblemColumn } from '../../analysis/verdict/problems/problem-column.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
 import type { DamageFacts, DamagePart } from '../../analysis/why/chain/damage-parts.ts';
@@ -131,15 +132,16 @@ class ProblemExplainer {
     const stall = lead?.stall;
     const isEndless = outcomes.includes('not_recovered');
     const workloads = this.listWorkloads(problem);
-    // An endless stall without clients, such as a cluster that is down, explains every wait that has no end.
-    const isOfClient = stall?.clients.some((client) => workloads.includes(findWorkloadName(client))) === true;
+    const stalled = stall === undefined ? [] : listStalledWorkloads(stall);
+    const isLasting = stall !== undefined && lastsToEnd(stall);
+    const isOfClient = stalled.some((client) => workloads.includes(findWorkloadName(client)));
     // One instance can give up for good while another one's wait ends.
-    const isOtherWait =
-      !isEndless && stall?.until === null && problem.evidence.stalls.some(({ until }) => until !== null);
+    const isOtherWait = !isEndless && isLasting && !problem.evidence.stalls.every(lastsToEnd);
+    // An endless stall without clients, such as a cluster that is down, explains every wait that has no end.
     const isOfLead =
       problem === lead?.problem ||
       (isOfClient && !isOtherWait) ||
-      (isEndless && stall?.until === null && stall.clients.length === 0) ||
+      (isEndless && isLasting && stalled.length === 0) ||
       (problem === this.longest && chain?.column === 'outage');
     if (isOfLead) return { in_chain: true, causes: [] };
     const [own] = problem.evidence.stalls;

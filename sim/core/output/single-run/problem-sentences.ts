@@ -5,6 +5,7 @@ import type { HeadlineKind } from '../../analysis/result/headline-kind.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
 import { rateStall } from '../../analysis/result/ordering.ts';
 import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import {
   countUnbound,
@@ -125,7 +126,9 @@ function isSecondary({ kind, level, stall }: DamageSentence): boolean {
 
 /** 0 for a stall without an end, whose size is in its messages. */
 function measureStallS(stall: FoundStall | undefined): number {
-  return stall === undefined || stall.until === null ? 0 : stall.until - stall.from;
+  if (stall === undefined) return 0;
+  const { from, until } = getPeriod(stall);
+  return until === null ? 0 : until - from;
 }
 
 function stateStallProblem(stall: FoundStall): DamageSentence {
@@ -143,9 +146,8 @@ function stateStallProblem(stall: FoundStall): DamageSentence {
 
 function findStallColumn(stall: FoundStall): ScorecardColumn {
   if (findEnding(stall) !== undefined) return 'ends';
-  const isEndless = stall.until === null;
-  if (isEndless && stall.kind !== 'not_published' && stall.messages > 0) return 'stuck';
-  return outlastsClients(stall, isEndless) ? 'not_recovered' : 'outage';
+  if (lastsToEnd(stall) && stall.kind !== 'not_published' && stall.messages > 0) return 'stuck';
+  return outlastsClients(stall) ? 'not_recovered' : 'outage';
 }
 
 /** `known` is what had become of the messages by then. */

@@ -6,6 +6,7 @@ import {
   listSubscribers,
   type ServiceGraph,
 } from '../../analysis/result/services.ts';
+import { listStalledWorkloads } from '../../analysis/result/stall.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { StatedProblem } from './problem-sentences.ts';
@@ -36,7 +37,8 @@ export function describeReach(
   }
   // The sentence of a stall with several clients need not name them all.
   const ofRows = row && [row, ...sharingRows].flatMap(({ node }) => node.workloads);
-  const named = ofRows ?? (stall?.clients.length === 1 ? stall.clients : []);
+  const stalled = stall === undefined ? [] : listStalledWorkloads(stall);
+  const named = ofRows ?? (stalled.length === 1 ? stalled : []);
   const unnamed = graph.nodes.filter((node) => !node.workloads.some((name) => named.includes(name)));
   const others = unnamed.filter(wasHit);
   // The lanes and the graph also mark damage that is too small to count as a hit.

@@ -3,6 +3,7 @@ import type { Observation } from '../../../model/world/records/observation.ts';
 import type { LateBacklog, UnsettledEnd } from '../../../model/world/records/pending-change.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
+import { divideStalls, listStalledWorkloads } from '../../analysis/result/stall.ts';
 import type { Scenario, FieldValue } from '../../scenario/model.ts';
 import { countExpectations, type Judgement } from '../../analysis/verdict/expectations/expectations.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
@@ -185,7 +186,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
     by_queue: keyByName(metrics.byQueue),
     causes: metrics.causes,
     unroutable: metrics.unroutable,
-    standstills: stalls.map(describeFoundStall),
+    ...divideStalls(stalls.map(describeFoundStall)),
     members: observation.members,
     running: observation.running,
     nodes: observation.nodes,
@@ -369,8 +370,15 @@ function describeEffect(
   const ofJobs = { jobReason: jobs[0]?.reason, publishers: jobs.flatMap(({ publishers }) => publishers) };
   const stall = stalls.find((each) => each.kind === kind);
   if (stall !== undefined) {
-    const { queues, clients, hazard, reason } = stall;
-    return { kind, queues, clients, hazard, reason: reason?.kind ?? null, ...ofJobs };
+    const { queues, hazard, reason } = stall;
+    return {
+      kind,
+      queues,
+      clients: listStalledWorkloads(stall),
+      hazard,
+      reason: reason?.kind ?? null,
+      ...ofJobs,
+    };
   }
   // The queue of jobs that were set aside is not used, because it is not the one that gave them up.
   const home = ofJobs.jobReason === 'set_aside' ? undefined : jobs[0]?.queue;

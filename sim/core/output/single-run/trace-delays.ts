@@ -11,6 +11,7 @@ import {
   type ServiceNode,
   type ServiceSource,
 } from '../../analysis/result/services.ts';
+import { listStalledWorkloads, getPeriod } from '../../analysis/result/stall.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { findLatenessOrigin, listLateSources } from '../../analysis/verdict/problems/lateness-origin.ts';
 import type { DamageFacts } from '../../analysis/why/chain/damage-parts.ts';
@@ -54,9 +55,8 @@ export function traceDelays(
 ): readonly TracedDelay[] {
   const { services } = facts;
   const stalls = sentences.flatMap(({ stall }) =>
-    stall && stall !== lead?.stall && stall.clients.length > 0 ? stall : [],
+    stall && stall !== lead?.stall && listStalledWorkloads(stall).length > 0 ? stall : [],
   );
-  const isEndless = (stall: FoundStall): boolean => outlastsClients(stall, stall.until === null);
   const inSystem = isSystem(services);
   // The cause of a service's own damage is usually that of its wait too.
   const damaged = new Set(
@@ -70,19 +70,20 @@ export function traceDelays(
   const isInherited = createInheritanceCheck(services);
   const needsCause = (stall: FoundStall): boolean =>
     failedWaits.size > 0 ||
-    (inSystem && !stall.clients.some((name) => damaged.has(name)) && !isInherited(stall));
-  const ended = stalls.filter((stall) => !isEndless(stall) && needsCause(stall));
+    (inSystem && !listStalledWorkloads(stall).some((name) => damaged.has(name)) && !isInherited(stall));
+  const ended = stalls.filter((stall) => !outlastsClients(stall) && needsCause(stall));
   // A failed limit for the whole run marks the worst wait, unless "Why" is already about a stall.
   const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
   const toDelays = (outcome: Delay['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
     own.map((stall) => ({
       outcome,
-      clients: stall.clients,
-      hasFailed: inSystem && (stall === worst || stall.clients.some((name) => failedWaits.has(name))),
+      clients: listStalledWorkloads(stall),
+      hasFailed:
+        inSystem && (stall === worst || listStalledWorkloads(stall).some((name) => failedWaits.has(name))),
       trace: () => traceImpact(facts, { stall }).chain,
     }));
   const byOutcome = [
-    toDelays('not_recovered', stalls.filter(isEndless)),
+    toDelays('not_recovered', stalls.filter(outlastsClients)),
     listLateness(lead, facts, listFailedWorkloads(checked, failsOnLatency)),
     toDelays('waited', ended),
   ];
@@ -101,13 +102,14 @@ function createInheritanceCheck({ nodes }: ServiceGraph): (stall: FoundStall) =>
   const sources = new Map(
     nodes.flatMap((node) => node.workloads.map((name) => [name, node.sources] as const)),
   );
-  return ({ clients, reason, from, until }) => {
-    if (reason?.isIndirect !== true || until === null) return false;
+  return (stall) => {
+    const { from, until } = getPeriod(stall);
+    if (stall.reason?.isIndirect !== true || until === null) return false;
     const coversMost = ({ name }: ServiceSource): boolean => {
       const wait = waits.get(name);
       return !!wait && Math.min(wait.until, until) - Math.max(wait.from, from) > (until - from) / 2;
     };
-    return clients.every((name) => sources.get(name)?.some(coversMost));
+    return listStalledWorkloads(stall).every((name) => sources.get(name)?.some(coversMost));
   };
 }
 

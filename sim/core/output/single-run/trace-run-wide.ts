@@ -2,9 +2,15 @@ import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import { OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
+  type StallPeriod,
+  listStalledWorkloads,
+  getPeriod,
+  isEndlessOutage,
+  isOutlived,
+} from '../../analysis/result/stall.ts';
+import {
   type WaitedResult,
   findLongestWait,
-  isEndlessOutage,
   measureLongestWait,
   toLaneWait,
 } from '../../analysis/result/waits.ts';
@@ -47,31 +53,27 @@ export function traceOutage(
   if (!isNoticeable(result.scorecard.outage)) return undefined;
   const { seconds, end } = result.scorecard.outage;
   const { stalls, explainer, queuesByPublisher } = facts;
-  const isLongest = ({ from, until }: Pick<FoundStall, 'from' | 'until'>): boolean =>
+  const isLongest = ({ from, until }: StallPeriod): boolean =>
     until !== null && until - from > seconds - OUTAGE_MIN_SECONDS;
   const isWait = ({ kind }: FoundStall): boolean => kind === 'long_wait' || kind === 'not_published';
-  const measureUntilStop = ({ clients }: FoundStall): number =>
-    measureLongestWait({
-      waits: result.waits.filter(
-        (wait) =>
-          wait.end === 'cut_short' && wait.clients.some((name) => clients.includes(findWorkloadName(name))),
-      ),
-    });
+  // The wait of publishers that outlived its reason ends when they stop.
+  const closePeriod = (each: FoundStall): StallPeriod => {
+    const { from, until } = getPeriod(each);
+    if (!isOutlived(each)) return { from, until: until ?? from };
+    const workloads = listStalledWorkloads(each);
+    const waits = result.waits.filter(
+      (wait) =>
+        wait.end === 'cut_short' && wait.clients.some((name) => workloads.includes(findWorkloadName(name))),
+    );
+    return { from, until: from + measureLongestWait({ waits }) };
+  };
   const [stall] =
     end === 'never'
-      ? stalls.filter(isEndlessOutage).toSorted((a, b) => a.from - b.from)
-      : stalls.filter(
-          (each) =>
-            isWait(each) &&
-            isLongest({
-              ...each,
-              until: each.until ?? each.from + (each.isOutlived ? measureUntilStop(each) : 0),
-            }),
-        );
-  // Why the nodes are down at the end need not be why they were for most of the time.
+      ? stalls.filter(isEndlessOutage).toSorted((a, b) => getPeriod(a).from - getPeriod(b).from)
+      : stalls.filter((each) => isWait(each) && isLongest(closePeriod(each)));
   const reasonAt = (stall?.reason?.timeUs ?? 0) / 1_000_000;
   const isOfNodes = stalls.some(({ kind, reason }) => kind === 'cluster_down' && reason === stall?.reason);
-  if (stall && isOfNodes && reasonAt - stall.from > result.duration - reasonAt) return undefined;
+  if (stall && isOfNodes && reasonAt - getPeriod(stall).from > result.duration - reasonAt) return undefined;
   if (stall !== undefined) return traceImpact(facts, { stall });
   const wait = (['confirm', 'unblock', 'delivery'] as const)
     .map((awaited) => findLongestWait(result, awaited))

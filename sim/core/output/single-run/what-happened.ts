@@ -1,5 +1,6 @@
 /** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
 import { compareLevels } from '../../analysis/result/damage-levels.ts';
+import { listStalledWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/why/message-fates/causes-of-shortages.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlines.ts';
@@ -162,13 +163,12 @@ function describeUnrecovered(
   stated: readonly StatedProblem[],
   { stalls }: SummaryFacts,
 ): readonly AnswerStatement[] {
-  const isLasting = (stall: FoundStall): boolean => outlastsClients(stall, stall.until === null);
   const named = new Set(
     stated.flatMap(({ stall }) =>
-      stall && isLasting(stall) ? [...stall.clients, ...(stall.withoutBroker ?? [])] : [],
+      stall && outlastsClients(stall) ? [...listStalledWorkloads(stall), ...(stall.withoutBroker ?? [])] : [],
     ),
   );
-  const all = new Set(stalls.filter(isLasting).flatMap(({ clients }) => clients));
+  const all = new Set(stalls.filter(outlastsClients).flatMap(listStalledWorkloads));
   const others = [...all].filter((name) => !named.has(name));
   return others.length === 0 ? [] : [{ text: `${formatSubject('client', others)} did not recover.` }];
 }
@@ -216,7 +216,11 @@ function describeAsConsequence(stall: FoundStall | undefined, worst: StatedProbl
 
 /** A client that never recovers needs its cause even beside a worse impact, since "Why" is about that one. */
 function findOwnReason(stall: FoundStall | undefined, worst: StatedProblem): Reason | null {
-  const isStuckClient = stall?.until === null && stall.clients.length > 0 && !stall.withoutBroker;
+  const isStuckClient =
+    stall !== undefined &&
+    lastsToEnd(stall) &&
+    listStalledWorkloads(stall).length > 0 &&
+    !stall.withoutBroker;
   if (!isStuckClient || stall.reason === null || stall.reason.key === worst.stall?.reason?.key) return null;
   if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
     return null;
@@ -330,14 +334,14 @@ function chooseLabel(impact: StatedProblem, facts: WordedResult): string {
 function isSerious({ level, stall, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
   if (level === 'contained') return false;
   if (stall === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
-  if (worst.kind === 'cluster_down' && stall.clients.length > 0 && stall.messages === 0) return false;
-  const isNamed =
-    stall.clients.length > 0 && stall.clients.every((name) => worst.stall?.withoutBroker?.includes(name));
+  const clients = listStalledWorkloads(stall);
+  if (worst.kind === 'cluster_down' && clients.length > 0 && stall.messages === 0) return false;
+  const isNamed = clients.length > 0 && clients.every((name) => worst.stall?.withoutBroker?.includes(name));
   if (isNamed && stall.messages === 0) return false;
   if (stall.kind === 'queue_down')
     return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
   if (stall.kind === 'not_consumed' && worst.kind === 'held_back') return false;
-  return stall.clients.length === 0 || stall.reason === null || stall.reason.key !== worst.stall?.reason?.key;
+  return clients.length === 0 || stall.reason === null || stall.reason.key !== worst.stall?.reason?.key;
 }
 
 /** In the headline, the sentence of a stall includes the messages that it leaves waiting. */
@@ -346,7 +350,8 @@ function describeWorst(
   { work, countMessages }: SummaryFacts,
 ): readonly string[] {
   if (stall === undefined) return [sentence, detail];
-  const { kind, queues, nodes, from } = stall;
+  const { kind, queues, nodes } = stall;
+  const { from } = getPeriod(stall);
   const isUncounted = kind === 'not_consumed' && stall.messages === 0;
   const stuck = work.groups.filter(
     ({ reason, queue }) => (reason === 'stalled' || reason === 'circling') && queues.includes(queue),

@@ -3,7 +3,7 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { RunFacts } from '../../analysis/facts/gather-facts.ts';
 import type { FinalCondition } from '../../analysis/result/answer.ts';
 import { classifyGroup, countJobOutcomes } from '../../analysis/result/job-outcomes.ts';
-import { isEndlessOutage } from '../../analysis/result/waits.ts';
+import { isEndlessOutage, listStalledWorkloads } from '../../analysis/result/stall.ts';
 import { findEnding } from '../../analysis/verdict/scorecard/scorecard.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -97,7 +97,8 @@ function listOtherStalls({ standstills: stalls, scorecard }: RunResult): readonl
   if (scorecard.stuck > 0) return [];
   const queues = stalls
     .filter(
-      (stall) => isEndlessOutage(stall) && findEnding(stall) === undefined && stall.clients.length === 0,
+      (stall) =>
+        isEndlessOutage(stall) && findEnding(stall) === undefined && listStalledWorkloads(stall).length === 0,
     )
     .flatMap((stall) => stall.queues);
   const names = [...new Set(queues)];

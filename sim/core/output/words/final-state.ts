@@ -1,8 +1,15 @@
 /** Chooses what `At end` adds to the lines above it. */
 import type { FinalCondition } from '../../analysis/result/answer.ts';
 import type { RunProblem } from '../../analysis/result/problems.ts';
-import type { RunResult, Stall } from '../../analysis/result/result.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
 import { findWorkloadName } from '../../analysis/result/client-names.ts';
+import {
+  type Stall,
+  type RunStalls,
+  listStalls,
+  listStalledWorkloads,
+  lastsToEnd,
+} from '../../analysis/result/stall.ts';
 
 /** The conditions that the sentence of a lasting stall states for its own subjects. */
 const STATED_BY: Readonly<Partial<Record<Stall['kind'], FinalCondition['kind']>>> = {
@@ -15,13 +22,16 @@ const STATED_BY: Readonly<Partial<Record<Stall['kind'], FinalCondition['kind']>>
 
 /** The conditions that neither the headline nor a block of "Why" states. `stated` has the problems of those blocks. */
 export function listNewConditions(
-  { answer, services, standstills: stalls }: Pick<RunResult, 'answer' | 'services' | 'standstills'>,
+  result: Pick<RunResult, 'answer' | 'services'> & RunStalls,
   stated: readonly RunProblem[],
 ): readonly FinalCondition[] {
+  const { answer, services } = result;
   const { at_end: conditions = [], lead } = answer;
-  const stall = stalls[lead?.stall ?? -1];
+  const stall = listStalls(result)[lead?.stall ?? -1];
+  const isLasting = stall !== undefined && lastsToEnd(stall);
+  const waiting = isLasting ? listStalledWorkloads(stall) : [];
   // The sentence of a stall with several clients need not name them all.
-  const stalled = stall?.until === null && stall.clients.length === 1 ? stall.clients : [];
+  const stalled = waiting.length === 1 ? waiting : [];
   const unrecovered = (services?.nodes ?? []).flatMap(({ name, workloads }) =>
     stated.some(({ service, kind, end }) => service === name && (kind === 'not_recovered' || end === 'never'))
       ? workloads
@@ -40,7 +50,7 @@ export function listNewConditions(
     const down = kind === 'queue' ? listSubjects('queue_down') : listSubjects('node_down', 'cluster_down');
     if ((kind === 'queue' || kind === 'node') && subjects.every((name) => down.includes(name))) return false;
     if (count !== undefined) return lead?.column !== kind || (lead.count ?? 0) < count;
-    if (stall?.until !== null || STATED_BY[stall.kind] !== kind) return true;
+    if (!isLasting || STATED_BY[stall.kind] !== kind) return true;
     return (
       kind !== 'partitioned' && !subjects.every((name) => [...stall.nodes, ...stall.queues].includes(name))
     );

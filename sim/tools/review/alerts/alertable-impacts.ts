@@ -6,6 +6,9 @@ import {
   type JobReason,
   listLongestWaits,
   toLaneWait,
+  type Stall,
+  listStalls,
+  getPeriod,
 } from '../../../core/public/results.ts';
 import type { Scenario } from '../../../core/public/scenario.ts';
 import { formatCounted } from '../../../core/public/wording.ts';
@@ -32,7 +35,10 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
     if (problem.kind === 'dropped') return listDrops(problem, run);
     const { queues, stalls } = problem.evidence;
     const ofStalls = stalls
-      .filter(({ from, until }) => (until ?? Infinity) - from >= ALERTABLE_STALL_S)
+      .filter((stall) => {
+        const { from, until } = getPeriod(stall);
+        return (until ?? Infinity) - from >= ALERTABLE_STALL_S;
+      })
       .map((stall) => ({
         kind: stall.kind,
         sentence: stall.sentence,
@@ -46,7 +52,7 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
   // A stall that is too short to need an alert may still be how a failure began.
-  const periods = [...alertable, ...run.result.standstills.map(findStallPeriod)];
+  const periods = [...alertable, ...listStalls(run.result).map(findStallPeriod)];
   return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
 }
 
@@ -163,8 +169,9 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
     : { fromS: Math.min(...times), untilS: Math.max(...times) };
 }
 
-function findStallPeriod({ from, until, fault }: ClosedRun['result']['standstills'][number]): Period {
+function findStallPeriod(stall: Stall): Period {
+  const { from, until } = getPeriod(stall);
   // The first client notices the fault only with its next message.
-  const faultS = fault?.time ?? from;
+  const faultS = stall.fault?.time ?? from;
   return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };
 }

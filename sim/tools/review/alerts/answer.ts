@@ -7,6 +7,8 @@ import {
   type AnswerTable,
   collectAssumed,
   measureLongestWait,
+  listStalls,
+  lastsToEnd,
 } from '../../../core/public/results.ts';
 import {
   formatCounted,
@@ -195,7 +197,7 @@ function chooseHeadline(
 function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
   // A wait that is too short for a stall goes unmentioned.
   const measureWaitS = ({ result }: TriedIncident): number =>
-    result.standstills.some(({ until }) => until !== null) ? measureLongestWait(result) : 0;
+    listStalls(result).every(lastsToEnd) ? 0 : measureLongestWait(result);
   const [worst] = runs
     .filter(({ result }) => result.headline.level !== 'none')
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));

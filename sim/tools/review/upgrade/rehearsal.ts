@@ -19,6 +19,8 @@ import {
   type RunResult,
   type WorkCounts,
   type ScenarioRun,
+  listStalls,
+  getPeriod,
 } from '../../../core/public/results.ts';
 import { type Scenario, findTemporaryQueues } from '../../../core/public/scenario.ts';
 import { DEFAULT_VERSION } from '../../../core/public/versions.ts';
@@ -248,8 +250,9 @@ function listNodeVersions({ nodes, rabbitmq = DEFAULT_VERSION }: Scenario) {
 }
 
 /** When the first permanent stall began; null if there is none. Stalls from before `beginsUs` are not the upgrade's. */
-function findStalledSinceUs({ standstills: stalls }: RunResult, beginsUs: number): number | null {
-  const since = stalls
+function findStalledSinceUs(result: RunResult, beginsUs: number): number | null {
+  const since = listStalls(result)
+    .map(getPeriod)
     .flatMap(({ from, until }) => (until === null ? [from * SECOND_US] : []))
     .filter((us) => us >= beginsUs);
   return since.length === 0 ? null : Math.min(...since);

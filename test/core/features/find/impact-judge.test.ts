@@ -1,9 +1,9 @@
 // Promise: if a cluster needs manual help after one fault, this is a weakness. After two faults at once it is not.
 import { expect, test } from 'vitest';
+import type { Standstill } from '../../../../sim/core/analysis/result/stall.ts';
 import { selectSearchFaults } from '../../../../sim/core/faults/selections/search.ts';
 import { ImpactJudge } from '../../../../sim/core/features/find/impact-judge.ts';
 import { Stage } from '../../../../sim/core/features/find/stage.ts';
-import type { Stall } from '../../../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
@@ -14,7 +14,7 @@ test('nodes that stay down count as a weakness after one fault, but not after tw
   const judge = new ImpactJudge(scenario!, { maxOutage: null, duplicates: false });
   const first = { fault: one!, atUs: 5_000_000 };
   const run = simulate(new Stage(scenario!, []).with([first]));
-  const stall: Stall = {
+  const stall: Standstill = {
     kind: 'cluster_down',
     sentence: 'No node serves.',
     cause: '',
@@ -22,7 +22,7 @@ test('nodes that stay down count as a weakness after one fault, but not after tw
     rule: '',
     nodes: Object.keys(run.result.nodes),
     queues: [],
-    clients: [],
+    waits: [],
     messages: 0,
     from: 10,
     until: null,

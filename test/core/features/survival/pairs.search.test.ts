@@ -9,6 +9,7 @@ import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
 import { findColumnHazards } from '../../../../sim/core/analysis/verdict/problems/unavoidable-hazards.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
+import { summariseStalls } from '../../analysis/summarise-stalls.ts';
 
 const PLAIN: Features = {
   queue: 'quorum',
@@ -128,7 +129,7 @@ test('a consumer waits because the first publishes of its service are nacked (QQ
   const listRules = (text: string) => {
     const grid = new SurvivalGrid(loadText('pair.yaml', text)[0]!);
     const { result } = simulate(grid.stageFault(grid.findFault('kill:core-0')));
-    return result.standstills.map(({ rule }) => rule);
+    return summariseStalls(result).map(({ rule }) => rule);
   };
   expect(listRules(sound)).toEqual([]);
   // The first batch now ends after the fault.

@@ -2,12 +2,13 @@
 import { describe, expect, test } from 'vitest';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listCauses } from '../../analysis/problem-causes.ts';
+import { summariseStalls } from '../../analysis/summarise-stalls.ts';
 
 const cluster = (version: string): string => `rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n`;
 
 describe('the headline is not green while a client gets nothing', () => {
   test('one of two stream consumers is refused', () => {
-    const { answer, standstills: stalls } = simulateResult(`
+    const result = simulateResult(`
 rabbitmq: "4.1"
 nodes: [oak, elm, ash]
 queues: [{ name: feed, type: stream, declare_on: oak, arguments: { x-initial-cluster-size: 1 } }]
@@ -15,19 +16,23 @@ workloads:
   - { name: press, publish: { routing_key: feed, via: oak, rate: 2/s, start: 2s, stop: 20s, confirms: true } }
   - { name: near, consume: { queue: feed, via: oak, prefetch: 10 } }
   - { name: far, consume: { queue: feed, via: ash, prefetch: 10 } }`);
+    const { answer } = result;
+    const stalls = summariseStalls(result);
     expect(answer.gravity).toBe('unsure');
     expect(stalls).toMatchObject([{ kind: 'not_consumed', clients: ['far'] }]);
     expect(answer.why).toContain('running replica on the local node');
   });
 
   test('one of two consumers of a queue never reconnects', () => {
-    const { answer, standstills: stalls } = simulateResult(`${cluster('4.2')}
+    const result = simulateResult(`${cluster('4.2')}
 queues: [{ name: jobs, type: quorum, declare_on: oak }]
 workloads:
   - { name: site, publish: { routing_key: jobs, via: oak, rate: 1/s, stop: 30s, confirms: true } }
   - { name: steady, consume: { queue: jobs, via: oak } }
   - { name: brittle, consume: { queue: jobs, via: ash, reconnect: never } }
 chaos: [{ at: 5.5s, kill: ash }]`);
+    const { answer } = result;
+    const stalls = summariseStalls(result);
     expect(stalls).toMatchObject([{ kind: 'long_wait', clients: ['brittle'], until: null }]);
     expect(answer.why).toContain('never reconnects');
   });
@@ -58,10 +63,12 @@ workloads:
   });
 
   test('an exclusive queue stays locked after its node has died', () => {
-    const { answer, standstills: stalls } = simulateResult(`${cluster('4.3')}
+    const result = simulateResult(`${cluster('4.3')}
 workloads: [{ name: kiosk, consume: { queue: replies, via: [oak, elm], declare: { exclusive: true, durable: false } } }]
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]
 settle: 10s`);
+    const { answer } = result;
+    const stalls = summariseStalls(result);
     expect(answer.sentence).toContain('"kiosk" could not subscribe');
     expect(answer.why).toContain('405 RESOURCE_LOCKED');
     expect(stalls[0]!.fault!.time).toBe(5);
@@ -95,11 +102,7 @@ chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
   });
 
   test('nacks for a dead queue, and duplicates in a healthy one', () => {
-    const {
-      answer,
-      messages,
-      standstills: stalls,
-    } = simulateResult(`${cluster('3.13')}
+    const result = simulateResult(`${cluster('3.13')}
 exchanges: [{ name: all, type: fanout }]
 queues: [{ name: north, declare_on: oak }, { name: south, declare_on: elm }]
 bindings: [{ source: all, destination: north }, { source: all, destination: south }]
@@ -107,6 +110,8 @@ workloads:
   - { name: tower, publish: { exchange: all, via: ash, rate: 1/s, stop: 40s, confirms: true, republish_unconfirmed: true } }
   - { name: radio, consume: { queue: south, via: elm } }
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
+    const { answer, messages } = result;
+    const stalls = summariseStalls(result);
     expect(answer.sentence).toContain('"tower" got nacks');
     expect(answer.sentence).toContain(`${messages.duplicated} of 39 messages were processed more than once`);
 
@@ -176,13 +181,15 @@ settle: 40s`);
   });
 
   test('one frozen consumer holds its share, while the others work', () => {
-    const { answer, standstills: stalls } = simulateResult(`${cluster('3.13')}
+    const result = simulateResult(`${cluster('3.13')}
 queues: [{ name: jobs }]
 workloads:
   - { name: site, publish: { routing_key: jobs, rate: 1/s, stop: 30s, confirms: true } }
   - { name: clerk, count: 3, consume: { queue: jobs, heartbeat: 580s } }
 chaos: [{ at: 5s, freeze_client: clerk.3 }]
 settle: 20s`);
+    const { answer } = result;
+    const stalls = summariseStalls(result);
     expect(answer.sentence).toMatch(/^\d+ messages are stuck behind a frozen consumer of queue "jobs"\.$/);
     expect(answer.chain?.links.at(-1)).toMatchObject({
       kind: 'wait_frozen',

@@ -7,6 +7,7 @@ import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
+import { summariseStalls } from '../../analysis/summarise-stalls.ts';
 
 const MIRRORED = `rabbitmq: "3.13"
 nodes: [oak, elm, ash]
@@ -43,7 +44,7 @@ chaos: [{ at: 2s, cut: [oak, elm], for: 15s }]`);
 test('a split-brain counts its messages once, and not those that the end of the run overtook', () => {
   const partition = 'chaos: [{ at: 2s, partition: [oak], for: 15s }]';
   const apart = simulateResult(`${MIRRORED}\n${QUEUE}\n${clients('oak', 'elm')}\n${partition}`);
-  const count = apart.standstills[0]!.messages;
+  const count = summariseStalls(apart)[0]!.messages;
   expect(apart.answer.label).toBe('Split-brain');
   expect(apart.answer.sentence.split(`${count} messages`)).toHaveLength(2);
 
@@ -152,7 +153,7 @@ test('persistent messages that a leader gives up in a split-brain are not called
 });
 
 test('a wait for confirms that is still open at the end is reported beside a longer one', () => {
-  const { standstills: stalls } = simulate(parse(drawTextbookCase(51_277, 496).text)[0]!).result;
+  const stalls = summariseStalls(simulate(parse(drawTextbookCase(51_277, 496).text)[0]!).result);
   expect(stalls.map(({ kind, until }) => [kind, until === null])).toEqual([
     ['not_published', true],
     ['long_wait', false],

@@ -7,6 +7,7 @@ import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
 import { checkAnswer, checkRun } from '../../../../bench/checker/check.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
+import { summariseStalls } from '../../analysis/summarise-stalls.ts';
 
 const quorum = { queues: [{ name: 'jobs', type: 'quorum' }] };
 const classic = { queues: [{ name: 'jobs', durable: true }] };
@@ -77,7 +78,7 @@ describe('blame', () => {
       workloads: [shop({ via: 'mq1', stop: '50s' })],
       chaos: [{ at: '15s', kill: 'mq2' }],
     }).run;
-    expect(result.standstills.map(({ fault }) => fault)).toEqual([undefined]);
+    expect(summariseStalls(result).map(({ fault }) => fault)).toEqual([undefined]);
     expect(result.answer.why).toMatch(
       /^mq1 raised a disk alarm at 0:2\d, when less than 50 MB of its 500 MB/,
     );
@@ -154,7 +155,11 @@ describe('no false all-clear', () => {
     expect(result.resources!['mq1']).toMatchObject({ disk_alarm: 'reached', disk_full: 'reached' });
     expect(result.answer.label).toBe('Outage');
     expect(result.answer.sentence).toMatch(/^mq1 ran out of disk space at 0:\d\d and crashed/);
-    expect(result.standstills.map(({ sentence }) => sentence).join()).not.toContain('blocked');
+    expect(
+      summariseStalls(result)
+        .map(({ sentence }) => sentence)
+        .join(),
+    ).not.toContain('blocked');
   });
 
   test('slow queues of large messages fill a volume on 4.0, although they are empty (DSK-7)', () => {

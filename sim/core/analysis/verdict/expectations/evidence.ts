@@ -1,4 +1,5 @@
 /** The evidence of a run by which its expectations are judged. */
+import { isStandstill } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { Verdict } from '../../result/result.ts';
 import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
@@ -47,7 +48,7 @@ export function measureLedger(
     ...protocols,
     ...metrics,
     ...(metrics.atStake && { at_stake: metrics.atStake }),
-    standstills: metrics.stalls,
+    standstills: metrics.stalls.filter(isStandstill),
     verdict,
   });
 }

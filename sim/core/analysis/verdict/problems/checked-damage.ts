@@ -2,6 +2,7 @@
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { type CheckedExpectation, listFailedServices } from '../../result/checked-expectation.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
+import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { findWorstWait, listCountedDamage } from '../expectations/expect-services.ts';
@@ -34,11 +35,16 @@ function listStallsBehind(
   const reached = new Set(listWorkloadNodes(graph, workload));
   const wait = findWorstWait([...reached]);
   if (wait === null) return [];
-  const meanwhile = stalls.filter(({ from, until }) => from < wait.until && (until ?? Infinity) > wait.from);
+  const meanwhile = stalls.filter((stall) => {
+    const { from, until } = getPeriod(stall);
+    return from < wait.until && (until ?? Infinity) > wait.from;
+  });
   // The set grows while it is read.
   for (const { workloads, sources } of reached) {
-    const own = meanwhile.filter(({ clients }) =>
-      clients.some((name) => workloads.includes(name) || workloads.includes(findWorkloadName(name))),
+    const own = meanwhile.filter((stall) =>
+      listStalledWorkloads(stall).some(
+        (name) => workloads.includes(name) || workloads.includes(findWorkloadName(name)),
+      ),
     );
     if (own.length > 0) return own;
     for (const node of graph.nodes) if (sources.some(({ name }) => name === node.name)) reached.add(node);

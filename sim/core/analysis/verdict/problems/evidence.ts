@@ -4,6 +4,7 @@ import { classifyGroup } from '../../result/job-outcomes.ts';
 import { rateGroup, rateStall } from '../../result/ordering.ts';
 import type { ProblemKind } from '../../result/problem-order.ts';
 import type { UnroutableSummary } from '../../result/result.ts';
+import { listStalledWorkloads, lastsToEnd } from '../../result/stall.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import {
@@ -53,7 +54,7 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
     ];
     const clients = [
       ...groups.flatMap(({ publishers }) => publishers),
-      ...stalls.flatMap((stall) => stall.clients),
+      ...stalls.flatMap(listStalledWorkloads),
       ...(problem.kind === 'unroutable' ? listUnbound(facts).map(({ workload }) => workload) : []),
     ];
     const reason = problem.kind === 'unroutable' ? problem.kind : groups[0]?.reason;
@@ -114,24 +115,23 @@ export function countUnbound(facts: ProblemFacts): number {
 }
 
 /** True for the wait of a caller whose calls timed out, and of a finished publisher whose confirms never came. */
-export function isCountedInMessages(
-  { kind, until, isAfterStop, clients }: FoundStall,
-  groups: readonly JobGroup[],
-): boolean {
+export function isCountedInMessages(stall: FoundStall, groups: readonly JobGroup[]): boolean {
+  const { kind, isAfterStop } = stall;
+  const clients = listStalledWorkloads(stall);
   const allHave = (wanted: JobReason): boolean =>
     clients.every((name) =>
       groups.some(({ reason, publishers }) => reason === wanted && publishers.includes(name)),
     );
   if (isAfterStop === true && allHave('unconfirmed')) return true;
-  return kind === 'long_wait' && until !== null && clients.length === 1 && allHave('timed_out');
+  return kind === 'long_wait' && !lastsToEnd(stall) && clients.length === 1 && allHave('timed_out');
 }
 
 /** True if the stall is what became of these messages. */
 export function covers(stall: FoundStall, group: JobGroup): boolean {
-  const { kind, queues, clients } = stall;
+  const { kind, queues } = stall;
   const { state, reason, queue, publishers, confirmed } = group;
   if (reason === 'unsent' || reason === 'blocked')
-    return kind === 'not_published' && publishers.some((name) => clients.includes(name));
+    return kind === 'not_published' && publishers.some((name) => listStalledWorkloads(stall).includes(name));
   if (
     state !== 'waiting' ||
     (reason === 'unreachable' && confirmed) ||
@@ -179,8 +179,8 @@ export function holdsDamage(stall: FoundStall, { work, messages }: ProblemFacts)
 export function holdsOnlyMessages(stall: FoundStall): boolean {
   return (
     findEnding(stall) === undefined &&
-    stall.until === null &&
+    lastsToEnd(stall) &&
     stall.messages > 0 &&
-    stall.clients.length === 0
+    listStalledWorkloads(stall).length === 0
   );
 }

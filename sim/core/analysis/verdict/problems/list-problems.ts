@@ -1,5 +1,6 @@
 import { type ProblemKind, rankKind } from '../../result/problem-order.ts';
 import { measureProblem, rankProblem } from '../../result/problems.ts';
+import { lastsToEnd, listStalledWorkloads } from '../../result/stall.ts';
 import { isSubstantial, FEW_SHARE } from '../../result/substantial.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { addEvidence, isCountedInMessages } from './evidence.ts';
@@ -51,8 +52,8 @@ function isWrittenDowntime({ stalls }: FoundProblem['evidence']): boolean {
   return (
     stalls.length > 0 &&
     stalls.every(
-      ({ kind, until, reason }) =>
-        kind === 'long_wait' && until !== null && WRITTEN_DOWNTIMES.has(reason?.kind),
+      (stall) =>
+        stall.kind === 'long_wait' && !lastsToEnd(stall) && WRITTEN_DOWNTIMES.has(stall.reason?.kind),
     )
   );
 }
@@ -96,7 +97,7 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
     facts.stalls.some(
       (stall) =>
         stall.kind === 'not_published' &&
-        stall.clients.includes(name) &&
+        listStalledWorkloads(stall).includes(name) &&
         !isCountedInMessages(stall, evidence.groups),
     );
   return kind === 'unconfirmed' && evidence.clients.every(hasStalled)

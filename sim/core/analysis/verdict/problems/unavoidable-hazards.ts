@@ -2,9 +2,10 @@
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import { findStableSeries, KHEPRI } from '../../../../model/catalog/versions/feature-flags.ts';
 import { compareVersions, getVersion } from '../../../../model/catalog/versions/versions.ts';
+import type { Stall } from '../../result/stall.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
-import type { RunResult, Stall } from '../../result/result.ts';
+import type { RunResult } from '../../result/result.ts';
 import { type UnavoidableHazardName, unavoidableHazardNames } from '../../../scenario/results.ts';
 import { type RecordedProblem, listCauses, selectColumn } from './problem.ts';
 
@@ -151,9 +152,7 @@ function listLastingDamage(
     });
   const isOfClients =
     column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
-  return isOfClients
-    ? listStalls(problems).filter(({ stall }) => outlastsClients(stall!, stall!.until === null))
-    : [];
+  return isOfClients ? listStalls(problems).filter(({ stall }) => outlastsClients(stall!)) : [];
 }
 
 function listStalls(problems: readonly RecordedProblem[]): readonly LastingDamage[] {

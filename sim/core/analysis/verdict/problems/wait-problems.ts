@@ -3,6 +3,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import { LATE_SECONDS_MIN, type MeasuredProblem } from '../../result/problems.ts';
 import { isLongWait } from '../../result/service-tree.ts';
 import { type ServiceNode, listSourceQueues } from '../../result/services.ts';
+import { getPeriod, lastsToEnd, listStalledWorkloads } from '../../result/stall.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
@@ -75,7 +76,9 @@ class WaitLister {
       findWorkloadName,
     );
     this.stalls = groupBy(
-      listClientStalls(facts).flatMap((stall) => stall.clients.map((client) => ({ stall, client }))),
+      listClientStalls(facts).flatMap((stall) =>
+        listStalledWorkloads(stall).map((client) => ({ stall, client })),
+      ),
       ({ client }) => findWorkloadName(client),
     );
     this.backlog = findBacklog(facts);
@@ -138,7 +141,7 @@ class WaitLister {
         substantial: true,
         ...(wait?.end === 'never' && { follows: `wait:${name}` }),
         ...(failsOn(this.facts.checked, 'not_recovered', []) && { fails: true }),
-        stalls: this.listStalls(node).filter((stall) => outlastsClients(stall, stall.until === null)),
+        stalls: this.listStalls(node).filter(outlastsClients),
       },
     ];
   }
@@ -201,7 +204,7 @@ function listUnplacedStalls(
   const placed = new Set(ofServices.flatMap(({ stalls = [] }) => stalls));
   const services = new Set(facts.services.nodes.flatMap(({ workloads }) => workloads));
   const owned = listClientStalls(facts).flatMap((stall) => {
-    const workloads = [...new Set(stall.clients.map(findWorkloadName))];
+    const workloads = [...new Set(listStalledWorkloads(stall).map(findWorkloadName))];
     const outside = workloads.filter((name) => !services.has(name));
     if (outside.length > 0)
       return outside.map((service) => ({ stall, key: `wait:${service}`, service, queue: undefined }));
@@ -214,11 +217,14 @@ function listUnplacedStalls(
       .join(':');
     return [{ stall, key, service, queue }];
   });
-  const measure = ({ from, until }: FoundStall): number => (until ?? facts.durationUs / SECOND_US) - from;
+  const measure = (stall: FoundStall): number => {
+    const { from, until } = getPeriod(stall);
+    return (until ?? facts.durationUs / SECOND_US) - from;
+  };
   return [...groupBy(owned, ({ key }) => key).values()].map((own) => {
     const { key, service, queue } = own[0]!;
     const stalls = own.map(({ stall }) => stall);
-    const endless = stalls.find(({ until }) => until === null);
+    const endless = stalls.find(lastsToEnd);
     const size = endless ? measure(endless) : Math.max(...stalls.map(measure));
     return {
       key,

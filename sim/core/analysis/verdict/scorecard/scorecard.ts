@@ -9,8 +9,9 @@ import {
 import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import { problemKinds } from '../../result/problem-order.ts';
 import { isBadEnding } from '../../result/problems.ts';
-import type { RunResult, Stall, StallKind, MeasuredStall } from '../../result/result.ts';
+import type { RunResult, StallKind } from '../../result/result.ts';
 import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
+import { type MeasuredStall, type MeasuredStandstill, isStandstill } from '../../result/stall.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureOutage } from '../../result/waits.ts';
 import type { MeasuredResult } from '../../result/key-metrics.ts';
@@ -42,8 +43,8 @@ export function findGroupColumn(group: JobGroup, messages: RunResult['messages']
 }
 
 /** Undefined unless the stall lasts to the end, and is one of the cluster. */
-export function findEnding({ kind, until }: Pick<Stall, 'kind' | 'until'>): BadEnding | undefined {
-  return until === null ? ENDINGS[kind] : undefined;
+export function findEnding(stall: MeasuredStall): BadEnding | undefined {
+  return isStandstill(stall) && stall.until === null ? ENDINGS[stall.kind] : undefined;
 }
 
 export type ClusterAtEnd = Pick<RunResult, 'nodes' | 'members' | 'running'>;
@@ -62,7 +63,9 @@ export function measureScorecard(
   result: MeasuredResult &
     WordedResult &
     ClusterAtEnd &
-    Pick<RunResult, 'at_stake' | 'verdict' | 'clients'> & { readonly standstills: readonly MeasuredStall[] },
+    Pick<RunResult, 'at_stake' | 'verdict' | 'clients'> & {
+      readonly standstills: readonly MeasuredStandstill[];
+    },
 ): Scorecard {
   const messages = countJobOutcomes(result, 'messages');
   const counts = Object.fromEntries(countColumns.map((column) => [column, 0])) as Record<CountColumn, number>;

@@ -11,6 +11,7 @@ import {
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
+import { listStalledWorkloads } from '../../result/stall.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -80,7 +81,7 @@ function createTrafficView(
 ): TrafficView {
   const overUs = findEndOfTrafficUs(scenario, metrics);
   const findMiss = createMissFinder(scenario, performed, history);
-  const waits = metrics.stalls.filter(({ clients }) => clients.length > 0);
+  const waits = metrics.stalls.filter((stall) => listStalledWorkloads(stall).length > 0);
   if (waits.length === 0 && metrics.causes.length === 0 && metrics.work.gone === 0)
     return { overUs, findMiss };
   // No miss is reported for a fault that may be behind the impact, or that only hit other nodes.

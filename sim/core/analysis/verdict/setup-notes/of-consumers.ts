@@ -11,6 +11,7 @@ import {
   isPublisher,
   isSubscriber,
 } from '../../../scenario/workload-roles.ts';
+import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import { hasQuorumPriorities } from './no-effect.ts';
 import type { NoteMoments } from './moments.ts';
@@ -196,9 +197,13 @@ function noteSlowWork(
     const medianUs = (byQueue.get(queue)?.end_to_end_latency_p50 ?? 0) * SECOND_US;
     // Messages also wait while their consumer is frozen, or their queue unreachable. That wait is not slow work.
     const outages = stalls.filter(
-      ({ reason, queues, clients }) => reason !== null && (queues.includes(queue) || clients.includes(name)),
+      (stall) =>
+        stall.reason !== null && (stall.queues.includes(queue) || listStalledWorkloads(stall).includes(name)),
     );
-    const heldUpS = Math.max(0, ...outages.map(({ from, until }) => (until ?? Infinity) - from));
+    const heldUpS = Math.max(
+      0,
+      ...outages.map(getPeriod).map(({ from, until }) => (until ?? Infinity) - from),
+    );
     const waitedForWorkUs = medianUs - Math.max(findLongestFreezeUs(scenario, name), heldUpS * SECOND_US);
     if (waitedForWorkUs < neededUs * MUCH_LONGER) return [];
     return [
@@ -222,7 +227,7 @@ function noteNeverAcknowledged(
   { workloads }: Scenario,
   { byWorkload, stalls, work }: LedgerMetrics,
 ): readonly Note[] {
-  const stuck = new Set(stalls.flatMap(({ clients }) => clients));
+  const stuck = new Set(stalls.flatMap(listStalledWorkloads));
   return workloads.flatMap((workload): readonly Note[] => {
     if (!isFinalConsumer(workload)) return [];
     const { name, line, queue, ack, stopUs } = workload;

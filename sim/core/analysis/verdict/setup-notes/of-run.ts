@@ -6,6 +6,7 @@ import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import { describeStep } from '../../../scenario/chaos/step-text.ts';
 import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import { listStalledWorkloads } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import {
@@ -316,8 +317,17 @@ const NOTICED_WITHIN_US = 120_000_000;
 
 /** Notes on consumers that moved to another cluster and left messages behind. */
 function noteMovesTooEarly({ stalls }: Pick<LedgerMetrics, 'stalls'>): readonly Note[] {
-  return stalls.flatMap(({ kind, fault, clients, queues }): readonly Note[] =>
-    kind === 'left_behind' ? [{ kind: 'moved_too_early', line: fault?.line ?? 0, clients, queues }] : [],
+  return stalls.flatMap(({ kind, fault, waits, queues }): readonly Note[] =>
+    kind === 'left_behind'
+      ? [
+          {
+            kind: 'moved_too_early',
+            line: fault?.line ?? 0,
+            clients: listStalledWorkloads({ waits }),
+            queues,
+          },
+        ]
+      : [],
   );
 }
 

@@ -1,7 +1,16 @@
 /** What a result blames on faults, and how large each of these impacts is in a rerun. */
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
-import type { CauseSummary, RunResult, Stall } from '../../result/result.ts';
+import type { CauseSummary, RunResult } from '../../result/result.ts';
+import {
+  type Stall,
+  type StallPeriod,
+  listStalls,
+  listStalledWorkloads,
+  getPeriod,
+  lastsToEnd,
+  listConcerned,
+} from '../../result/stall.ts';
 import { listWaiting, toLaneWait } from '../../result/waits.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
@@ -25,12 +34,12 @@ export type ImpactMeasure = (result: RunResult) => number;
 
 /** The claims about the headline, the worst cause and the worst stall. */
 export function listClaims(result: RunResult, workloads: readonly Workload[]): readonly BlameClaim[] {
-  const { answer, causes, standstills: stalls } = result;
+  const { answer, causes } = result;
   const { chain } = answer;
   const ofHeadline = findHeadlineEntry(result);
   const entries = new Set([
     ...(chain ? [ofHeadline] : []),
-    ...[causes[0], stalls[0]].filter((each) => each?.fault),
+    ...[causes[0], listStalls(result)[0]].filter((each) => each?.fault),
   ]);
   return [...entries].map((entry = null) => {
     const isOfHeadline = chain !== undefined && entry === ofHeadline;
@@ -41,9 +50,10 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 }
 
 /** The stall or the cause that the headline is about; null if it is about jobs for which the ledger has no cause. */
-export function findHeadlineEntry({ answer, causes, standstills: stalls }: RunResult): BlameClaim['entry'] {
+export function findHeadlineEntry(result: RunResult): BlameClaim['entry'] {
+  const { answer, causes } = result;
   const { stall, groups = [], fails_workload: failsWorkload } = answer.lead ?? {};
-  if (stall !== undefined) return stalls[stall]!;
+  if (stall !== undefined) return listStalls(result)[stall]!;
   // The damage of one workload has no entry, because a cause counts the messages of all services.
   if (failsWorkload) return null;
   if (answer.chain?.column !== undefined || !groups.every(({ reason }) => DECIDED_BY_LEDGER.has(reason)))
@@ -85,26 +95,28 @@ function chooseMeasures(
     findImpactLink(original.answer.chain?.links ?? [])?.kind === 'alarm_set';
   if (entry.kind === 'not_published' && entry.messages > 0 && !isBlocked) {
     const countPublished = ({ by_workload: byWorkload }: RunResult): number =>
-      entry.clients.reduce((sum, name) => sum + (byWorkload[name]?.published ?? 0), 0);
+      listStalledWorkloads(entry).reduce((sum, name) => sum + (byWorkload[name]?.published ?? 0), 0);
     const measure: ImpactMeasure = (result) =>
       entry.messages + countPublished(original) - countPublished(result);
     return { measure, measureAlike: measure };
   }
   const stop = findStop(entry, workloads);
-  const until = stop === null ? entry.until : Math.min(stop, entry.until ?? stop);
+  const period = getPeriod(entry);
+  const until = stop === null ? period.until : Math.min(stop, period.until ?? stop);
   return {
-    measure: (result) => measureStall(result, entry, { from: entry.from, until }),
+    measure: (result) => measureStall(result, entry, { from: period.from, until }),
     measureAlike: (result) => measureStall(result, entry, { from: 0, until: stop }),
   };
 }
 
 /** When the clients of a stall stop, if they do during it. A wait that goes on afterwards holds up no further work. */
-function findStop({ clients, from }: Stall, workloads: readonly Workload[]): number | null {
+function findStop(stall: Stall, workloads: readonly Workload[]): number | null {
+  const clients = listStalledWorkloads(stall);
   const stopsUs = workloads
     .filter(({ name }) => clients.includes(name))
     .map(({ stopUs }) => stopUs ?? Infinity);
   const stop = Math.max(...stopsUs) / 1_000_000;
-  return Number.isFinite(stop) && stop > from ? stop : null;
+  return Number.isFinite(stop) && stop > getPeriod(stall).from ? stop : null;
 }
 
 /** True if the outcomes are equal. Stuck and lost count as equal, because neither is better. */
@@ -140,12 +152,11 @@ const SPLITS: ReadonlySet<Stall['kind']> = new Set(['cluster_split', 'partitione
 const PARTS_OF_CLUSTER: ReadonlySet<Stall['kind']> = new Set(['queue_down', 'node_down']);
 
 /** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
-function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from' | 'until'>): number {
-  const { standstills: stalls, waits, duration } = result;
-  const names = new Set([...like.clients, ...like.queues, ...like.nodes]);
-  const related = stalls.filter(({ clients, queues, nodes }) =>
-    [...clients, ...queues, ...nodes].some((name) => names.has(name)),
-  );
+function measureStall(result: RunResult, like: Stall, period: StallPeriod): number {
+  const { waits, duration } = result;
+  const stalls = listStalls(result);
+  const names = new Set(listConcerned(like));
+  const related = stalls.filter((stall) => listConcerned(stall).some((name) => names.has(name)));
   if (!WAITS.has(like.kind)) {
     // The outage of a whole cluster is reported instead of those of its queues and nodes.
     const isIncluded = PARTS_OF_CLUSTER.has(like.kind) && stalls.some(({ kind }) => kind === 'cluster_down');
@@ -166,11 +177,11 @@ function measureStall(result: RunResult, like: Stall, period: Pick<Stall, 'from'
       stall.kind === 'cluster_down' ||
       (related.includes(stall) && (WAITS.has(stall.kind) || stall.kind === 'queue_down')),
   );
-  const overlaps = [...alike, ...shorter].map(
+  const overlaps = [...alike.map(getPeriod), ...shorter].map(
     ({ from, until }) => Math.min(until ?? duration, period.until ?? duration) - Math.max(from, period.from),
   );
   // Messages can be stuck from the last moment of a run on.
-  const isTimeless = like.until === null && like.from >= duration;
+  const isTimeless = lastsToEnd(like) && getPeriod(like).from >= duration;
   return isTimeless ? related.length : Math.max(0, ...overlaps);
 }
 

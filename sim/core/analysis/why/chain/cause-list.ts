@@ -1,5 +1,6 @@
 /** Lists the causes of a run: each cause that affects messages, and each reason of a stall. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { listStalledWorkloads } from '../../result/stall.ts';
 import type { CauseShare } from '../message-fates/cause-index.ts';
 import { compareByImpact, type CauseGroup } from '../message-fates/cause-tally.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
@@ -130,7 +131,7 @@ function traceGroup(group: CauseAcrossQueues): TracedCause {
 }
 
 export function traceStallCause(stall: FoundStall, reason: Reason): TracedCause {
-  const { kind, hazard, rule, fault, messages, queues, clients } = stall;
+  const { kind, hazard, rule, fault, messages, queues } = stall;
   return {
     kind: reason.kind,
     key: reason.key,
@@ -144,7 +145,7 @@ export function traceStallCause(stall: FoundStall, reason: Reason): TracedCause 
     effect: kind,
     messages,
     queues,
-    publishers: clients,
+    publishers: listStalledWorkloads(stall),
   };
 }
 

@@ -9,6 +9,7 @@ import { listClientNames } from '../../facts/messages/availability.ts';
 import { mergeWindows } from '../../facts/messages/gap-meter.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceNode } from '../../result/services.ts';
+import { listStalledWorkloads, lastsToEnd } from '../../result/stall.ts';
 import type { DividedWait, WaitRecurrence } from '../../result/wait-parts.ts';
 import { compareWaits, listWaiting, measureWait, selectWaits } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
@@ -82,8 +83,10 @@ export class WaitDivider {
     if (wait!.end !== 'never' || last.reason !== null) return pieces;
     const { reason = null } =
       this.metrics.stalls.find(
-        ({ until, clients, reason: own }) =>
-          until === null && own?.endedUs === undefined && clients.some((name) => workloads.includes(name)),
+        (stall) =>
+          lastsToEnd(stall) &&
+          stall.reason?.endedUs === undefined &&
+          listStalledWorkloads(stall).some((name) => workloads.includes(name)),
       ) ?? {};
     return [...pieces.slice(0, -1), { ...last, reason }];
   }

@@ -1,4 +1,5 @@
 /** Explains the impacts of a finished run, each with its causal chain. */
+import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../../scenario/model.ts';
@@ -102,10 +103,10 @@ export class Explainer {
   }
 
   /** `conditions` are other stalls that keep this one from ending. */
-  explainStall(
-    { kind, reason, queues, clients, from, until }: FoundStall,
-    conditions: readonly FoundStall[] = [],
-  ): TracedChain {
+  explainStall(stall: FoundStall, conditions: readonly FoundStall[] = []): TracedChain {
+    const { kind, reason, queues } = stall;
+    const { from, until } = getPeriod(stall);
+    const clients = listStalledWorkloads(stall);
     if (reason === null) {
       const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
       const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };

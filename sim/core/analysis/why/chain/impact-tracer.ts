@@ -2,6 +2,7 @@
 import { handlerFailed } from '../../../../model/world/records/applications.ts';
 import { deadLetterRouted } from '../../../../model/world/records/messages.ts';
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { type StallPeriod, isStandstill, listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { rateGroup } from '../../result/ordering.ts';
 import type { HeadlineKind } from '../../result/result.ts';
@@ -276,7 +277,7 @@ function traceResends(
   const { explanation, fault } = cause;
   const stall = stalls.findLast(
     (each) =>
-      each.clients.some((name) => group.publishers.includes(name)) &&
+      listStalledWorkloads(each).some((name) => group.publishers.includes(name)) &&
       each.reason !== null &&
       each.reason.timeUs <= explanation.timeUs &&
       (fault ? each.fault?.line === fault.line : isPublishedDuring(group, each)),
@@ -285,7 +286,8 @@ function traceResends(
   return explainer?.explainResends(explanation, stall?.reason ?? null, group, fromUs);
 }
 
-function isPublishedDuring(group: JobGroup, { from, until }: FoundStall): boolean {
+function isPublishedDuring(group: JobGroup, stall: FoundStall): boolean {
+  const { from, until } = getPeriod(stall);
   return Math.floor(from) <= Math.ceil(group.from) && group.from <= (until ?? Infinity);
 }
 
@@ -323,7 +325,9 @@ function countBursts({ workCells = [] }: TracingFacts, group: JobGroup): number 
 }
 
 /** True if an earlier step was already holding up the confirms when the first step of the chain came. */
-function precedesChain({ fault, from, until }: FoundStall, { links }: TracedChain): boolean {
+function precedesChain(stall: FoundStall, { links }: TracedChain): boolean {
+  const { fault } = stall;
+  const { from, until } = getPeriod(stall);
   const first = links.find((link) => link.fault !== undefined)?.fault;
   if (fault === undefined || first === undefined || fault.line === first.line) return false;
   return Math.max(fault.time, from) < first.time && first.time <= (until ?? Infinity);
@@ -350,10 +354,11 @@ function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
   const cause = traceStallReason(stall);
   const chain = facts.explainer?.explainStall(stall, findStuckHomes(facts, stall));
   if (chain === undefined) return { cause, chain };
-  const { until, clients } = stall;
+  const { until } = getPeriod(stall);
+  const clients = listStalledWorkloads(stall);
   if (chain.links.length > 0)
     return { cause, chain: until === null || clients.length === 0 ? chain : { ...chain, wait_ended: until } };
-  const hasClient = (names: readonly string[]): boolean => names.some((name) => stall.clients.includes(name));
+  const hasClient = (names: readonly string[]): boolean => names.some((name) => clients.includes(name));
   const groups = facts.work.groups.filter(
     (group) =>
       rateGroup(group) !== 'none' &&
@@ -372,14 +377,16 @@ function findStuckHomes({ stalls, explainer }: TracingFacts, stall: FoundStall):
   const homes = stall.queues.map(
     (name) => explainer?.history.queue(name).replicas.claimants.all.at(-1)?.node,
   );
-  return stalls.filter(
-    ({ kind, until, nodes, hazard }) =>
-      kind === 'node_down' &&
-      until === null &&
-      hazard !== '' &&
-      hazard !== stall.hazard &&
-      nodes.some((node) => homes.includes(node)),
-  );
+  return stalls
+    .filter(isStandstill)
+    .filter(
+      ({ kind, until, nodes, hazard }) =>
+        kind === 'node_down' &&
+        until === null &&
+        hazard !== '' &&
+        hazard !== stall.hazard &&
+        nodes.some((node) => homes.includes(node)),
+    );
 }
 
 /** The stall during which the first of these unconfirmed messages was published. */
@@ -387,7 +394,8 @@ function findConfirmStall({ stalls }: TracingFacts, group: JobGroup): FoundStall
   if (group.reason !== 'unconfirmed') return undefined;
   return stalls.find(
     (stall) =>
-      stall.clients.some((name) => group.publishers.includes(name)) && isPublishedDuring(group, stall),
+      listStalledWorkloads(stall).some((name) => group.publishers.includes(name)) &&
+      isPublishedDuring(group, stall),
   );
 }
 
@@ -407,13 +415,13 @@ export function findPublisherStall(
   { episode }: Pick<JobLeads, 'episode'> = {},
 ): FoundStall | undefined {
   if (group.state !== 'refused' || DECIDED_BY_LEDGER.has(group.reason)) return undefined;
-  const meetsEpisode = ({ from, until }: FoundStall): boolean =>
+  const meetsEpisode = ({ from, until }: StallPeriod): boolean =>
     episode === undefined ||
     (from * 1_000_000 <= episode.untilUs && (until ?? Infinity) * 1_000_000 >= episode.fromUs);
   return stalls.find(
     (stall) =>
       stall.reason !== null &&
-      stall.clients.some((name) => group.publishers.includes(name)) &&
-      meetsEpisode(stall),
+      listStalledWorkloads(stall).some((name) => group.publishers.includes(name)) &&
+      meetsEpisode(getPeriod(stall)),
   );
 }

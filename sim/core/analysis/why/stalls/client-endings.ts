@@ -9,9 +9,11 @@ import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
+import { listStalledWorkloads, hasLastingWait, isOutlived } from '../../result/stall.ts';
 import { listAncestors } from '../evidence/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import { awaitRecovery } from './recovery-waits.ts';
 import { stateStall } from './stall-statement.ts';
 
 /** After these, a client makes no further attempt. */
@@ -40,11 +42,14 @@ interface DetachedClient {
 
 /** True if the stall leaves its clients unable to work when the run ends. */
 export function outlastsClients(
-  stall: Pick<StallDraft, 'clients' | 'isOutlived' | 'isAfterStop'>,
-  isEndless: boolean,
+  stall: Pick<StallDraft, 'kind' | 'waits'> & { readonly isAfterStop?: boolean },
 ): boolean {
-  const { clients = [], isOutlived = false, isAfterStop = false } = stall;
-  return isEndless && clients.length > 0 && !isOutlived && !isAfterStop;
+  return (
+    hasLastingWait(stall) &&
+    listStalledWorkloads(stall).length > 0 &&
+    !isOutlived(stall) &&
+    !stall.isAfterStop
+  );
 }
 
 /** The time at which the scenario has no more work for the clients of a workload. */
@@ -116,25 +121,25 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
 }
 
 /** Stalls for the clients that have not recovered, and that no other stall accounts for. */
-export function findDetachedClients(facts: EndingFacts, found: readonly StallDraft[]): readonly StallDraft[] {
+export function findDetachedClients(
+  facts: EndingFacts,
+  found: readonly StallDraft[],
+): readonly WaitCauseDraft[] {
   const { scenario, reasons, endUs } = facts;
-  const reported = new Set(
-    found.flatMap((draft) => (outlastsClients(draft, draft.untilUs === undefined) ? draft.clients! : [])),
-  );
-  return scenario.workloads.flatMap((workload): readonly StallDraft[] => {
+  const reported = new Set(found.filter(outlastsClients).flatMap(listStalledWorkloads));
+  return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
     if (reported.has(workload.name) || reasons.clients.isStandby(workload.name)) return [];
     const detached = listDetachedClients(workload, facts);
     if (detached.length === 0) return [];
     const sinceUs = detached.map((client) => client.sinceUs);
-    const fromUs = sinceUs.reduce((first, each) => Math.min(first, each));
+    const span = { fromUs: sinceUs.reduce((first, each) => Math.min(first, each)), untilUs: endUs };
     const hasConnected = reasons.history.client(workload.name).connections.latest !== undefined;
     return [
       {
         kind: 'long_wait',
+        waits: awaitRecovery([workload.name], span, 'cut_short'),
         statement: stateStall('detached', workload, sinceUs, hasConnected),
-        reason: reasons.obstacles.explainOwn(workload, { fromUs, untilUs: endUs }),
-        fromUs,
-        clients: [workload.name],
+        reason: reasons.obstacles.explainOwn(workload, span),
       },
     ];
   });

@@ -2,7 +2,8 @@
 import type { Observation } from '../../../../model/world/records/observation.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';
-import type { MessageMetrics, Stall, UnroutableSummary } from '../../result/result.ts';
+import type { MessageMetrics, UnroutableSummary } from '../../result/result.ts';
+import type { MeasuredStall, MeasuredStandstill, MeasuredWaitCause } from '../../result/stall.ts';
 import type { StallScenario } from '../evidence/stall-scenario.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { Reason } from '../evidence/explanation.ts';
@@ -32,6 +33,7 @@ export interface StallFacts {
   readonly spinning: readonly SpinningQueue[];
   readonly longWaits: readonly StatedWait[];
   readonly deliveryWaits: readonly DeliveryWait[];
+  readonly replyWaits: readonly ClientWait[];
   /** By queue: when it had messages, and delivered none. */
   readonly deliveryPauses: ReadonlyMap<string, readonly ClientWait[]>;
   readonly idleLinks: readonly IdleLink[];
@@ -44,18 +46,25 @@ export interface StallFacts {
   readonly isDeserted: (cluster: string) => boolean;
 }
 
-export type StallDraft = Pick<Stall, 'kind'> & {
+interface StatedStall extends Partial<Pick<MeasuredStall, 'nodes' | 'queues' | 'messages'>> {
   readonly statement: StallStatement;
   readonly reason: WaitReason | null;
+  readonly waits: readonly ClientWait[];
+}
+
+export interface StandstillDraft extends StatedStall, Pick<MeasuredStandstill, 'kind'> {
   readonly fromUs: number;
   readonly untilUs?: number;
-  /** The measured waits that it states. Absent if only the stall shows that its clients waited. */
-  readonly waits?: readonly ClientWait[];
   readonly statesCrash?: boolean;
+}
+
+export interface WaitCauseDraft extends StatedStall, Pick<MeasuredWaitCause, 'kind'> {
   readonly isAfterStop?: boolean;
   readonly isLoop?: boolean;
   readonly withoutBroker?: readonly string[];
   readonly unsent?: UnsentMessages | undefined;
   /** The reason of each client's own wait, the longest wait last. It may differ from the one that they share. */
   readonly ownReasons?: readonly (readonly [client: string, reason: WaitReason])[];
-} & Partial<Pick<Stall, 'nodes' | 'queues' | 'clients' | 'messages' | 'isOutlived' | 'unused'>>;
+}
+
+export type StallDraft = StandstillDraft | WaitCauseDraft;

@@ -2,31 +2,30 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { History } from '../../facts/cluster/history.ts';
+import { compareStalls } from '../../result/stall.ts';
 import { getCauses, type Reason } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { StallDraft } from './facts.ts';
 import type { Reasons } from './reasons.ts';
-import type { FoundStall } from './stalls.ts';
-import { compareKinds } from '../../result/headlines.ts';
+import type { FoundStall, StallFindings } from './stalls.ts';
 import { resolveReason } from './resolve-reason.ts';
 
 export function finishStalls(drafts: readonly StallDraft[], reasons: Reasons): readonly FoundStall[] {
   // All reasons are resolved before any cause is inferred, because a record would otherwise cite that cause.
-  return drafts
-    .map((draft) => resolveReasons(draft, reasons.history))
-    .map((draft) => finishStall(draft, reasons))
-    .toSorted((a, b) => compareKinds(a.kind, b.kind) || b.messages - a.messages);
+  const resolved = drafts.map((draft) => resolveReasons(draft, reasons.history));
+  return drafts.map((draft, nth) => finishStall(draft, resolved[nth]!, reasons)).toSorted(compareStalls);
 }
 
-type ResolvedDraft = Omit<StallDraft, 'reason' | 'ownReasons'> & Pick<FoundStall, 'reason' | 'courses'>;
+type ResolvedReasons = Pick<StallFindings, 'reason' | 'courses'>;
 
-function resolveReasons({ ownReasons = [], ...draft }: StallDraft, history: History): ResolvedDraft {
+function resolveReasons(draft: StallDraft, history: History): ResolvedReasons {
   const reason = draft.reason && resolveReason(history, draft.reason);
+  const { ownReasons = [] } = 'ownReasons' in draft ? draft : {};
   const own = ownReasons.flatMap(([client, { course }]) =>
     course ? [[client, resolveCourse(course, history)] as const] : [],
   );
-  return { ...draft, reason, ...(own.length > 0 && { courses: new Map(own) }) };
+  return { reason, ...(own.length > 0 && { courses: new Map(own) }) };
 }
 
 /** A reason that returns is listed once, unless a remark sets it apart. */
@@ -38,25 +37,33 @@ function resolveCourse(course: readonly WaitReason[], history: History): readonl
   return [...alike.values()].map(([first]) => first!);
 }
 
-function finishStall(draft: ResolvedDraft, { backlogs, history }: Reasons): FoundStall {
-  const { kind, reason, fromUs, untilUs, unsent: _, waits: _waits, ...concerned } = draft;
-
+function finishStall(
+  draft: StallDraft,
+  resolved: ResolvedReasons,
+  { backlogs, history }: Reasons,
+): FoundStall {
+  const { reason } = resolved;
   if (reason !== null) backlogs.extend(reason);
   const step = reason && findStep(getCauses(reason), history);
-  return {
-    reason,
-    kind,
-
+  const { nodes = [], queues = [], messages = 0 } = draft;
+  const traced = {
     hazard: reason?.hazard ?? '',
     rule: reason?.rule ?? '',
     ...(step && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
-    nodes: [],
-    queues: [],
-    clients: [],
-    messages: 0,
-
-    ...concerned,
-    from: fromUs / SECOND_US,
-    until: untilUs === undefined ? null : untilUs / SECOND_US,
+    nodes,
+    queues,
+    messages,
+    ...resolved,
   };
+  if ('fromUs' in draft) {
+    const { fromUs, untilUs, ...standstill } = draft;
+    return {
+      ...standstill,
+      ...traced,
+      from: fromUs / SECOND_US,
+      until: untilUs === undefined ? null : untilUs / SECOND_US,
+    };
+  }
+  const { unsent: _unsent, ownReasons: _ownReasons, ...cause } = draft;
+  return { ...cause, ...traced };
 }

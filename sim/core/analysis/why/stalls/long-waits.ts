@@ -9,14 +9,14 @@ import { pickLongest } from '../../result/waits.ts';
 
 /** A wait with what its stall says about the workload. */
 export interface StatedWait extends ClientWait {
+  /** The wait itself, as the run lists it. */
+  readonly measured: ClientWait;
   readonly awaited: 'confirm' | 'delivery' | 'publish' | 'declaration';
   readonly workload: Workload;
   /** For a delivery: all workloads that compete for the queue. */
   readonly consumers?: readonly Workload[];
   /** For a publisher, this is the first queue to which its messages came. */
   readonly queue: string | undefined;
-  /** A publisher or a client that declares was still waiting when it stopped, or when the run ended. */
-  readonly isLasting: boolean;
   /** `planned` is the number of messages that the workload should have sent, `unsent` how many of them it did not. */
   readonly unsent: number;
   readonly planned: number;
@@ -28,10 +28,26 @@ export interface StatedWait extends ClientWait {
 export function isAfterStop({ awaited, isLasting, unsent, workload, fromUs }: StatedWait): boolean {
   return (
     awaited === 'confirm' &&
-    isLasting &&
+    isLasting === true &&
     unsent === 0 &&
     (workload.stopUs ?? Infinity) - fromUs < LONG_WAIT_US
   );
+}
+
+/** Gives the waits of publishers and of clients that declare their workloads, and marks those that last. */
+export function assignToWorkloads(
+  waits: readonly ClientWait[],
+  workloads: readonly Workload[],
+  endUs: number,
+): readonly ClientWait[] {
+  const owners = new Map(workloads.flatMap((each) => listClientNames(each).map((name) => [name, each])));
+  return waits.map((wait) => {
+    const workload = owners.get(wait.clients[0]!);
+    if (workload === undefined) return wait;
+    // A wait that lasted longer than its client worked has ended with an answer.
+    const isLasting = wait.untilUs === endUs || wait.untilUs === workload.stopUs;
+    return { owner: workload.name, isLasting, ...wait };
+  });
 }
 
 export type PublisherFacts = (workload: Workload) => Pick<StatedWait, 'queue' | 'unsent' | 'planned'>;
@@ -55,9 +71,16 @@ export function chooseLongWaits(
     ...byWorkload.flatMap(([workload, own]): readonly StatedWait[] => {
       const longest = pickLongest(own.filter(({ awaited }) => awaited === 'declaration'));
       if (longest === undefined) return [];
-      const isLasting = longest.end === 'cut_short';
       return [
-        { ...longest, awaited: 'declaration', workload, queue: undefined, isLasting, unsent: 0, planned: 0 },
+        {
+          ...longest,
+          measured: longest,
+          awaited: 'declaration',
+          workload,
+          queue: undefined,
+          unsent: 0,
+          planned: 0,
+        },
       ];
     }),
   ];
@@ -77,6 +100,7 @@ function chooseOfPublisher(
   const { queue, unsent, planned } = describePublisher(workload);
   const state = (awaited: 'confirm' | 'publish', wait: ClientWait, missing: number): StatedWait => ({
     ...wait,
+    measured: wait,
     awaited,
     workload,
     queue,
@@ -85,8 +109,6 @@ function chooseOfPublisher(
     instances: countClients(
       select(awaited).filter((each) => measureOverlapUs(each, wait) * 2 > wait.untilUs - wait.fromUs),
     ),
-    // A wait that lasted longer than its client worked has ended with an answer.
-    isLasting: wait.untilUs === endUs || wait.untilUs === workload.stopUs,
   });
   const confirm = pickLongest(select('confirm'));
   const publish = pickLongest(select('publish'));

@@ -3,42 +3,50 @@
  */
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import { listStalledWorkloads, spanWaits, hasLastingWait, isOutlived } from '../../result/stall.ts';
+import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
 import { ALIKE_SHARE, pickLongest } from '../../result/waits.ts';
 import { stateStall } from './stall-statement.ts';
 
 export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFacts): readonly StallDraft[] {
   // A cluster that is still down has a stall of its own.
   if (drafts.some(({ kind }) => kind === 'cluster_down')) return drafts;
+  const causes = drafts.filter((draft): draft is WaitCauseDraft => !('fromUs' in draft));
   const first =
-    drafts.find(({ kind }) => kind === 'not_published') ?? drafts.find(({ kind }) => kind === 'long_wait');
-  const stated = first && (stateLockOut(first, drafts, facts) ?? stateBlackout(first, facts));
-  return stated ? drafts.map((draft) => (draft === first ? { ...draft, ...stated } : draft)) : drafts;
+    causes.find(({ kind }) => kind === 'not_published') ?? causes.find(({ kind }) => kind === 'long_wait');
+  const stated = first && (stateLockOut(first, causes, facts) ?? stateBlackout(first, facts));
+  return stated ? drafts.map((draft) => (draft === first ? { ...first, ...stated } : draft)) : drafts;
 }
 
-type Restatement = Pick<StallDraft, 'statement' | 'withoutBroker'> | undefined;
+type Restatement = Pick<WaitCauseDraft, 'statement' | 'withoutBroker'> | undefined;
 
 /** Publishers that never got another connection, with the consumers that lost theirs at the same time. */
-function stateLockOut(own: StallDraft, drafts: readonly StallDraft[], facts: StallFacts): Restatement {
-  const isLockedOut = ({ reason, untilUs, fromUs, isOutlived }: StallDraft): boolean =>
-    reason?.kind === 'wait_server' &&
-    untilUs === undefined &&
-    !isOutlived &&
-    Math.abs(fromUs - own.fromUs) <= SECOND_US;
+function stateLockOut(
+  own: WaitCauseDraft,
+  causes: readonly WaitCauseDraft[],
+  facts: StallFacts,
+): Restatement {
+  const { fromUs } = spanWaits(own);
+  const isLockedOut = (cause: WaitCauseDraft): boolean =>
+    cause.reason?.kind === 'wait_server' &&
+    hasLastingWait(cause) &&
+    !isOutlived(cause) &&
+    Math.abs(spanWaits(cause).fromUs - fromUs) <= SECOND_US;
   if (own.unsent === undefined || !isLockedOut(own)) return undefined;
-  const names = [...new Set([own, ...drafts.filter(isLockedOut)].flatMap(({ clients = [] }) => clients))];
+  const names = [...new Set([own, ...causes.filter(isLockedOut)].flatMap(listStalledWorkloads))];
   const hadConnected = names.every((name) => facts.reasons.history.client(name).met('disconnected'));
-  const statement = stateStall('neverConnected', names, hadConnected ? own.fromUs : null, own.unsent);
+  const statement = stateStall('neverConnected', names, hadConnected ? fromUs : null, own.unsent);
   return { statement, withoutBroker: names };
 }
 
 /** Applies if no node ran for most of the stall. */
-function stateBlackout(own: StallDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
-  const { fromUs, clients = [], waits = [] } = own;
+function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
+  const { fromUs, untilUs } = spanWaits(own);
+  const clients = listStalledWorkloads(own);
   // A stall without an end is not restated, or the broker's return would hide that it never ends.
-  if (own.untilUs === undefined && !own.isOutlived) return undefined;
-  const last = pickLongest(waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
-  const stall = { fromUs, untilUs: own.untilUs ?? fromUs + last.untilUs - last.fromUs };
+  if (untilUs === null && !isOutlived(own)) return undefined;
+  const last = pickLongest(own.waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
+  const stall = { fromUs, untilUs: untilUs ?? fromUs + last.untilUs - last.fromUs };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
   const blackouts = nodes.reduce<readonly Span[]>(
     (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),

@@ -1,11 +1,13 @@
-/** Stalls of clients that waited for long or could not publish, grouped by their reason. */
+/** Traces the reasons of long waits, and groups the waits that share one. */
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import { spanWaits } from '../../result/stall.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import type { StallFacts, StandstillDraft, WaitCauseDraft } from './facts.ts';
 import { listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
@@ -13,23 +15,19 @@ import { type StatedWait, isAfterStop } from './long-waits.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { isDownFor } from './of-queues.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
+import { awaitRecovery } from './recovery-waits.ts';
 import { countUnsentMessages, type HeldUp, listWorkloadNames, stateStall } from './stall-statement.ts';
 
 const FULL_QUEUE = 'HAZ-66';
 
 export function findClientWaits(
   { longWaits: waits, reasons, identify, scenario, endUs }: StallFacts,
-  atEnd: readonly StallDraft[],
-): readonly StallDraft[] {
+  atEnd: readonly StandstillDraft[],
+): readonly WaitCauseDraft[] {
   const isUnsent = ({ unsent, isLasting, awaited }: StatedWait): boolean =>
-    unsent > 0 || (isLasting && awaited !== 'delivery' && awaited !== 'declaration');
+    unsent > 0 || (isLasting === true && awaited !== 'declaration');
   const unsent = waits.filter(isUnsent);
-  // A consumer that has left for good is not the one that waited, if another one is still there.
-  const nameWaiting = (wait: StatedWait): StatedWait => ({
-    ...wait,
-    workload: wait.consumers?.find(({ name }) => reasons.history.client(name).consumes) ?? wait.workload,
-  });
-  const late = waits.filter((wait) => !isUnsent(wait)).map(nameWaiting);
+  const late = waits.filter((wait) => !isUnsent(wait));
   const waitsFor = groupBy(waits, ({ queue }) => queue);
   const explainWait = ({ workload, consumers = [workload], ...wait }: StatedWait): WaitReason | null =>
     reasons.obstacles.explain({
@@ -38,12 +36,12 @@ export function findClientWaits(
       wants: wait.awaited,
       fromUs: wait.fromUs,
       untilUs: wait.untilUs,
-      isLasting: wait.isLasting,
+      isLasting: wait.isLasting === true,
       isCutShort: wait.awaited === 'delivery' && wait.end === 'cut_short',
       unsent: wait.unsent,
     });
   const ownReasons = new Map<StatedWait, WaitReason | null>();
-  const listOwnReasons = (together: readonly StatedWait[]): NonNullable<StallDraft['ownReasons']> =>
+  const listOwnReasons = (together: readonly StatedWait[]): NonNullable<WaitCauseDraft['ownReasons']> =>
     together
       .toSorted((a, b) => compareByLength(b, a))
       .flatMap((wait) => {
@@ -104,9 +102,12 @@ export function findClientWaits(
     !isStillFull(wait) &&
     explainWait({ ...wait, awaited: 'publish', unsent: 0, fromUs: endUs - SECOND_US, untilUs: endUs }) ===
       null;
-  const markOutlived = (together: readonly StatedWait[]): Pick<StallDraft, 'isOutlived'> => {
-    const lasting = together.filter(({ isLasting }) => isLasting);
-    return lasting.length > 0 && lasting.every(isOutlived) ? { isOutlived: true } : {};
+  // Publishers that something would still hold up at the end of the run never recover.
+  const listPublisherWaits = (together: readonly StatedWait[]): readonly ClientWait[] => {
+    const measured = listMeasured(together);
+    if (together.filter(({ isLasting }) => isLasting).every(isOutlived)) return measured;
+    const span = { fromUs: spanWaits({ waits: measured }).fromUs, untilUs: endUs };
+    return [...measured, ...awaitRecovery(listWorkloadNames(together), span, 'never')];
   };
   return [
     ...groupByReason(unsent, findReason, identify).map(({ reason, together }) => ({
@@ -115,19 +116,16 @@ export function findClientWaits(
         ? { statement: stateStall('neverConfirmed', together), isAfterStop: true }
         : { statement: stateStall('notPublished', together, heldUp(together, reason)) }),
       reason,
-      clients: listWorkloadNames(together),
       messages: together.reduce((sum, wait) => sum + wait.unsent, 0),
       unsent: countUnsentMessages(together),
-      ...mergeSpans(together),
       ownReasons: listOwnReasons(together),
-      ...markOutlived(together),
+      waits: listPublisherWaits(together),
     })),
     ...groupByReason(late, findReason, identify).map(({ reason, together }) => ({
       kind: 'long_wait' as const,
       statement: stateStall('waited', together, heldUp(together, reason)),
       reason,
-      clients: listWorkloadNames(together),
-      ...mergeSpans(together),
+      waits: listMeasured(together),
       ownReasons: listOwnReasons(together),
     })),
   ];
@@ -150,8 +148,8 @@ function holdsUp(publisher: StatedWait, consumer: StatedWait): boolean {
 const MOST = 0.8;
 
 /** Publishers without confirms that an alarm blocked. They wait for no answer, so they do not notice the alarm. */
-export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts): readonly StallDraft[] {
-  return scenario.workloads.flatMap((workload): readonly StallDraft[] => {
+export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts): readonly WaitCauseDraft[] {
+  return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
     if (!isPublisher(workload) || workload.confirms) return [];
     const { name } = workload;
     const span = reasons.clients.blockedFor(name, endUs);
@@ -162,9 +160,7 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
         kind: isLasting ? 'not_published' : 'long_wait',
         statement: stateStall('blocked', name, span.fromUs, isLasting ? null : span.untilUs),
         reason: reasons.obstacles.explainOwn(workload, span),
-        fromUs: span.fromUs,
-        ...(!isLasting && { untilUs: span.untilUs }),
-        clients: [name],
+        waits: awaitRecovery([name], span, isLasting ? 'never' : 'recovered'),
       },
     ];
   });
@@ -184,8 +180,6 @@ function groupByReason(
   return [...groups.values()];
 }
 
-function mergeSpans(waits: readonly StatedWait[]): Pick<StallDraft, 'fromUs' | 'untilUs' | 'waits'> {
-  const fromUs = Math.min(...waits.map((wait) => wait.fromUs));
-  if (waits.some((wait) => wait.isLasting)) return { fromUs, waits };
-  return { fromUs, untilUs: Math.max(...waits.map((wait) => wait.untilUs)), waits };
+function listMeasured(waits: readonly StatedWait[]): readonly ClientWait[] {
+  return waits.map(({ measured }) => measured);
 }

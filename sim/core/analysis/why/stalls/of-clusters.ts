@@ -2,14 +2,15 @@
 import type { Observation, ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { StandstillDraft, StallFacts } from './facts.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';
 import { findPodCause, listUnreadyPods } from '../message-fates/causes-of-pods.ts';
 import { buildCrashCause } from '../message-fates/causes-of-shortages.ts';
 import { citeCause } from '../evidence/wait-reason.ts';
+import { stopEverybody } from './recovery-waits.ts';
 import { stateStall } from './stall-statement.ts';
 
-export function findClusterStalls(facts: StallFacts, observation: Observation): readonly StallDraft[] {
+export function findClusterStalls(facts: StallFacts, observation: Observation): readonly StandstillDraft[] {
   return listClusters(facts.scenario.nodes).flatMap(({ nodes, key }) => {
     const states = new Map(
       nodes.map(({ name }) => [name, observation.nodes[name]?.state ?? 'down'] as const),
@@ -25,7 +26,10 @@ export function findClusterStalls(facts: StallFacts, observation: Observation): 
 }
 
 /** Pods that have not been ready for long. A pod can be unready although its node runs. */
-function findAbsentPods({ reasons, endUs }: StallFacts, pods: readonly PodHistory[]): readonly StallDraft[] {
+function findAbsentPods(
+  { reasons, endUs }: StallFacts,
+  pods: readonly PodHistory[],
+): readonly StandstillDraft[] {
   const nodes = pods.map(({ name }) => name);
   const cause = findPodCause(reasons.history, endUs);
   return [
@@ -35,13 +39,14 @@ function findAbsentPods({ reasons, endUs }: StallFacts, pods: readonly PodHistor
       reason: cause ? citeCause(cause) : reasons.nodes.explainLastOutage(nodes[0]!),
       fromUs: pods[0]!.troubledSinceUs!,
       nodes,
+      waits: [],
     },
   ];
 }
 
 type StatesByNode = ReadonlyMap<string, ObservedNodeState>;
 
-function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: StatesByNode): StallDraft {
+function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: StatesByNode): StandstillDraft {
   const clusters = listClusters(scenario.nodes);
   const own = clusters.find((cluster) => states.has(cluster.nodes[0]!.name));
   const name = clusters.length > 1 ? (own?.name ?? null) : null;
@@ -50,13 +55,16 @@ function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: Stat
     kind: 'cluster_down',
     statement: stateStall('clusterDown', states, name),
     reason: reasons.nodes.explainNodes(states, endUs),
-    fromUs: Math.max(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
+    ...stopEverybody(
+      Math.max(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
+      endUs,
+    ),
     nodes,
   };
 }
 
 /** Nodes that should serve again and do not. A node that the scenario killed for good is not reported. */
-function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): readonly StallDraft[] {
+function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): readonly StandstillDraft[] {
   const away = [...states].filter(
     ([node, state]) =>
       state !== 'running' && reasons.nodes.isWanted(node, state) && !reasons.nodes.bootsInTime(node, endUs),
@@ -69,14 +77,15 @@ function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): 
     reason: reasons.nodes.explainNodes(new Map(nodes.map((node) => [node, states.get(node)!])), endUs),
     fromUs: Math.min(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
     nodes,
+    waits: [],
   }));
 }
 
 /** Nodes that ran out of memory or disk space and are not reported as down. Even a recovery is no all-clear. */
 export function findCrashedNodes(
   { reasons }: StallFacts,
-  atEnd: readonly StallDraft[],
-): readonly StallDraft[] {
+  atEnd: readonly StandstillDraft[],
+): readonly StandstillDraft[] {
   const down = atEnd.flatMap(({ kind, nodes = [] }) =>
     kind === 'node_down' || kind === 'cluster_down' ? nodes : [],
   );
@@ -94,6 +103,7 @@ export function findCrashedNodes(
       fromUs: own[0]!.timeUs,
       ...(untilUs !== Infinity && { untilUs }),
       nodes,
+      waits: [],
     };
   });
 }
@@ -102,7 +112,7 @@ function split(
   { reasons, endUs, onOneSide }: StallFacts,
   { nodes, members }: Observation,
   names: readonly string[],
-): readonly StallDraft[] {
+): readonly StandstillDraft[] {
   const running = names.filter((name) => nodes[name]?.state === 'running');
   const listPeers = (name: string): readonly string[] =>
     nodes[name]!.partitions.filter((peer) => running.includes(peer));
@@ -111,7 +121,7 @@ function split(
   if (only !== undefined && others.length === 0) {
     const past = reasons.nodes.explainPastPartition(only, listPeers(only));
     if (past !== null) {
-      return [{ kind: 'partitioned', ...past, fromUs: past.reason.timeUs, nodes: parted }];
+      return [{ kind: 'partitioned', ...past, fromUs: past.reason.timeUs, nodes: parted, waits: [] }];
     }
   }
   if (parted.length > 0) {
@@ -126,6 +136,7 @@ function split(
         reason,
         fromUs: reason?.timeUs ?? endUs,
         nodes: parted,
+        waits: [],
         messages: [...onOneSide.values()].reduce((sum, count) => sum + count, 0),
       },
     ];
@@ -149,5 +160,6 @@ function split(
     reason: reasons.nodes.explainOwnCluster(name),
     fromUs: reasons.history.node(name).startedUs,
     nodes: [name],
+    waits: [],
   }));
 }

@@ -6,16 +6,17 @@ import type { NodeSpec } from '../../../scenario/model-parts.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { StandstillDraft, StallFacts, WaitCauseDraft } from './facts.ts';
 import { seesMajority } from '../../facts/cluster/states.ts';
 import { citeCause, type WaitReason } from '../evidence/wait-reason.ts';
+import { awaitRecovery, stopEverybody } from './recovery-waits.ts';
 import { stateStall } from './stall-statement.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
 export function findQueueStalls(
   facts: StallFacts,
   { queues, seenBy, running }: Observation,
-): readonly StallDraft[] {
+): readonly StandstillDraft[] {
   const { scenario, reasons, identify, getCounts, endUs } = facts;
   const byReason = new Map<
     string,
@@ -47,12 +48,22 @@ export function findQueueStalls(
     statement: stateStall('queueDown', names, nodes),
     reason,
     // The start is limited to the end of the run, because the reason's record may come during the drain.
-    fromUs: Math.min(reason.timeUs, endUs),
+    ...stopUsers(names, Math.min(reason.timeUs, endUs), facts),
     nodes,
     queues: names,
     messages: names.reduce((sum, name) => sum + getCounts(name).unreachable, 0),
-    ...(names.every((name) => isUnused(name, facts)) && { unused: true }),
   }));
+}
+
+/** Nobody waits for queues that no client or message of the run needs. */
+function stopUsers(
+  queues: readonly string[],
+  fromUs: number,
+  facts: StallFacts,
+): Pick<StandstillDraft, 'fromUs' | 'waits'> {
+  return queues.every((name) => isUnused(name, facts))
+    ? { fromUs, waits: [] }
+    : stopEverybody(fromUs, facts.endUs);
 }
 
 /** True if the run has traffic, and nothing leads it to this queue. */
@@ -78,8 +89,8 @@ function listNamedQueues(client: Workload): readonly string[] {
 export function findForgottenQueues(
   facts: StallFacts,
   { nodes, queues, seenBy }: Observation,
-  clusters: readonly StallDraft[],
-): readonly StallDraft[] {
+  clusters: readonly StandstillDraft[],
+): readonly StandstillDraft[] {
   const { scenario, reasons, endUs, getCounts } = facts;
   const [disruption] = clusters;
   const serves = (queue: string): boolean =>
@@ -93,10 +104,9 @@ export function findForgottenQueues(
       kind: 'queue_down',
       statement: stateStall('queuesForgotten', names),
       reason: disruption.reason,
-      fromUs: disruption.reason?.timeUs ?? endUs,
+      ...stopUsers(names, disruption.reason?.timeUs ?? endUs, facts),
       queues: names,
       messages: names.reduce((sum, name) => sum + getCounts(name).unreachable, 0),
-      ...(names.every((name) => isUnused(name, facts)) && { unused: true }),
     },
   ];
 }
@@ -105,14 +115,21 @@ export function findForgottenQueues(
 export function findKeptLetters(
   { reasons, endUs }: StallFacts,
   { queues }: Observation,
-): readonly StallDraft[] {
-  return Object.entries(queues).flatMap(([name, queue]): readonly StallDraft[] => {
+): readonly StandstillDraft[] {
+  return Object.entries(queues).flatMap(([name, queue]): readonly StandstillDraft[] => {
     const kept = queue.type === 'quorum' ? (queue.messages_dlx ?? 0) : 0;
     if (kept === 0) return [];
     const reason = reasons.clients.explainKeptLetters(name, endUs);
     const statement = stateStall('keptLetters', name, kept);
     return [
-      { kind: 'not_consumed', statement, reason, fromUs: reason.timeUs, queues: [name], messages: kept },
+      {
+        kind: 'not_consumed',
+        statement,
+        reason,
+        ...stopEverybody(reason.timeUs, endUs),
+        queues: [name],
+        messages: kept,
+      },
     ];
   });
 }
@@ -129,7 +146,7 @@ function isUsable(queue: ObservedQueue): boolean {
 
 /** True if this stall is that of the queue, and concerns the node of the client. */
 export function isDownFor(
-  { kind, queues, nodes = [] }: StallDraft,
+  { kind, queues, nodes = [] }: StandstillDraft,
   queue: string,
   { via }: Workload,
 ): boolean {
@@ -139,8 +156,8 @@ export function isDownFor(
 
 export function findUnservedQueues(
   { unserved, reasons, identify, endUs, getCounts }: StallFacts,
-  atEnd: readonly StallDraft[],
-): readonly StallDraft[] {
+  atEnd: readonly StandstillDraft[],
+): readonly WaitCauseDraft[] {
   const downFor = (queue: string, consumers: readonly Workload[]): WaitReason | null =>
     atEnd.find((draft) => consumers.every((consumer) => isDownFor(draft, queue, consumer)))?.reason ?? null;
   const explained = unserved
@@ -171,46 +188,53 @@ export function findUnservedQueues(
         ? stateStall('heldByFrozen', queue, messages)
         : stateStall('notConsumed', starved, queue, messages, servedUs),
       reason,
-      fromUs: isHeld ? reason.timeUs : sinceUs,
+      waits: awaitRecovery(clients, { fromUs: isHeld ? reason.timeUs : sinceUs, untilUs: endUs }, 'never', [
+        queue,
+      ]),
       queues: [queue],
-      clients,
       messages,
     };
   });
 }
 
 /** Messages in a cluster that their consumers have left, grouped for each cluster. */
-export function findQueuesLeftBehind({ leftBehind, scenario, reasons }: StallFacts): readonly StallDraft[] {
+export function findQueuesLeftBehind({
+  leftBehind,
+  scenario,
+  reasons,
+  endUs,
+}: StallFacts): readonly StandstillDraft[] {
   const { nodes } = scenario;
   return [...groupBy(leftBehind, ({ queue }) => findQueueCluster(nodes, queue))].map(([cluster, own]) => {
     const { move } = own.toSorted((a, b) => b.move.timeUs - a.move.timeUs)[0]!;
     const clients = [...new Set(own.flatMap(({ consumers }) => consumers))];
+    const queues = own.map(({ queue }) => queue);
     const messages = own.reduce((sum, each) => sum + each.messages, 0);
     return {
       kind: 'left_behind',
       statement: stateStall('leftBehind', cluster.name, messages),
       reason: reasons.clients.explainMove(clients, move),
       fromUs: move.timeUs,
-      queues: own.map(({ queue }) => queue),
-      clients,
+      waits: awaitRecovery(clients, { fromUs: move.timeUs, untilUs: endUs }, 'never', queues),
+      queues,
       messages,
     };
   });
 }
 
 /** Shovels and federation links that leave messages where they are. */
-export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts): readonly StallDraft[] {
+export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts): readonly StandstillDraft[] {
   return links.map(({ link, queue, messages, sinceUs }) => ({
     kind: 'not_consumed',
     statement: stateStall('idleLink', link, queue, messages, sinceUs),
     reason: reasons.obstacles.explainIdleLink(queue, { fromUs: sinceUs, untilUs: endUs }),
-    fromUs: sinceUs,
+    ...stopEverybody(sinceUs, endUs),
     queues: [queue],
     messages,
   }));
 }
 
-export function findSpinningQueues({ spinning }: StallFacts): readonly StallDraft[] {
+export function findSpinningQueues({ spinning, endUs }: StallFacts): readonly WaitCauseDraft[] {
   return spinning.map(({ queue, messages, behind, consumers, cause, timeUs }) => {
     const clients = consumers.map(({ name }) => name);
     return {
@@ -218,9 +242,8 @@ export function findSpinningQueues({ spinning }: StallFacts): readonly StallDraf
       statement: stateStall('spinning', clients, queue, messages, behind),
       isLoop: true,
       reason: citeCause(cause),
-      fromUs: timeUs,
+      waits: awaitRecovery(clients, { fromUs: timeUs, untilUs: endUs }, 'never', [queue]),
       queues: [queue],
-      clients,
       messages: messages + behind,
     };
   });

@@ -2,7 +2,8 @@
  * Finds stalls of a run: clusters, queues, consumers or publishers that stalled, even if no message was lost.
  * Stalls are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
  */
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { MeasuredStall } from '../../result/stall.ts';
+import type { StallDraft, StallFacts, StandstillDraft } from './facts.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import {
   findAbsentConsumers,
@@ -25,11 +26,12 @@ import {
   findUnservedQueues,
 } from './of-queues.ts';
 import { addDeliveryWaits } from './overdue.ts';
-import type { MeasuredStall } from '../../result/result.ts';
 import type { StallStatement } from './stall-statement.ts';
 
-/** A stall in words, with its reason; null if no record shows the reason. */
-export interface FoundStall extends MeasuredStall {
+export type FoundStall = MeasuredStall & StallFindings;
+
+/** What a stall is about, and its reason; null if no record shows the reason. */
+export interface StallFindings {
   readonly statement: StallStatement;
   /** By client: the reasons of its own wait, in the order in which they held. */
   readonly courses?: ReadonlyMap<string, readonly Reason[]>;
@@ -87,7 +89,7 @@ export function findStalls(facts: StallFacts): readonly StallDraft[] {
 function addClientStalls(
   facts: StallFacts,
   others: readonly StallDraft[],
-  atEnd: readonly StallDraft[],
+  atEnd: readonly StandstillDraft[],
 ): readonly StallDraft[] {
   const found = [...others, ...findClientWaits(facts, atEnd), ...findBlockedPublishers(facts)];
   const all = [

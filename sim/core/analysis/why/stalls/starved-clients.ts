@@ -1,18 +1,22 @@
 /**
  * Finds clients that get nothing although no backlog shows it: other consumers keep the queue empty, or it stays so.
  */
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues, listClientSpecs } from '../../../scenario/workload-clients.ts';
 import { isCaller, isPoller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import type { UnansweredCalls } from '../../facts/messages/applications.ts';
+import { listStalledWorkloads } from '../../result/stall.ts';
 import { listDetachedClients } from './client-endings.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { pickLongest } from '../../result/waits.ts';
 import { clientExited } from '../../../../model/world/records/applications.ts';
 import { channelClosed } from '../../../../model/world/records/cluster.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
+import { awaitRecovery } from './recovery-waits.ts';
 import { stateStall } from './stall-statement.ts';
 
 /** Minimum time for a stall of a client that has never consumed anything. */
@@ -34,7 +38,7 @@ function listOwnQueues(workload: ConsumingWorkload): readonly string[] {
 }
 
 function collectClients(found: readonly StallDraft[]): ReadonlySet<string> {
-  return new Set(found.flatMap(({ clients = [] }) => clients));
+  return new Set(found.flatMap(listStalledWorkloads));
 }
 
 function listDueConsumers({ scenario: { workloads }, endUs }: Pick<StallFacts, 'scenario' | 'endUs'>) {
@@ -61,7 +65,7 @@ export function listAbsences(
 export function findAbsentConsumers(
   facts: StallFacts,
   unserved: readonly StallDraft[],
-): readonly StallDraft[] {
+): readonly WaitCauseDraft[] {
   const { endUs } = facts;
   const { clients, history } = facts.reasons;
   const consumers = listDueConsumers(facts);
@@ -70,7 +74,7 @@ export function findAbsentConsumers(
     history.client(workload.name).consumes || isPartlyDetached(workload, facts);
   const consumed = new Set(consumers.filter(isConsuming).map(formatQueue));
   const reported = collectClients(unserved);
-  return consumers.flatMap((workload): readonly StallDraft[] => {
+  return consumers.flatMap((workload): readonly WaitCauseDraft[] => {
     const { name } = workload;
     // Each consumer of a stream reads all messages, so none stands in for another.
     const isCovered =
@@ -83,9 +87,13 @@ export function findAbsentConsumers(
     if (absence === null || endUs - absence.fromUs < leastUs) return [];
     const queues = getWorkloadQueues(workload);
     const statement = stateStall('absentConsumer', name, queues, absence.fromUs, hasConsumed);
+    const { fromUs, reason } = absence;
+    const span = { fromUs, untilUs: endUs };
     // While other consumers take the messages, only this client suffers.
-    const kind = isCovered ? 'long_wait' : 'not_consumed';
-    return [{ kind, statement, ...absence, clients: [name], queues }];
+    const waits = isCovered
+      ? awaitRecovery([name], span, 'cut_short')
+      : awaitRecovery([name], span, 'never', queues);
+    return [{ kind: isCovered ? 'long_wait' : 'not_consumed', waits, statement, reason, queues }];
   });
 }
 
@@ -98,11 +106,11 @@ function isPartlyDetached(workload: Workload, facts: StallFacts): boolean {
 export function findOrphanedConsumers(
   facts: StallFacts,
   found: readonly StallDraft[],
-): readonly StallDraft[] {
+): readonly WaitCauseDraft[] {
   const { observation, endUs } = facts;
   const { clients, history } = facts.reasons;
   const reported = collectClients(found);
-  return listConsumers(facts).flatMap((workload): readonly StallDraft[] => {
+  return listConsumers(facts).flatMap((workload): readonly WaitCauseDraft[] => {
     const { name, stopUs } = workload;
     const isWaiting = (stopUs ?? endUs) >= endUs && history.client(name).consumes;
     if (!isWaiting || observation === null || reported.has(workload.name)) return [];
@@ -110,7 +118,8 @@ export function findOrphanedConsumers(
     const reason = queues[0] === undefined ? null : clients.explainDeletion(queues[0], endUs);
     if (reason === null || endUs - reason.timeUs < FIRST_WAIT_US) return [];
     const statement = stateStall('orphaned', name, queues[0]!, reason.timeUs);
-    return [{ kind: 'not_consumed', statement, reason, fromUs: reason.timeUs, clients: [name], queues }];
+    const waits = awaitRecovery([name], { fromUs: reason.timeUs, untilUs: endUs }, 'never', queues);
+    return [{ kind: 'not_consumed', waits, statement, reason, queues }];
   });
 }
 
@@ -118,11 +127,11 @@ export function findOrphanedConsumers(
 export function findLockedOutConsumers(
   facts: StallFacts,
   found: readonly StallDraft[],
-): readonly StallDraft[] {
+): readonly WaitCauseDraft[] {
   const consumers = listConsumers(facts);
   const { clients, history } = facts.reasons;
   const reported = collectClients(found);
-  return consumers.flatMap((workload): readonly StallDraft[] => {
+  return consumers.flatMap((workload): readonly WaitCauseDraft[] => {
     const { span, reason } = clients.findLockout(workload) ?? {};
     if (span === undefined || reason === undefined || span.untilUs - span.fromUs < LONG_WAIT_US) return [];
     const queue = formatQueue(workload);
@@ -133,17 +142,28 @@ export function findLockedOutConsumers(
     const statement = hasExited(reason)
       ? stateStall('exited', name, span)
       : stateStall('lockedOut', name, queues, span);
-    return [{ kind: 'long_wait', statement, reason, clients: [name], queues, ...span }];
+    return [
+      {
+        kind: 'long_wait',
+        waits: awaitRecovery([name], span, 'recovered', queues),
+        statement,
+        reason,
+        queues,
+      },
+    ];
   });
 }
 
 /** Consumers of a queue that got no message, while the exchange to which it is bound found no queue for some. */
-export function findUnboundConsumers(facts: StallFacts, found: readonly StallDraft[]): readonly StallDraft[] {
+export function findUnboundConsumers(
+  facts: StallFacts,
+  found: readonly StallDraft[],
+): readonly WaitCauseDraft[] {
   const { scenario, unroutable, hasRouted, getCounts, endUs } = facts;
   // If no message at all was routed, the outcome of the run says so.
   if (!hasRouted || unroutable.length === 0) return [];
   const reported = collectClients(found);
-  return listConsumers(facts).flatMap((workload): readonly StallDraft[] => {
+  return listConsumers(facts).flatMap((workload): readonly WaitCauseDraft[] => {
     const { name, startUs } = workload;
     const queues = listOwnQueues(workload);
     const queue = queues[0]!;
@@ -157,8 +177,7 @@ export function findUnboundConsumers(facts: StallFacts, found: readonly StallDra
         kind: 'not_consumed',
         statement: stateStall('unbound', name, queue),
         reason: facts.reasons.clients.explainUnroutable(missed[0]!.exchange, queue, startUs),
-        fromUs: startUs,
-        clients: [name],
+        waits: awaitRecovery([name], { fromUs: startUs, untilUs: endUs }, 'never', [queue]),
         queues: [queue],
       },
     ];
@@ -180,39 +199,41 @@ function listBoundExchanges(
   ].map((exchange) => formatDisplayName(vhost, exchange));
 }
 
-/** RPC clients whose calls timed out. */
-export function findUnansweredCallers(facts: StallFacts): readonly StallDraft[] {
-  const { scenario, unansweredCalls, reasons } = facts;
-  return scenario.workloads.flatMap((workload): readonly StallDraft[] => {
-    if (!isCaller(workload)) return [];
-    const unanswered = unansweredCalls(workload);
-    if (unanswered === null) return [];
-    const { name, queue, timeoutUs, vhost = DEFAULT_VHOST } = workload;
-    const waits = unanswered.series.map(({ firstUs, lastUs }): ClientWait => ({
-      clients: [name],
-      awaited: 'reply',
-      fromUs: Math.max(0, firstUs - (timeoutUs ?? 0)),
-      untilUs: lastUs,
-      end: 'recovered',
-    }));
-    const { fromUs, untilUs } = pickLongest(waits)!;
-    const span = { fromUs, untilUs };
-    const requests = formatDisplayName(vhost, queue);
-    const period = {
-      ...span,
+/** One wait for each series of calls that timed out. */
+export function listReplyWaits(caller: Workload, unanswered: UnansweredCalls | null): readonly ClientWait[] {
+  if (!isCaller(caller) || unanswered === null) return [];
+  return unanswered.series.map(({ firstUs, lastUs }) => ({
+    clients: [caller.name],
+    awaited: 'reply',
+    fromUs: Math.max(0, firstUs - (caller.timeoutUs ?? 0)),
+    untilUs: lastUs,
+    end: 'recovered',
+  }));
+}
+
+/** Explains the longest wait of each RPC client whose calls timed out. */
+export function findUnansweredCallers(facts: StallFacts): readonly WaitCauseDraft[] {
+  const { scenario, unansweredCalls, replyWaits, reasons } = facts;
+  const byCaller = groupBy(replyWaits, ({ clients }) => clients[0]);
+  return scenario.workloads.filter(isCaller).flatMap((workload): readonly WaitCauseDraft[] => {
+    const { name, queue, vhost = DEFAULT_VHOST } = workload;
+    const wait = pickLongest(byCaller.get(name) ?? []);
+    if (wait === undefined) return [];
+    const { timedOut, calls } = unansweredCalls(workload)!;
+    const reason = reasons.obstacles.explain({
+      fromUs: wait.fromUs,
+      untilUs: wait.untilUs,
       workloads: [workload],
-      queue: requests,
+      queue: formatDisplayName(vhost, queue),
       wants: 'reply',
       isLasting: false,
-    } as const;
+    });
     return [
       {
         kind: 'long_wait',
-        statement: stateStall('unanswered', name, unanswered.timedOut, unanswered.calls),
-        reason: reasons.obstacles.explain(period),
-        clients: [name],
-        waits,
-        ...span,
+        waits: [wait],
+        statement: stateStall('unanswered', name, timedOut, calls),
+        reason,
       },
     ];
   });

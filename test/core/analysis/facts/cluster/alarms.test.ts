@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const FIRST_STEP_LINE = 8;
 
@@ -40,7 +41,9 @@ test.each([
     step: 2,
   },
 ])('the cause and the stall name the step of an alarm raised by $raisedBy', ({ steps, step }) => {
-  const { causes, standstills: stalls } = runSteps(steps).result;
+  const result = runSteps(steps).result;
+  const { causes } = result;
+  const stalls = summariseStalls(result);
   const line = FIRST_STEP_LINE + step;
   expect(causes.find(({ hazard }) => hazard === 'HAZ-55')?.fault?.line).toBe(line);
   expect(stalls.map(({ fault }) => fault?.line)).toContain(line);
@@ -50,7 +53,7 @@ test('no step is blamed for a disk that messages fill', () => {
   const { history, result } = runSteps(['at: 8s, kill: rabbit3'], 'disks: { rabbit1: { free: 60MB } }', true);
   expect(history.alarms.all).toMatchObject([{ node: 'rabbit1', resource: 'disk' }]);
   expect(history.at(history.alarms.all[0]!.because)).toMatchObject({ kind: 'shortage', because: 0 });
-  const blocked = result.standstills.filter(({ hazard }) => hazard === 'HAZ-55');
+  const blocked = summariseStalls(result).filter(({ hazard }) => hazard === 'HAZ-55');
   expect(blocked.map(({ fault }) => fault)).toEqual([undefined]);
 });
 

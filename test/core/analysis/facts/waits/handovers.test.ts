@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 function run(workloads: readonly object[], more: object = {}) {
   const queues = [{ name: 'orders' }, { name: 'other' }];
@@ -52,7 +53,9 @@ describe.each(['classic', 'quorum', 'stream'])('a %s queue', (type) => {
       outage: '< 1h',
       workloads: { [workloads.includes(LEDGER) ? 'ledger' : 'blue']: { outage: '< 1h' } },
     };
-    const { failures, scorecard, answer, standstills: stalls } = run(workloads, { queues, expect: limits });
+    const result = run(workloads, { queues, expect: limits });
+    const { failures, scorecard, answer } = result;
+    const stalls = summariseStalls(result);
     const observed = expect.stringContaining('no consumer for the messages in queue "orders"');
     expect(failures).toMatchObject([{ observed }, { observed }]);
     expect([answer.label, scorecard.not_recovered]).toEqual(['Stuck', 0]);

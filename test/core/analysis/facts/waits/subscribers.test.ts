@@ -6,6 +6,7 @@ import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { listWaits } from '../../list-waits.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 function run(type: string, consumers: readonly object[], step: object): RunResult {
   const publish = { routing_key: 'log', via: 'b', rate: '2/s', start: '2s', stop: '50s', confirms: true };
@@ -47,8 +48,8 @@ describe('a healthy reader of a stream', () => {
     const { seconds, end } = alone.scorecard.outage;
     expect(seconds).toBeGreaterThan(19);
     expect(beside.scorecard.outage).toEqual({ seconds: expect.closeTo(seconds, 0), end });
-    const listStalls = ({ standstills: stalls }: RunResult) =>
-      stalls.map(({ kind, clients, cause }) => [kind, clients, cause]);
+    const listStalls = (result: RunResult) =>
+      summariseStalls(result).map(({ kind, clients, cause }) => [kind, clients, cause]);
     expect(listStalls(beside)).toEqual(listStalls(alone));
     expect(listWaiting(beside)).toEqual(['harmed']);
   });
@@ -77,10 +78,12 @@ describe('a healthy reader of a stream', () => {
 });
 
 test('the wait of competing consumers is shown once, as that of their queue', () => {
-  const { lanes, standstills: stalls } = run('quorum', [consume('north'), consume('south')], {
+  const result = run('quorum', [consume('north'), consume('south')], {
     kill: 'c',
     for: '20s',
   });
+  const { lanes } = result;
+  const stalls = summariseStalls(result);
   const [, north, south] = lanes!.traffic;
   expect(north!.wait).toMatchObject({ queue: 'log' });
   expect(south!.wait).toEqual(north!.wait);
@@ -104,5 +107,5 @@ workloads:
   - { name: reader, consume: { queue: log, via: east, prefetch: 5 } }
 chaos: ${chaos}
 settle: 15s`);
-  expect(simulate(scenario!).result.standstills.map(({ queues }) => queues)).toEqual(stalled);
+  expect(summariseStalls(simulate(scenario!).result).map(({ queues }) => queues)).toEqual(stalled);
 });

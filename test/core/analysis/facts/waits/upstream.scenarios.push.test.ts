@@ -6,6 +6,7 @@ import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { frameworkNames } from '../../../../../sim/core/scenario/frameworks/frameworks.ts';
 import { loadFile } from '../../../../../sim/core/scenario/load.ts';
 import { inFolder } from '../../../../file-folder.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const OUTAGE_S = 40;
 const DELAY_S = 7;
@@ -157,7 +158,7 @@ describe('a handover', () => {
   ])('of %s with a gap is a wait for them and all behind them', (_, keys) => {
     const result = run([blue, serve('green', { start: '30500ms', ...keys })], STEADY);
     expect(measureWaits(result)).toEqual([20, 20, 20]);
-    expect(result.standstills[0]).toMatchObject({
+    expect(summariseStalls(result)[0]).toMatchObject({
       clients: ['green'],
       cause: expect.stringContaining('"blue"'),
     });

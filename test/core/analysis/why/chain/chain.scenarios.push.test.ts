@@ -8,6 +8,7 @@ import { confirmBlame } from '../../../../../sim/core/experiments/confirm-blame.
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import type { Override } from '../../../../../sim/core/scenario/settings/overrides.ts';
 import { assignBlame } from '../../../../../sim/core/output/single-run/assign-blame.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 function load(text: string, ...overrides: readonly Override[]) {
   return loadText('ops/shop.yaml', `name: shop\n${text}`, { overrides })[0]!;
@@ -213,7 +214,7 @@ ${more}`;
     ['4.2', ''],
     ['4.3', 'HAZ4-22'],
   ])('stalls its queue on %s, with the hazard "%s"', (version, hazard) => {
-    expect(simulate(load(hung(version))).result.standstills).toMatchObject([{ hazard, rule: 'BRK-28' }]);
+    expect(summariseStalls(simulate(load(hung(version))).result)).toMatchObject([{ hazard, rule: 'BRK-28' }]);
   });
 
   test('explains nothing once another consumer has processed its messages', () => {
@@ -275,7 +276,7 @@ ${more}`;
   test('explains a polling client whose queue is gone', () => {
     const chaos = 'chaos: [{ at: 5s, rolling_restart: [mq1], downtime: 1s }]\nsettle: 30s';
     const text = `rabbitmq: "3.13"\n${describeQueue('durable: false', 'get: { queue: jobs, every: 1s }', chaos)}`;
-    expect(simulate(load(text)).result.standstills).toContainEqual(
+    expect(summariseStalls(simulate(load(text)).result)).toContainEqual(
       expect.objectContaining({ kind: 'not_consumed', clients: ['worker'], fault: { line: 9, time: 5 } }),
     );
   });

@@ -6,6 +6,7 @@ import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { measureLongestWait, findLongestWait } from '../../../../../sim/core/analysis/result/waits.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const unreachableNode = (step: string): string => `
 rabbitmq: "3.13"
@@ -19,20 +20,21 @@ chaos:
 `;
 
 test('a wait without a known cause is blamed on the only fault, not on a later command', () => {
-  const { standstills: stalls } = simulateResult(
-    unreachableNode('rabbitmq-queues: quorum_status orders, on: mq1'),
+  const stalls = summariseStalls(
+    simulateResult(unreachableNode('rabbitmq-queues: quorum_status orders, on: mq1')),
   );
   expect(stalls[0]?.fault?.time).toBe(0.6);
 });
 
 test('a wait without a known cause is not blamed on the latest of several faults', () => {
-  const { standstills: stalls } = simulateResult(unreachableNode('for: 1s, cut: [mq1, mq2]'));
+  const stalls = summariseStalls(simulateResult(unreachableNode('for: 1s, cut: [mq1, mq2]')));
   expect(stalls[0]?.kind).toBe('not_published');
   expect(stalls[0]?.fault?.time).not.toBe(0.75);
 });
 
 test('a partial partition is blamed on the cut, not on a node that was killed meanwhile', () => {
-  const { standstills: stalls } = simulateResult(`
+  const stalls = summariseStalls(
+    simulateResult(`
 rabbitmq: "3.13"
 nodes: [mq1, mq2, mq3, mq4, mq5]
 net_ticktime: 3s
@@ -42,12 +44,14 @@ workloads: [{ name: shop, publish: { routing_key: orders, via: mq1, rate: 1/s, s
 chaos:
   - { at: 3.2s, for: 4.85s, cut: [mq1, mq2] }
   - { at: 7.7s, kill: mq3 }
-`);
+`),
+  );
   expect(stalls.find(({ kind }) => kind === 'partitioned')?.fault?.time).toBe(3.2);
 });
 
 test('a node that cannot boot because its peer was reset names the reset', () => {
-  const { standstills: stalls } = simulateResult(`
+  const stalls = summariseStalls(
+    simulateResult(`
 rabbitmq: "3.13"
 nodes: [mq1, mq2]
 chaos:
@@ -56,7 +60,8 @@ chaos:
   - { at: 10s, rabbitmqctl: force_reset, on: mq2 }
   - { at: 15s, rabbitmqctl: start_app, on: mq2 }
   - { at: 20s, start: mq1 }
-`);
+`),
+  );
   const down = stalls.find(({ kind }) => kind === 'node_down');
   expect(down?.cause).toMatch(/^mq2 was reset, but mq1 still lists it/);
   expect(down?.fault?.time).toBe(10);

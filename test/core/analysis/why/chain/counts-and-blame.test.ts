@@ -1,6 +1,7 @@
 // Wrong counts, times and blame that the answer checker found in random experiments.
 import { expect, test } from 'vitest';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 test('a message that two queues duplicate counts as one message', () => {
   const { messages, answer } = simulateResult(`
@@ -43,7 +44,8 @@ chaos:
 });
 
 test('a shovel that keeps failing to forward a message has moved nothing since that message came', () => {
-  const { standstills: stalls } = simulateResult(`
+  const stalls = summariseStalls(
+    simulateResult(`
 rabbitmq: "3.13"
 nodes: { edge: { cluster: field }, hub: { cluster: office, config: { max_message_size: 1024 } } }
 queues: [{ name: samples, cluster: [field, office] }]
@@ -52,30 +54,35 @@ parameters:
 workloads:
   - { name: probe, publish: { routing_key: samples, via: edge, rate: 1/s, stop: 60s } }
   - { name: imager, publish: { routing_key: samples, via: edge, messages: 1, body: 2kB, start: 10500ms } }
-`);
+`),
+  );
   expect(stalls[0]?.from).toBeCloseTo(10.5, 0);
 });
 
 test('a node that cannot boot is down because it was forgotten, not because it was started', () => {
-  const { standstills: stalls } = simulateResult(`
+  const stalls = summariseStalls(
+    simulateResult(`
 nodes: [rabbit1, rabbit2]
 chaos:
   - { at: 1s, kill: rabbit2 }
   - { at: 3s, rabbitmqctl: forget_cluster_node rabbit@rabbit2, on: rabbit1 }
   - { at: 6s, start: rabbit2 }
-`);
+`),
+  );
   expect(stalls).toMatchObject([{ kind: 'node_down', fault: { time: 3 } }]);
 });
 
 test('a consumer that was refused from the start is not blamed on a later outage', () => {
-  const { standstills: stalls } = simulateResult(`
+  const stalls = summariseStalls(
+    simulateResult(`
 nodes: [rabbit1]
 queues: [{ name: orders, type: quorum }]
 workloads:
   - { name: worker, consume: { queue: orders, reconnect: never, arguments: { x-cancel-on-ha-failover: true } } }
 chaos: [{ at: 5s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]
 rabbitmq: "3.12"
-`);
+`),
+  );
   expect(stalls).toMatchObject([{ kind: 'not_consumed', cause: expect.stringContaining('406') }]);
   expect(stalls[0]?.fault).toBeUndefined();
 });

@@ -4,6 +4,7 @@ import { MessageSet } from '../../../../../sim/core/analysis/facts/cluster/messa
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: case${text}`)[0]!).result;
 const listKeyLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);
@@ -75,7 +76,7 @@ workloads:
     expect(result.answer.sentence).toMatch(/^Consumer "encoder" fell behind/);
     expect(result.work.unfinished).toBe(0);
     expect(listKeyLinks(result).map(({ kind }) => kind)).toEqual(['found_draining']);
-    expect(result.standstills.map(({ kind }) => kind)).not.toContain('not_consumed');
+    expect(summariseStalls(result).map(({ kind }) => kind)).not.toContain('not_consumed');
   });
 
   test('are stuck if each message takes longer than the timeout', () => {

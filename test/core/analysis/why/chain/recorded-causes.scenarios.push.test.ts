@@ -8,6 +8,7 @@ import { findImpactLink } from '../../../../../sim/core/analysis/why/chain/short
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { compileHandler } from '../../../../../sim/core/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;
@@ -229,7 +230,7 @@ workloads:
   - { name: first, consume: { queue: jobs, via: mq3, reconnect: never } }
   - { name: standby, consume: { queue: jobs, via: mq2, start: 2s } }
 chaos: [{ at: 5s, kill: mq3 }]`);
-    expect(result.standstills.find(({ until }) => until !== null)?.clients).toEqual(['standby']);
+    expect(summariseStalls(result).find(({ until }) => until !== null)?.clients).toEqual(['standby']);
     expect(findCause(result, 'outage')).toMatchObject({
       kind: 'consumer_kept',
       settings: [{ key: 'consumer_disconnected_timeout' }],

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 interface LaterFault {
   readonly name: string;
@@ -81,8 +82,10 @@ function runAfterPartition(
 }
 
 /** The hazards of all stalls of clients. */
-function listHazards({ standstills: stalls }: RunResult): string[] {
-  return stalls.filter(({ clients }) => clients.length > 0).map(({ hazard }) => hazard);
+function listHazards(result: RunResult): string[] {
+  return summariseStalls(result)
+    .filter(({ clients }) => clients.length > 0)
+    .map(({ hazard }) => hazard);
 }
 
 describe.each(queues)('$type queue in $version', ({ version, type, more = '', faults, cuts = sides }) => {

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import { listLongestWaits } from '../../../../../sim/core/analysis/result/waits.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 test.each([1, 2])(
   '%i publishers do not wait for the confirms of a channel that the broker closed',
@@ -57,7 +58,7 @@ chaos: [{ at: 1s, dependency_down: clerk, for: 500ms }, { at: 6s, kill: oak, for
 });
 
 test('a node has not founded a cluster because another one failed to join it', () => {
-  const { standstills: stalls, answer } = simulateResult(`rabbitmq: "4.1"
+  const result = simulateResult(`rabbitmq: "4.1"
 nodes: { oak: { cookie: one }, ash: { cookie: two, clustered: false } }
 queues: [{ name: orders, declare_on: oak }]
 workloads: [{ name: till, publish: { routing_key: orders, via: ash, start: 15s, messages: 3, confirms: true } }]
@@ -65,6 +66,8 @@ chaos:
   - { at: 1s, rabbitmqctl: stop_app, on: ash }
   - { at: 4s, rabbitmqctl: join_cluster rabbit@oak, on: ash }
   - { at: 9s, rabbitmqctl: start_app, on: ash }`);
+  const { answer } = result;
+  const stalls = summariseStalls(result);
   expect(stalls).toEqual([]);
   expect(answer.why).toContain('ash never joined');
 });

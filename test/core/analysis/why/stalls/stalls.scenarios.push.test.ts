@@ -7,6 +7,7 @@ import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
 import type { ScenarioRun } from '../../../../../sim/core/engine/scenario-run.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';
 const orders = 'queues: [{ name: orders, type: quorum }]\n';
@@ -22,13 +23,15 @@ function simulateResult(text: string): ScenarioRun['result'] {
 
 /** The stalls of a run, the worst first, each as `kind hazard cause`. */
 function stalls(text: string): readonly string[] {
-  return simulateResult(text).standstills.map(({ kind, hazard, cause }) => [kind, hazard, cause].join(' '));
+  return summariseStalls(simulateResult(text)).map(({ kind, hazard, cause }) =>
+    [kind, hazard, cause].join(' '),
+  );
 }
 
 test('a stopped node that is frozen for a while is still down because it was stopped', () => {
   const stopped = `nodes: [rabbit1]\nsettle: 60s\nchaos:\n  - { at: 5s, rabbitmqctl: stop_app, on: rabbit1 }\n`;
-  const [plain] = simulateResult(stopped).standstills;
-  const [frozen] = simulateResult(`${stopped}  - { at: 10s, for: 3s, freeze: rabbit1 }\n`).standstills;
+  const [plain] = summariseStalls(simulateResult(stopped));
+  const [frozen] = summariseStalls(simulateResult(`${stopped}  - { at: 10s, for: 3s, freeze: rabbit1 }\n`));
   expect(frozen).toMatchObject({
     kind: 'cluster_down',
     from: plain!.from,
@@ -53,9 +56,11 @@ describe('clients', () => {
   });
 
   test('numbered clients without their queues are reported with the names of the queues', () => {
-    const { standstills: found } = simulateResult(`rabbitmq: "4.3"\n${three}workloads:
+    const found = summariseStalls(
+      simulateResult(`rabbitmq: "4.3"\n${three}workloads:
   - { name: worker, count: 2, consume: { queue: "worker-{n}.pidbox", declare: { durable: false } } }
-settle: 60s\n`);
+settle: 60s\n`),
+    );
     expect(found).toMatchObject([
       {
         sentence:
@@ -98,7 +103,8 @@ chaos:
   });
 
   test('a publisher to a queue without a majority waits until the majority is back', () => {
-    const { standstills: found } = simulateResult(`rabbitmq: "3.12"\n${three}
+    const found = summariseStalls(
+      simulateResult(`rabbitmq: "3.12"\n${three}
 queues: [{ name: orders, type: quorum, declare_on: rabbit1 }]
 workloads:
   - { name: bus, publish: { routing_key: orders, via: [rabbit1, rabbit2, rabbit3], rate: 10/s, stop: 90s, confirms: true } }
@@ -106,7 +112,8 @@ chaos:
   - { at: 20s, kill: rabbit1 }
   - { at: 30s, kill: rabbit2 }
   - { at: 60s, start: rabbit2 }
-`);
+`),
+    );
     const [wait] = found;
     expect(wait).toMatchObject({ clients: ['bus'], hazard: 'HAZ-62' });
     expect(wait!.from).toBeCloseTo(30, 0);
@@ -182,24 +189,28 @@ settle: 120s\n`);
 );
 
 test('a queue without a majority is stalled from the end of its last majority, although its leader runs', () => {
-  const { standstills: found } = simulateResult(`rabbitmq: "4.3"\n${three}
+  const found = summariseStalls(
+    simulateResult(`rabbitmq: "4.3"\n${three}
 queues: [{ name: orders, type: quorum, declare_on: rabbit1 }]
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 5/s, stop: 60s, confirms: true } }
 chaos:
   - { at: 10s, kill: rabbit2 }
   - { at: 30s, kill: rabbit3 }
-settle: 30s\n`);
+settle: 30s\n`),
+  );
   expect(found).toContainEqual(expect.objectContaining({ kind: 'queue_down', from: 30 }));
 });
 
 test('messages that fill a disk block publishers for good', () => {
-  const { headline, standstills: found } = simulateResult(`rabbitmq: "4.3"\nnodes: [rabbit1]
+  const result = simulateResult(`rabbitmq: "4.3"\nnodes: [rabbit1]
 disks: { rabbit1: { free: 30MB } }
 config: { disk_free_limit.absolute: 10MB }
 queues: [{ name: events, type: stream }]
 workloads:
   - { name: sensors, publish: { routing_key: events, rate: 100/s, body: 10kB, stop: 60s, confirms: true } }\n`);
+  const { headline } = result;
+  const found = summariseStalls(result);
   expect(headline.kind).toBe('not_published');
   expect(found[0]).toMatchObject({ until: null, hazard: 'HAZ-55' });
 });

@@ -5,6 +5,7 @@ import { findFix } from '../../../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { summariseStalls } from '../../summarise-stalls.ts';
 
 interface Case {
   readonly version: string;
@@ -40,8 +41,10 @@ ${chaos.map((step) => `  - { ${step} }`).join('\n')}
 `);
 }
 
-const listHazards = ({ standstills: stalls }: RunResult, kind: string): readonly string[] =>
-  stalls.filter((each) => each.kind === kind).map(({ hazard }) => hazard);
+const listHazards = (result: RunResult, kind: string): readonly string[] =>
+  summariseStalls(result)
+    .filter((each) => each.kind === kind)
+    .map(({ hazard }) => hazard);
 
 test.each([
   ['classic', 'partition: [[rabbit2], [rabbit1, rabbit3]]', 'autoheal'],
@@ -105,7 +108,7 @@ test('a queue that was deleted on one side of a split does not lack members', ()
     'at: 5s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 20s',
     'at: 50s, amqp: { queue.delete: { queue: orders } }, via: rabbit2',
   ];
-  const { standstills: stalls } = run({ version: '4.0', type: 'quorum', consumer: '', chaos });
+  const stalls = summariseStalls(run({ version: '4.0', type: 'quorum', consumer: '', chaos }));
   expect(stalls.find(({ kind }) => kind === 'queue_down')?.cause).toContain('deleted on one side');
 });
 
@@ -120,7 +123,7 @@ test('a publisher that was frozen and then sent everything has published everyth
 
 test('a consumer that waits for the net tick and is then cancelled names the cut', () => {
   const chaos = ['at: 5s, cut: [rabbit1, rabbit3], for: 20s'];
-  const { standstills: stalls } = run({ version: '4.0', handling: 'autoheal', consumer: '', chaos });
+  const stalls = summariseStalls(run({ version: '4.0', handling: 'autoheal', consumer: '', chaos }));
   expect(stalls).toContainEqual(
     expect.objectContaining({
       clients: ['till'],
@@ -131,7 +134,8 @@ test('a consumer that waits for the net tick and is then cancelled names the cut
 });
 
 test('a classic queue that some nodes still take for down is unreachable for their clients only', () => {
-  const { standstills: stalls } = simulateResult(`nodes: [rabbit1, rabbit2, rabbit3]
+  const stalls = summariseStalls(
+    simulateResult(`nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
 cluster_partition_handling: pause_minority
 queues: [{ name: orders, declare_on: rabbit2 }]
@@ -139,7 +143,8 @@ workloads:
   - { name: till, consume: { queue: orders, via: rabbit2 } }
   - { name: shop, publish: { routing_key: orders, via: rabbit3, rate: 1/s, start: 40s, stop: 50s } }
 chaos: [{ at: 5s, cut: [rabbit1, rabbit2], for: 20s }]
-`);
+`),
+  );
   expect(stalls[0]?.sentence).toBe('Queue "orders" is unavailable to clients of rabbit1 and rabbit3.');
 });
 
@@ -165,7 +170,8 @@ test('a single node that lost its disk gets the advice to have more nodes', () =
 });
 
 test("a mirrored queue that is down on its leader's own node is not blamed on lost contact", () => {
-  const { standstills: stalls } = simulateResult(`rabbitmq: "3.13"
+  const stalls = summariseStalls(
+    simulateResult(`rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]
 links: [{ bandwidth: 20Mbit }]
 policies:
@@ -176,7 +182,8 @@ queues: [{ name: ha.a, durable: false, declare_on: rabbit5 }]
 workloads: [{ name: house-1, consume: { protocol: amqp10, via: rabbit4, address: /amq/queue/ha.a } }]
 seed: 2
 chaos: [{ at: 10.35s, reset: [rabbit1, rabbit2] }]
-`);
+`),
+  );
   const rules = stalls.map(({ rule }) => rule);
   expect(rules).toContain('MIR-20');
   expect(rules).not.toContain('BRK-14');

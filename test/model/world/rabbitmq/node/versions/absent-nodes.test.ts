@@ -5,6 +5,7 @@ import { simulate } from '../../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../../sim/core/scenario/load.ts';
 import { queueDeclared, queueDeleted } from '../../../../../../sim/model/world/records/cluster.ts';
 import { listWaits } from '../../../../../core/analysis/list-waits.ts';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { listTimes } from '../../../../../language/one-run.ts';
 
 const SHOP = { name: 'shop', publish: { routing_key: 'scans', via: 'a', messages: 5, confirms: true } };
@@ -128,7 +129,7 @@ test('a publisher that worked without a majority is stalled by the drain (K-41)'
   const workloads = [
     { ...SHOP, publish: { routing_key: 'scans', via: 'a', rate: '2/s', stop: '60s', confirms: true } },
   ];
-  const { standstills: stalls } = run(chaos, { queues: [{ name: 'scans' }], workloads, settle: '3s' });
+  const stalls = summariseStalls(run(chaos, { queues: [{ name: 'scans' }], workloads, settle: '3s' }));
   expect(stalls.filter(({ clients }) => clients.includes('shop'))).toMatchObject([{ fault: { time: 5 } }]);
 });
 

@@ -1,5 +1,6 @@
 // A publish to several quorum queues or streams. test/recordings/clauses/more has a real run.
 import { expect, test } from 'vitest';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { simulateResult } from '../../../../../language/one-run.ts';
 
 const runOn = (version: string, publish: string, chaos = '{ at: 1s, kill: b }, { at: 20s, start: b }') =>
@@ -32,7 +33,7 @@ test.for([
   'the wait of a publisher that starts at $start is blamed on the unavailable queue',
   ({ start, reason }) => {
     const result = runOn('3.13', `start: ${start}, rate: 2/s, messages: 10, confirms: true`);
-    expect(JSON.stringify(result.standstills).replaceAll('\\', '')).toContain(reason);
+    expect(JSON.stringify(summariseStalls(result)).replaceAll('\\', '')).toContain(reason);
   },
 );
 

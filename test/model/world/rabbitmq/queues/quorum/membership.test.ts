@@ -1,6 +1,7 @@
 // Commands add and remove the members of a quorum queue, one at a time. A majority of the present members decides
 // (QQ-2, QQ-3).
 import { describe, expect, test } from 'vitest';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { consumer, elections, publisher, run, type QuorumExperiment } from './run.ts';
 
 const nodes = ['rabbit1', 'rabbit2', 'rabbit3', 'rabbit4', 'rabbit5'];
@@ -189,14 +190,16 @@ test.each(['3.13', '4.2'])('QQ-60: on %s, a deletion waits until a frozen member
 });
 
 test('QQ-60: a publisher that waits for such a deletion is not told of a lost leader', () => {
-  const { standstills: stalls } = run({
-    rabbitmq: '4.2',
-    net_ticktime: '60s',
-    workloads: [publisher('rabbit1', { rate: '2/s', start: '15s', stop: '40s' })],
-    chaos: [
-      { at: '3s', freeze: 'rabbit3', for: '35s' },
-      { at: '5s', amqp: { 'queue.delete': { queue: 'q' } }, via: 'rabbit1' },
-    ],
-  });
+  const stalls = summariseStalls(
+    run({
+      rabbitmq: '4.2',
+      net_ticktime: '60s',
+      workloads: [publisher('rabbit1', { rate: '2/s', start: '15s', stop: '40s' })],
+      chaos: [
+        { at: '3s', freeze: 'rabbit3', for: '35s' },
+        { at: '5s', amqp: { 'queue.delete': { queue: 'q' } }, via: 'rabbit1' },
+      ],
+    }),
+  );
   expect(stalls.map(({ rule }) => rule)).toEqual(['QQ-60']);
 });

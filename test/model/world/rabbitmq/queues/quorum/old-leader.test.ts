@@ -1,6 +1,7 @@
 // Promise: a publisher that was cut off together with the leader of a quorum queue gets its confirms as on real
 // clusters.
 import { expect, test } from 'vitest';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { simulateResult } from '../../../../../language/one-run.ts';
 
 const cutOff = (version: string, seconds: number, publish = ''): string => `rabbitmq: "${version}"
@@ -27,7 +28,9 @@ test.each([
 test.each(['3.10', '3.13', '4.0'])(
   'RabbitMQ %s: after a cut of 11 s no message is confirmed anymore (QQ-30)',
   (version) => {
-    const { messages, causes, standstills: stalls } = simulateResult(cutOff(version, 11));
+    const result = simulateResult(cutOff(version, 11));
+    const { messages, causes } = result;
+    const stalls = summariseStalls(result);
     expect(messages.confirmed).toBe(159);
     expect(new Set(causes.map(({ hazard }) => hazard))).toEqual(new Set(['HAZ-77']));
     expect(stalls).toContainEqual(expect.objectContaining({ hazard: 'HAZ-77', rule: 'QQ-30' }));

@@ -1,5 +1,6 @@
 // A member that returns from a partition either replays what it missed, or gets a snapshot.
 import { expect, test } from 'vitest';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { consumer, publisher, run } from './run.ts';
 
 test.each([
@@ -75,8 +76,9 @@ test('QQ-61: a consumer beside a former leader that ignores its snapshot waits f
       seed,
     ),
   );
-  const endings = runs.map(({ rules, standstills: stalls, messages }) => {
-    const stall = stalls.find(({ clients }) => clients?.includes('from-rabbit1'));
+  const endings = runs.map((result) => {
+    const { rules, messages } = result;
+    const stall = summariseStalls(result).find(({ clients }) => clients.includes('from-rabbit1'));
     const isLong = stall !== undefined && stall.until! - stall.from > 110;
     return `${rules.includes('QQ-61')} ${isLong} ${stall?.rule} ${messages.drained}`;
   });

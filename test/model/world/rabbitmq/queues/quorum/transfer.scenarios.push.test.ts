@@ -1,5 +1,6 @@
 // A rebalance hands a queue to a member that is down, so its leader waits for 30 s and then goes on.
 import { expect, test } from 'vitest';
+import { summariseStalls } from '../../../../../core/analysis/summarise-stalls.ts';
 import { consumer, publisher, run, type QuorumExperiment } from './run.ts';
 
 const LED = ['p', 'q', 'r'];
@@ -46,13 +47,15 @@ test.each([
   ['4.1', 5],
   ['4.2', 30],
 ])('QQ-58: on %s, the failed transfers of a rebalance begin %i s apart', (rabbitmq, seconds) => {
-  const { standstills: unordered } = runRebalance({
-    rabbitmq,
-    workloads: LED.map((name) => ({
-      ...publisher('rabbit1', { routing_key: name, rate: '4/s', stop: '100s' }),
-      name,
-    })),
-  });
+  const unordered = summariseStalls(
+    runRebalance({
+      rabbitmq,
+      workloads: LED.map((name) => ({
+        ...publisher('rabbit1', { routing_key: name, rate: '4/s', stop: '100s' }),
+        name,
+      })),
+    }),
+  );
   const stalls = unordered.toSorted((a, b) => a.from - b.from);
   expect(stalls.map(({ rule }) => rule)).toEqual(['QQ-53', 'QQ-53', 'QQ-53']);
   expect(stalls.map(({ from }) => Math.round(from - stalls[0]!.from))).toEqual([0, seconds, 2 * seconds]);
@@ -74,6 +77,6 @@ test.each(['3.10', '4.2'])(
 );
 
 test('a run that ends during a transfer does not blame a lost quorum', () => {
-  const { standstills: stalls } = runRebalance({ rabbitmq: '4.2', settle: '10s', drain: false });
+  const stalls = summariseStalls(runRebalance({ rabbitmq: '4.2', settle: '10s', drain: false }));
   expect(stalls.map(({ kind, rule }) => [kind, rule])).toEqual([['queue_down', 'QQ-53']]);
 });

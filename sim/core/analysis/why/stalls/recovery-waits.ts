@@ -1,0 +1,31 @@
+/** The waits that no meter shows: those of clients that are locked out, or that lack something at the end. */
+import type { Span } from '../../facts/cluster/spans.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import type { StandstillDraft } from './facts.ts';
+
+/**
+ * One wait for each queue that the workloads consume. Without workloads, everybody waits. A wait that is cut short is
+ * no outage, because other clients may do the work.
+ */
+export function awaitRecovery(
+  workloads: readonly string[],
+  { fromUs, untilUs }: Span,
+  end: ClientWait['end'],
+  queues: readonly string[] = [],
+): readonly ClientWait[] {
+  const wait: ClientWait = {
+    clients: workloads,
+    awaited: 'recovery',
+    fromUs,
+    untilUs,
+    end,
+    isLasting: end !== 'recovered',
+    ...(end === 'cut_short' && { isIdle: true }),
+  };
+  return queues.length === 0 ? [wait] : queues.map((queue) => ({ ...wait, queue }));
+}
+
+/** The beginning of a standstill that keeps everybody waiting until the run ends, with that wait. */
+export function stopEverybody(fromUs: number, endUs: number): Pick<StandstillDraft, 'fromUs' | 'waits'> {
+  return { fromUs, waits: awaitRecovery([], { fromUs, untilUs: endUs }, 'never') };
+}
