@@ -133,7 +133,7 @@ function readSizes({ services, scorecard, clients = {} }: RunResult): ReadonlyMa
 function isOwn(key: string, { answer, services }: RunResult): boolean {
   const [kind, name] = key.split(/:(.*)/);
   const node = services!.nodes.find((each) => each.name === name);
-  if (kind === 'wait') return answer.waits?.find(({ service }) => service === name)?.behind === undefined;
+  if (kind === 'wait') return answer.problems?.find((each) => each.key === key)?.follows === undefined;
   if (kind === 'not_recovered') return node!.wait?.end !== 'never';
   if (kind === 'timed out' || kind === 'failed calls')
     return node?.own.some(({ place }) => place === 'publish') ?? true;

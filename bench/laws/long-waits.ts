@@ -1,6 +1,8 @@
 /** The waits that the laws about waits look at. */
-import type { LanePeriod } from '../../sim/core/analysis/result/lanes.ts';
+import type { LanePeriod, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { WaitDivision } from '../../sim/core/analysis/result/wait-parts.ts';
+import { compareWaits } from '../../sim/core/analysis/result/waits.ts';
 
 export const LONG_WAIT_SECONDS = 10;
 
@@ -22,4 +24,21 @@ export function listLongWaits({ services }: RunResult): readonly ServiceWait[] {
     .flatMap(({ name, wait }) => (wait === null ? [] : { service: name, from: wait.from, until: wait.until }))
     .filter((wait) => measureSeconds(wait) >= LONG_WAIT_SECONDS)
     .toSorted((a, b) => measureSeconds(b) - measureSeconds(a));
+}
+
+/** A service's longest wait, with the parts that its problem gives it. */
+export interface DividedWait extends ServiceWait, WaitDivision {
+  readonly workloads: readonly string[];
+  readonly end: LaneWait['end'];
+}
+
+/** The longest comes first. */
+export function listDividedWaits({ answer, services }: RunResult): readonly DividedWait[] {
+  return (services?.nodes ?? [])
+    .toSorted((a, b) => compareWaits(a.wait, b.wait))
+    .flatMap(({ name: service, workloads, wait }) => {
+      const { parts, recorded_seconds: seconds = 0 } =
+        answer.problems?.find(({ key }) => key === `wait:${service}`) ?? {};
+      return wait && parts ? { ...wait, service, workloads, parts, recorded_seconds: seconds } : [];
+    });
 }

@@ -2,11 +2,17 @@
 import type { ChainSetting } from '../../sim/core/analysis/result/chain.ts';
 import type { LanePeriod } from '../../sim/core/analysis/result/lanes.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { DividedWait, WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
+import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
 import type { Violation } from '../checker/violation.ts';
 import { runBystanders } from './bystander.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
-import { formatPeriod, LONG_WAIT_SECONDS, measureSeconds } from './long-waits.ts';
+import {
+  formatPeriod,
+  LONG_WAIT_SECONDS,
+  measureSeconds,
+  type DividedWait,
+  listDividedWaits,
+} from './long-waits.ts';
 import type { AnswerTrial } from './trial.ts';
 
 /** The tolerance for comparing times, which the JSON rounds. */
@@ -15,16 +21,13 @@ const ROUNDING_SECONDS = 0.002;
 const SHRINKAGE_MIN = 0.1;
 
 const checkSums: AnswerLaw = ({ result }) => {
-  const { waits = [] } = result.answer;
-  return waits.length === 0 ? null : waits.flatMap((wait) => [...checkSum(wait, result)]);
+  const waits = listDividedWaits(result);
+  return waits.length === 0 ? null : waits.flatMap((wait) => [...checkSum(wait)]);
 };
 
-function* checkSum(wait: DividedWait, { services }: RunResult): Generator<Violation> {
+function* checkSum(wait: DividedWait): Generator<Violation> {
   const { service, parts, recorded_seconds: recordedSeconds } = wait;
   const claim = `${service} waited ${formatPeriod(wait)}`;
-  const own = services?.nodes.find(({ name }) => name === service)?.wait;
-  if (!own || !isSameTime(own.from, wait.from) || !isSameTime(own.until, wait.until) || own.end !== wait.end)
-    yield { kind: 'another wait', claim, problem: `"services" has ${JSON.stringify(own ?? null)}` };
   const beginnings = [...parts.map(({ from }) => from), wait.until];
   const ends = [wait.from, ...parts.map(({ until }) => until)];
   if (
@@ -55,7 +58,7 @@ interface NamedTimer {
  * a part.
  */
 const checkTimers: AnswerLaw = (trial) => {
-  const named = (trial.result.answer.waits ?? [])
+  const named = listDividedWaits(trial.result)
     .flatMap((wait) =>
       wait.parts.flatMap((part) => part.settings.map((setting) => ({ wait, part, setting }))),
     )
@@ -110,9 +113,9 @@ function listSharedPaths(path: string, workloads: readonly string[]): readonly s
 }
 
 /** The same part in another run: the one of its kind, or else one that has only changed its kind. */
-function findCounterpart(wait: DividedWait, part: WaitPart, { answer }: RunResult): WaitPart | undefined {
+function findCounterpart(wait: DividedWait, part: WaitPart, result: RunResult): WaitPart | undefined {
   const { parts = [] } =
-    answer.waits?.find((each) => each.service === wait.service && overlaps(each, wait)) ?? {};
+    listDividedWaits(result).find((each) => each.service === wait.service && overlaps(each, wait)) ?? {};
   const isAlike = ({ kind }: WaitPart): boolean => kind === part.kind;
   const slackSeconds = measureSeconds(part) * SHRINKAGE_MIN;
   return (
@@ -127,9 +130,9 @@ function overlaps(a: LanePeriod, b: LanePeriod): boolean {
 
 /** Checks that no part of a long wait names the fault that the law Bystander adds. */
 const checkFaults: AnswerLaw = (trial) => {
-  if (trial.result.answer.waits === undefined) return null;
+  if (listDividedWaits(trial.result).length === 0) return null;
   return runBystanders(trial).flatMap(({ step, line, result }) =>
-    (result.answer.waits ?? [])
+    listDividedWaits(result)
       .filter((wait) => measureSeconds(wait) >= LONG_WAIT_SECONDS)
       .filter(({ parts }) => parts.some(({ fault }) => fault?.line === line))
       .map(({ service }) => ({

@@ -4,7 +4,7 @@ import type { RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes
 import { buildServiceTree, compareServices, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
 import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
-import type { DividedWait } from '../../sim/core/analysis/result/wait-parts.ts';
+import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
 import { sumBins } from './steady-rates.ts';
 
 export interface PageTrafficLane extends TrafficLane {
@@ -16,9 +16,16 @@ export interface PageTrafficLane extends TrafficLane {
   readonly rank?: number;
 }
 
+export interface DividedService {
+  readonly service: string;
+  readonly workloads: readonly string[];
+  readonly parts: readonly WaitPart[];
+}
+
 export interface PageLanes extends RunLanes {
   readonly traffic: readonly PageTrafficLane[];
-  readonly waits?: readonly DividedWait[];
+  /** The services whose longest waits are divided. */
+  readonly divided?: readonly DividedService[];
 }
 
 /** The workloads of a summary, and of the Timeline tab. A filter shows any other. */
@@ -29,8 +36,13 @@ const TRAFFIC_BINS_MAX = 60_000;
 
 export function buildPageLanes(report: RunReport): PageLanes | undefined {
   const lanes = chooseLanes(report);
-  const { waits } = report.result.answer;
-  return lanes && waits ? { ...lanes, waits } : lanes;
+  const { answer, services } = report.result;
+  const divided = (answer.problems ?? []).flatMap(({ service, parts }) =>
+    parts
+      ? { service, workloads: services!.nodes.find(({ name }) => name === service)!.workloads, parts }
+      : [],
+  );
+  return lanes && divided.length > 0 ? { ...lanes, divided } : lanes;
 }
 
 /** The terminal's lanes, but with every workload. Those of a system have the order of its graph. */

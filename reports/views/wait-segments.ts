@@ -1,10 +1,10 @@
 /** The parts of a wait, as segments of its bar in the lane of a workload. */
 import type { LaneWait } from '../../sim/core/analysis/result/lanes.ts';
-import type { DividedWait } from '../../sim/core/analysis/result/wait-parts.ts';
 import { describeWaitParts } from '../../sim/core/output/words/wait-lines.ts';
 import { colour } from '../page/palette.ts';
 import { packBars } from './bars.ts';
 import { drawRects } from './draw.ts';
+import type { DividedService } from './page-lanes.ts';
 import type { ChartScene } from './scene.ts';
 import type { Spot } from './time-row.ts';
 
@@ -24,10 +24,14 @@ export function listSegments(
   wait: LaneWait,
   topPx: number,
 ): readonly Spot[] {
-  const isSame = ({ workloads, from, until }: DividedWait): boolean =>
-    workloads.includes(workload) &&
-    Math.abs(from - wait.from) + Math.abs(until - wait.until) <= (until - from) * MISMATCH_SHARE_MAX;
-  const divided = scene.lanes?.waits?.find(isSame);
+  const isSame = ({ workloads, parts }: DividedService): boolean => {
+    const [from, until] = [parts[0]!.from, parts.at(-1)!.until];
+    return (
+      workloads.includes(workload) &&
+      Math.abs(from - wait.from) + Math.abs(until - wait.until) <= (until - from) * MISMATCH_SHARE_MAX
+    );
+  };
+  const divided = scene.lanes?.divided?.find(isSame);
   if (divided === undefined || divided.parts.every(({ kind }) => kind === 'unknown')) return [];
   const lines = describeWaitParts([divided]).parts;
   return divided.parts.flatMap((part, nth): readonly Spot[] => {

@@ -3,11 +3,11 @@ import { measureCoverage } from '../../bench/laws/coverage.ts';
 import { drawSystemIncident } from '../../bench/laws/incidents/draw.ts';
 import type { IncidentData } from '../../bench/laws/incidents/incident.ts';
 import { applyLaws, type LawFindings } from '../../bench/laws/laws.ts';
-import { listLongWaits } from '../../bench/laws/long-waits.ts';
+import { listLongWaits, type DividedWait } from '../../bench/laws/long-waits.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { DividedWait, WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
+import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
 import type { Change } from '../../sim/core/fixes/edits/change.ts';
 
 const TEXT = `name: slow-return
@@ -59,6 +59,21 @@ function divide({ services }: RunResult, key = 'reconnect', value = '24s'): Divi
   };
 }
 
+function giveParts({ answer }: RunResult, wait?: DividedWait): Pick<Answer, 'problems'> {
+  const division = wait && {
+    parts: wait.parts.map(({ fault, ...part }) => ({
+      ...part,
+      ...(fault && { fault: { ...fault, text: '' } }),
+    })),
+    recorded_seconds: wait.recorded_seconds,
+  };
+  return {
+    problems: answer.problems!.map(({ parts: _parts, ...problem }) =>
+      problem.key === 'wait:mailer' ? { ...problem, ...division } : problem,
+    ),
+  };
+}
+
 function editPart(wait: DividedWait, edit: (part: WaitPart) => Partial<WaitPart>): DividedWait {
   return { ...wait, parts: wait.parts.map((part) => ({ ...part, ...edit(part) })) };
 }
@@ -68,11 +83,7 @@ describe('the law Parts', () => {
     ['a true answer', divide, []],
     ['a gap', (run) => editPart(divide(run), ({ from }) => ({ from: from + 1 })), ['parts not consecutive']],
     ['no parts', (run) => ({ ...divide(run), parts: [] }), ['parts not consecutive']],
-    [
-      'another beginning',
-      (run) => ({ ...editPart(divide(run), () => ({ from: 0 })), from: 0 }),
-      ['another wait'],
-    ],
+    ['another beginning', (run) => editPart(divide(run), () => ({ from: 0 })), ['parts not consecutive']],
     ['too much recorded', (run) => ({ ...divide(run), recorded_seconds: 99 }), ['recorded time']],
     ['an idle timer', (run) => divide(run, 'heartbeat', '50s'), ['idle timer: heartbeat']],
     ['a timer without a key', (run) => divide(run, 'patience'), ['timer not halved']],
@@ -82,16 +93,19 @@ describe('the law Parts', () => {
       ['harmless fault in a part'],
     ],
   ])('judges %s', (_, doctor, kinds) => {
-    const { applied, violations } = judge('parts', (result) => ({ waits: [doctor(result)] }));
+    const { applied, violations } = judge('parts', (result) => giveParts(result, doctor(result)));
     expect(applied).toEqual(['parts']);
     expect(violations.map(({ kind }) => kind)).toEqual(kinds);
   });
 
   test('counts a part that only changes its kind as a failed trial', () => {
     let runs = 0;
-    const { tallies } = judge('parts', (result) => ({
-      waits: [editPart(divide(result, 'heartbeat', '50s'), () => ({ kind: `kind ${(runs += 1)}` }))],
-    }));
+    const { tallies } = judge('parts', (result) =>
+      giveParts(
+        result,
+        editPart(divide(result, 'heartbeat', '50s'), () => ({ kind: `kind ${(runs += 1)}` })),
+      ),
+    );
     expect(tallies).toMatchObject([{ trials: 1, failures: 1 }]);
   });
 });
@@ -120,7 +134,10 @@ describe('coverage', () => {
     ['a wait that the answer lacks', [], 1],
   ])('counts %s', (_, waits, failures) => {
     expect(listLongWaits(result).map(({ service }) => service)).toEqual(['mailer']);
-    const { tallies } = measureCoverage({ ...result, answer: { ...result.answer, waits } });
+    const { tallies } = measureCoverage({
+      ...result,
+      answer: { ...result.answer, ...giveParts(result, waits[0]) },
+    });
     expect(tallies).toMatchObject([{ trials: 1, failures }]);
   });
 

@@ -15,23 +15,15 @@ chaos: [{ at: 5s, kill: oak, for: 1s }]
 export function makeDividedRun(): RunReport {
   const report = simulate(loadText('slow-return.yaml', TEXT)[0]!, { forReport: true }).report!('');
   const { result } = report;
-  const { from, until, end } = result.services!.nodes.find(({ name }) => name === 'mailer')!.wait!;
+  const { from, until } = result.services!.nodes.find(({ name }) => name === 'mailer')!.wait!;
   const reconnect = { key: 'reconnect', path: null, value: '24s', file: 'slow-return.yaml', line: 6 };
   const parts = [
     { from, until: from + 6, kind: 'fault_ended', text: 'until <oak> was back', settings: [] },
     { from: from + 6, until, kind: 'reconnect', text: 'until it reconnected', settings: [reconnect] },
   ];
-  const wait = {
-    service: 'mailer',
-    workloads: ['mailer'],
-    from,
-    until,
-    end,
-    parts,
-    recorded_seconds: until - from,
-  };
-  const problems = result.answer.problems!.map((each) =>
+
+  const problems = result.answer.problems!.map(({ parts: _parts, ...each }) =>
     each.key === 'wait:mailer' ? { ...each, parts } : each,
   );
-  return { ...report, result: { ...result, answer: { ...result.answer, waits: [wait], problems } } };
+  return { ...report, result: { ...result, answer: { ...result.answer, problems } } };
 }

@@ -1,5 +1,6 @@
 /** Promise: what a page says of a moment was true at that moment, and not only earlier or later in the run. */
 import { expect, test } from 'vitest';
+import { listDividedWaits } from '../../bench/laws/long-waits.ts';
 import { listAffectedMessages } from '../../reports/replay/affected.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
@@ -116,7 +117,7 @@ chaos: [{ at: 20s, cut: [r1, r2], for: 100s }, { at: 50s, kill: r3, for: 30s }]`
   expect(result.answer.why).toContain('The link between r1 and r2 was down for 100 s. r3 was killed.');
   expect(result.answer.why).not.toMatch(/partition|isolated/);
   // r3 tells r2 that r1 is up when it boots, but the two stay apart until their link is back.
-  expect(result.answer.waits![0]!.parts).toMatchObject([
+  expect(listDividedWaits(result)[0]!.parts).toMatchObject([
     { kind: 'partition_ended', until: expect.closeTo(120, -1) },
   ]);
 });

@@ -33,10 +33,14 @@ export function describeRunNotes(
  * The sentences about services that an alarm blocked for long, unless "Why" names an alarm. It may not, because a
  * blocked publisher does not always count as waiting.
  */
-function listUnstatedBlocks({ service_effects: effects = [], chain, waits = [] }: Answer): readonly string[] {
+function listUnstatedBlocks({
+  service_effects: effects = [],
+  chain,
+  problems = [],
+}: Answer): readonly string[] {
   const isStated =
     chain?.links.some(({ key, kind }) => key && kind === 'alarm_set') === true ||
-    waits.some(({ parts }) =>
+    problems.some(({ parts = [] }) =>
       parts.some(({ kind }) => kind === 'alarm_cleared' || kind === 'alarm_ended_with_node'),
     );
   return effects.flatMap(({ kind, seconds = 0, sentence }) =>

@@ -138,7 +138,7 @@ function fakeRun(
       seriesCells: [],
       clients: {},
       scorecard: { unroutable: 0, ends: [] },
-      divided: [],
+      divideWait: () => undefined,
       faults: [],
       checked: [],
       judged: [],

@@ -7,7 +7,6 @@ import type { Claim } from './claim.ts';
 import type { RecoveryPlan } from './recovery.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
-import type { DividedWait } from './wait-parts.ts';
 import type { Rating, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
@@ -50,8 +49,6 @@ export interface Answer {
   /** With `problems`: the first 100 steps of `chaos` that did something other than a repair. */
   readonly faults?: readonly DamageFault[];
 
-  /** For one run: the longest wait of each service in its parts, the longest first. Absent if none waited for long. */
-  readonly waits?: readonly DividedWait[];
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */

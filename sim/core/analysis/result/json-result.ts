@@ -130,7 +130,7 @@ export interface JsonAnswer {
   readonly hit_services?: readonly HitServices[];
 }
 
-export interface JsonProblem extends Omit<RunProblem, 'in_chain' | 'causes'> {
+export interface JsonProblem extends Omit<RunProblem, 'in_chain' | 'recorded_seconds' | 'causes'> {
   /** The largest first. */
   readonly causes: readonly JsonCause[];
   /** For the problem that "Why" begins with: the events that led to it, in order. */

@@ -37,6 +37,8 @@ export interface ProblemMetrics extends ProblemSize {
 export interface MeasuredProblem extends ProblemMetrics {
   /** For a wait: its parts, each with the step that held up the work. Absent unless it was long enough to divide. */
   readonly parts?: readonly (WaitPart & { readonly fault?: DamageFault })[];
+  /** With `parts`: how much of the wait the records explain. */
+  readonly recorded_seconds?: number;
   /** The services that inherit it. Absent if there are none. */
   readonly heirs?: readonly string[];
   /** For a wait without end: present if a client of the service did not recover. */

@@ -1,8 +1,6 @@
-/**
- * The longest wait of each service, divided into its parts, as `answer.waits` has it. Times are seconds. Types only.
- */
+/** The parts of a service's longest wait, as its problem has them. Times are seconds. Types only. */
 import type { ChainSetting } from './chain.ts';
-import type { LanePeriod, LaneWait } from './lanes.ts';
+import type { LanePeriod } from './lanes.ts';
 
 export interface WaitPart extends LanePeriod {
   /** What ended the part, such as `net_tick_timeout` or `fault_ended`. It is `unknown` if no record shows that. */
@@ -17,12 +15,10 @@ export interface WaitPart extends LanePeriod {
   readonly fault?: { readonly line: number; readonly time: number };
 }
 
-export interface DividedWait extends Pick<LaneWait, 'from' | 'until' | 'end'> {
-  /** The name of its node in `services`. */
-  readonly service: string;
-  readonly workloads: readonly string[];
+/** What the records say about a wait. */
+export interface WaitDivision<Part = WaitPart> {
   /** Consecutive, from the beginning of the wait to its end. */
-  readonly parts: readonly WaitPart[];
+  readonly parts: readonly Part[];
   /** How much of the wait the records explain. A part can include short pieces that they do not. */
   readonly recorded_seconds: number;
   /** Present if the service only waited for this workload, which is further upstream. */

@@ -77,11 +77,13 @@ export function writeProblems({
   const links = chain?.links.flatMap(({ key, time, kind, text, settings }) =>
     key ? { time, kind, text, settings } : [],
   );
-  return problems.map(({ in_chain: _inChain, headline: _headline, causes, ...problem }, nth) => ({
-    ...problem,
-    causes: causes.map(writeCause),
-    ...(nth === explained && links && { chain: links }),
-  }));
+  return problems.map(
+    ({ in_chain: _inChain, headline: _headline, recorded_seconds: _recorded, causes, ...problem }, nth) => ({
+      ...problem,
+      causes: causes.map(writeCause),
+      ...(nth === explained && links && { chain: links }),
+    }),
+  );
 }
 
 function writeCause({

@@ -12,8 +12,8 @@ import { SECOND_US } from '../../../model/time.ts';
 import type { SystemGroup } from '../../../model/world/records/measured-waits.ts';
 import { nameHost } from './client-words.ts';
 import { describeWithoutLead } from './describe-reason.ts';
-import type { TracedWait } from '../../analysis/why/chain/divided-waits.ts';
-import type { DividedWait } from '../../analysis/result/wait-parts.ts';
+import type { TracedDivision } from '../../analysis/why/chain/divided-waits.ts';
+import type { WaitDivision } from '../../analysis/result/wait-parts.ts';
 
 const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = {
   terminating: (pod) => `until Kubernetes had removed the old pod ${pod}`,
@@ -140,9 +140,9 @@ export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<strin
   return before === undefined ? text : `${text}. Before that: ${describeWithoutLead(before)}`;
 }
 
-export function describeDividedWait({ parts, clients, ...wait }: TracedWait): DividedWait {
+export function describeDivision({ parts, clients, ...division }: TracedDivision): WaitDivision {
   return {
-    ...wait,
+    ...division,
     parts: parts.map(({ ending, ...part }) => ({ ...part, text: describeWaitEnding(ending, clients) })),
   };
 }

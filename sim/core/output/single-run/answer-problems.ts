@@ -83,11 +83,11 @@ function traceCauses(
   });
   const traceOutage = (): DescribedImpact | undefined => {
     const traced = facts.traceOutage();
-    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, facts.divided) };
+    return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, problems) };
   };
   const delays = traceDelays(sentences, { chain, lead }, damage, facts.checked);
   return {
-    chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), facts.divided),
+    chain: chain && citeTimers(addFactors(chain, subject, scenario, damage, damages), problems),
     explanations: explainProblemsOfRun(problems, { lead, chain, damages, delays, traceOutage }, damage),
   };
 }

@@ -69,7 +69,7 @@ import { findCheckedDamage } from '../../analysis/verdict/problems/checked-damag
 import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 import { findWorstShortage } from './shortages.ts';
 import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
-import { describeDividedWait } from '../clauses/wait-endings.ts';
+import { describeDivision } from '../clauses/wait-endings.ts';
 import { describeLink, describeTracedImpact } from '../clauses/describe-chain.ts';
 import { describeFoundStall } from '../clauses/describe-found-stall.ts';
 
@@ -214,7 +214,6 @@ export function buildRunResult(parts: ResultParts): {
   const tracing = { ...metrics, services, causes, explainer };
   const ofShortages = resources && { scenario, resources, shortages: metrics.shortages ?? [] };
   const divider = explainer?.createWaitDivider(metrics);
-  const divided = divider?.list().map(describeDividedWait) ?? [];
   const faults =
     explainer
       ?.listFaults()
@@ -233,7 +232,10 @@ export function buildRunResult(parts: ResultParts): {
       ...tracing,
       ...protocols,
       scorecard,
-      divided,
+      divideWait: (service) => {
+        const division = divider?.trace(service);
+        return division && describeDivision(division);
+      },
       findRecurrence: (service) => divider?.findRecurrence(service),
       faults,
       brokenOff: parts.brokenOff,
@@ -282,7 +284,6 @@ export function buildRunResult(parts: ResultParts): {
   const result: RunResult = {
     answer: {
       ...fitAnswer(findRelease(scenario), answer),
-      ...(divided.length > 0 && { waits: divided }),
       faults: faults.slice(0, FAULTS_MAX),
     },
     ...measured,

@@ -8,7 +8,7 @@ import type { Scorecard } from '../../result/measured-run.ts';
 import type { MeasuredProblem } from '../../result/problems.ts';
 import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
 import type { Stall } from '../../result/stall.ts';
-import type { DividedWait } from '../../result/wait-parts.ts';
+import type { WaitDivision } from '../../result/wait-parts.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { DescribedCause, TracedCause } from '../../why/chain/cause-list.ts';
 import type { TracingFacts } from '../../why/chain/impact-tracer.ts';
@@ -67,8 +67,8 @@ export interface ProblemFacts
       'services' | 'damagedWork' | 'messages' | 'unroutable' | 'clients' | 'interruptions'
     > {
   readonly scorecard: Pick<Scorecard, 'unroutable' | 'ends'>;
-  /** The longest wait of each service, in its parts. */
-  readonly divided: readonly DividedWait[];
+  /** Traces the parts of a service's longest wait. Undefined if it is not worth dividing. */
+  readonly divideWait: (service: string) => WaitDivision | undefined;
   readonly faults: readonly DamageFault[];
   readonly checked: readonly CheckedExpectation[];
   readonly checkedDamage?: CheckedDamage;

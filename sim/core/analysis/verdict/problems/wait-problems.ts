@@ -1,11 +1,12 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import type { LaneWait } from '../../result/lanes.ts';
 import { LATE_SECONDS_MIN, type MeasuredProblem } from '../../result/problems.ts';
 import { isLongWait } from '../../result/service-tree.ts';
 import { type ServiceNode, listSourceQueues } from '../../result/services.ts';
 import { getPeriod, lastsToEnd, listStalledWorkloads } from '../../result/stall.ts';
 import { isSubstantial } from '../../result/substantial.ts';
-import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
+import type { WaitDivision, WaitPart } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
@@ -98,7 +99,7 @@ class WaitLister {
   listWait(node: ServiceNode): readonly ProblemDraft[] {
     const { name, wait, workloads } = node;
     if (wait === null || measureWait(wait) <= 0) return [];
-    const divided = this.facts.divided.find(({ service }) => service === name);
+    const divided = this.facts.divideWait(name);
     const source = this.byWorkload.get(divided?.behind ?? '');
     const fails =
       workloads.some((each) => this.failedWaits.has(each)) ||
@@ -115,10 +116,13 @@ class WaitLister {
         ...(wait.end !== 'recovered' && { end: wait.end }),
         ...(isUnrecovered && { is_unrecovered: true }),
         substantial: isLongWait(wait) || fails,
-        ...(divided && isPlanned(divided) && { planned: true }),
+        ...(divided && isPlanned(wait, divided) && { planned: true }),
         ...(source?.wait && source !== node && { follows: `wait:${source.name}` }),
         ...(fails && { fails }),
-        ...(divided && { parts: divided.parts.map((part) => this.nameFault(part)) }),
+        ...(divided && {
+          parts: divided.parts.map((part) => this.nameFault(part)),
+          recorded_seconds: divided.recorded_seconds,
+        }),
         stalls: this.listStalls(node),
       },
     ];
@@ -186,8 +190,8 @@ class WaitLister {
 }
 
 /** True if the service spent most of its wait in a deployment or a handover, and then worked again. */
-function isPlanned(wait: DividedWait): boolean {
-  const seconds = wait.parts.reduce((sum, part) => sum + (part.is_planned ? measureWait(part) : 0), 0);
+function isPlanned(wait: LaneWait, { parts }: WaitDivision): boolean {
+  const seconds = parts.reduce((sum, part) => sum + (part.is_planned ? measureWait(part) : 0), 0);
   return wait.end === 'recovered' && 2 * seconds > measureWait(wait);
 }
 

@@ -1,4 +1,5 @@
 /** Divides the longest wait of each service into parts, each with the event that ended it. */
+import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
@@ -10,7 +11,7 @@ import { mergeWindows } from '../../facts/messages/gap-meter.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceNode } from '../../result/services.ts';
 import { listStalledWorkloads, lastsToEnd } from '../../result/stall.ts';
-import type { DividedWait, WaitRecurrence } from '../../result/wait-parts.ts';
+import type { WaitDivision, WaitRecurrence } from '../../result/wait-parts.ts';
 import { compareWaits, listWaiting, measureWait, selectWaits } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
@@ -27,48 +28,46 @@ export type DividedMetrics = Pick<LedgerMetrics, 'services' | 'waits' | 'queuesB
 
 type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
 
-export interface TracedWait extends Omit<DividedWait, 'parts'> {
-  readonly parts: readonly TracedWaitPart[];
+export interface TracedDivision extends WaitDivision<TracedWaitPart> {
   /** The clients that waited. */
   readonly clients: ReadonlySet<string>;
 }
 
 export class WaitDivider {
+  /** The services whose waits are divided. */
+  private readonly chosen: ReadonlyMap<string, ServiceNode>;
+  private readonly pieces = new Map<ServiceNode, readonly ResolvedPiece[]>();
+
   constructor(
     private readonly obstacles: WaitExplainer,
     private readonly workloads: readonly Workload[],
     private readonly locate: LocateSetting,
     private readonly metrics: DividedMetrics,
-  ) {}
-
-  list(): readonly TracedWait[] {
-    return this.metrics.services.nodes
+  ) {
+    const longest = metrics.services.nodes
       .filter(({ wait }) => measureWait(wait) >= DIVIDED_SECONDS_MIN)
       .toSorted((a, b) => compareWaits(a.wait, b.wait))
-      .slice(0, SERVICES_MAX)
-      .map((node) => this.trace(node));
+      .slice(0, SERVICES_MAX);
+    this.chosen = new Map(longest.map((node) => [node.name, node]));
   }
 
-  private trace(node: ServiceNode): TracedWait {
-    const { from, until, end } = node.wait!;
+  /** The parts of the service's longest wait. Undefined if it is short, or if too many others are longer. */
+  trace(service: string): TracedDivision | undefined {
+    const node = this.chosen.get(service);
+    if (node === undefined) return undefined;
     const pieces = this.divideLongest(node);
     const main = findMain(pieces);
     const own = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
     const isInherited = measureSpansUs(own) < PART_SHARE_MIN * measureSpansUs(pieces);
     return {
-      service: node.name,
-      workloads: node.workloads,
-      from,
-      until,
-      end,
-      ...joinPieces(pieces, end, this.locate),
+      ...joinPieces(pieces, node.wait!.end, this.locate),
       clients: new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
       ...(isInherited && main?.upstream !== undefined && { behind: main.upstream }),
     };
   }
 
   private divideLongest(node: ServiceNode): readonly ResolvedPiece[] {
-    return this.completeEndless(node, this.divide(node, node.wait!));
+    return getOrInsert(this.pieces, node, () => this.completeEndless(node, this.divide(node, node.wait!)));
   }
 
   /**
@@ -134,7 +133,7 @@ export class WaitDivider {
 
   /** Counts the service's waits that had the same kind of reason as its longest. Undefined if there is no other. */
   findRecurrence(service: string): WaitRecurrence | undefined {
-    const node = this.metrics.services.nodes.find(({ name }) => name === service)!;
+    const node = this.chosen.get(service)!;
     const main = findMain(this.divideLongest(node));
     // Waits for a shortage get no recurrence, because its explanation already counts the alarms.
     if (main === undefined || main.reason!.shortage) return undefined;

@@ -37,12 +37,12 @@ export function withholdTimers(chain: TracedChain): TracedChain {
   return { ...chain, links };
 }
 
-/** Moves the timers that ended a part of these waits from `timers` to `settings`, so that "Why" cites them. */
+/** Moves the timers that ended a part of a wait from `timers` to `settings`, so that "Why" cites them. */
 export function citeTimers<Link extends LinkFacts>(
   chain: Chain<Link>,
-  waits: readonly { readonly parts: readonly EndedPart[] }[],
+  problems: readonly { readonly parts?: readonly EndedPart[] }[],
 ): Chain<Link> {
-  const parts = waits.flatMap((wait) => wait.parts);
+  const parts = problems.flatMap((problem) => problem.parts ?? []);
   if (parts.length === 0) return chain;
   const paths = parts.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
   return { ...chain, links: omitIdleDetection(chain, parts).map((link) => blameTimers(link, paths)) };

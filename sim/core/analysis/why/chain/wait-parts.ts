@@ -3,7 +3,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { LaneWait } from '../../result/lanes.ts';
-import type { DividedWait, WaitPart } from '../../result/wait-parts.ts';
+import type { WaitDivision, WaitPart } from '../../result/wait-parts.ts';
 import { createEnding, extendEnding, identifyEnding, type WaitEnding } from '../evidence/wait-ending.ts';
 import { follows, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { ResolvedPiece } from './wait-explainer.ts';
@@ -47,7 +47,7 @@ export function joinPieces(
   pieces: readonly ResolvedPiece[],
   end: LaneWait['end'],
   locate: LocateSetting,
-): Pick<DividedWait, 'recorded_seconds'> & { readonly parts: readonly TracedWaitPart[] } {
+): WaitDivision<TracedWaitPart> {
   const ended = joinAlike(endPieces(pieces, end));
   const recordedUs = measureSpansUs(ended.filter(({ ending }) => ending.kind !== 'unknown'));
   const parts = joinUnknown(mergeSmall(ended, PART_SHARE_MIN * measureSpansUs(pieces))).map(

@@ -1,5 +1,6 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
+import { listDividedWaits } from '../../../../../bench/laws/long-waits.ts';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 
@@ -14,8 +15,8 @@ const listKinds = (result: RunResult) => listLinks(result).map(({ kind }) => kin
 const listFaultTimes = (result: RunResult) => listLinks(result).flatMap(({ fault }) => fault?.time ?? []);
 const listSettings = ({ answer }: RunResult) =>
   answer.chain!.links.flatMap(({ settings }) => settings.map(({ key }) => key));
-const listTimers = ({ answer }: RunResult) =>
-  answer.waits![0]!.parts.flatMap(({ settings }) => settings.map(({ key }) => key));
+const listTimers = (result: RunResult) =>
+  listDividedWaits(result)[0]!.parts.flatMap(({ settings }) => settings.map(({ key }) => key));
 const listNotes = ({ notes, answer }: RunResult) =>
   notes.filter(({ sentence }) => answer.caveats.includes(sentence)).map(({ kind }) => kind);
 

@@ -1,15 +1,15 @@
 /** Promise: a long wait is shown in consecutive parts, each with what ended it, from records alone. */
 import { describe, expect, test } from 'vitest';
+import { type DividedWait, listDividedWaits } from '../../../../../bench/laws/long-waits.ts';
 import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import type { DividedWait } from '../../../../../sim/core/analysis/result/wait-parts.ts';
 import { describeWaitParts } from '../../../../../sim/core/output/words/wait-lines.ts';
 import { describeWhy } from '../../../../../sim/core/document/why.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';
 
-const findWait = ({ answer }: RunResult, workload: string): DividedWait =>
-  answer.waits!.find(({ workloads }) => workloads.includes(workload))!;
+const findWait = (result: RunResult, workload: string): DividedWait =>
+  listDividedWaits(result).find(({ workloads }) => workloads.includes(workload))!;
 const findProblem = ({ answer }: RunResult, service: string) =>
   answer.problems!.find(({ key }) => key === `wait:${service}`)!;
 const listKinds = ({ parts }: DividedWait): readonly string[] => parts.map(({ kind }) => kind);
@@ -287,7 +287,7 @@ chaos: [{ at: 5s, fill_memory: oak, for: 30s }, { at: 20s, kill: oak }]`);
 });
 
 test('a wait without any recorded reason says so in a sentence of its own', () => {
-  const { answer } = simulateResult(`rabbitmq: "4.3"
+  const result = simulateResult(`rabbitmq: "4.3"
 nodes: [oak]
 queues: [{ name: orders, type: quorum }]
 policies: [{ name: retry, pattern: orders, definition: { delayed-retry-type: all, delayed-retry-min: 40000 } }]
@@ -295,6 +295,6 @@ workloads:
   - { name: till, publish: { routing_key: orders, rate: 1/s, stop: 10s, confirms: true } }
   - { name: packer, consume: { queue: orders, prefetch: 10, processing_time: 900ms } }
 chaos: [{ at: 8500ms, crash: packer, for: 2s }]`);
-  expect(answer.waits!.flatMap(listKinds)).toEqual(['unknown']);
-  expect(JSON.stringify(describeWhy(answer))).toContain('No record shows why the wait lasted that long.');
+  expect(listDividedWaits(result).flatMap(listKinds)).toEqual(['unknown']);
+  expect(JSON.stringify(describeWhy(result.answer))).toContain('No record shows why the wait lasted that long.');
 });
