@@ -19,6 +19,8 @@ import {
 import { separateOwnFaults } from '../../sim/core/features/find/own-faults.ts';
 import { explore } from '../../sim/core/features/find/search.ts';
 import { observe } from '../../sim/tools/review/alerts/observed-run.ts';
+import { check } from '../../sim/tools/review/check/check.ts';
+import { isRisk } from '../../sim/tools/review/check/static-findings.ts';
 import { perform } from '../app/cli/captured.ts';
 import { runAll } from '../core/features/find/find-in.ts';
 import { rehearse } from '../tools/review/upgrade/every-kind.ts';
@@ -60,8 +62,8 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   });
 
   test('`check` finds a risk only in the systems in which a service was hit', async () => {
-    const { code } = await perform(['check', file, '--all-risks']);
-    expect(code).toBe(Number(result.services!.nodes.some(wasHit)));
+    const { findings } = await check({ files: [file] });
+    expect(findings.some(isRisk)).toBe(result.services!.nodes.some(wasHit));
   });
 
   test('`find` sees the losses of its faults, and blames no other queue', () => {

@@ -41,21 +41,16 @@ test.each([
   expect(listWarnings(SETUP + lines)).toEqual([]);
 });
 
-test('every command shows the warning, and only `check --strict` fails', async () => {
+test('every command shows the warning', async () => {
   const file = fileWith('idle.yaml', `name: idle\n${SETUP}expect: { messages: { nacked: 0 } }`);
   const running = ['--jobs', '1', '--no-remedies'];
   const codes: number[] = [];
-  for (const words of [
-    ['check', '--strict'],
-    ['check'],
-    ['run', '--report', 'none', ...running],
-    ['test', ...running],
-  ]) {
+  for (const words of [['check'], ['run', '--report', 'none', ...running], ['test', ...running]]) {
     const { code, out, err } = await perform([...words, file]);
     expect(out + err).toContain('cannot fail');
     codes.push(code);
   }
-  expect(codes).toEqual([1, 0, 0, 0]);
+  expect(codes).toEqual([0, 0, 0]);
   expect((await verify(file, { seeds: 1 })).warnings.join()).toContain(
     'line 8: this expectation cannot fail',
   );

@@ -119,8 +119,10 @@ export type Warning = Omit<Problem, 'kind' | 'fault'> & {
   readonly title?: string;
   /** The setting is unknown, but a plugin may define it. */
   readonly isForPlugin?: boolean;
-  /** It fails `check` only with `--all-risks`, because a released `--strict` accepts such a file. */
-  readonly isOptIn?: true;
+  /** RabbitMQ does not start with this setting. */
+  readonly preventsBoot?: boolean;
+  /** The field is unknown, but a later release of the operator may define it. */
+  readonly isForLaterOperator?: true;
   /** RabbitMQ refuses this part of the imported definitions, so a strict check fails. */
   readonly isRefused?: true;
 };

@@ -1,5 +1,5 @@
 /** The verdict of `conform`. A few seeds can show that the two sides agree, but not that they differ. */
-import { type ConformanceRow, judge, seedsOfAFullRange } from './conformance/judge.ts';
+import { type ConformanceRow, judge } from './conformance/judge.ts';
 import { MATCH_SEEDS, type MatchedRuns, matchRuns } from './conformance/match.ts';
 import { addQueueLosses, compareOutcomes, isUnreached, type ComparedShare } from './conformance/outcome.ts';
 import { type ConformanceRecording, FEW_REPEATS } from './conformance/recording.ts';
@@ -9,8 +9,6 @@ interface ConformanceRequest {
   readonly recording: ConformanceRecording;
   readonly seeds: number;
   readonly ratePerSecond: number;
-  /** True: a real run that no seed matches is a difference, too. */
-  readonly isStrict?: boolean;
 }
 
 export interface SeedsComparison {
@@ -18,14 +16,14 @@ export interface SeedsComparison {
   readonly rows: readonly ConformanceRow[];
   /** Empty if the recording has no outcomes. */
   readonly shares: readonly ComparedShare[];
-  /** Null if the recording lacks the metrics of single runs. */
+  /** Null if the recording lacks the metrics of single runs. Then no run is matched. */
   readonly matches: MatchedRuns | null;
   readonly agrees: boolean;
 }
 
 /** `simulate` runs `seeds` seeds after the `skipped` ones that it has run before. */
 export async function compareWithSeeds(
-  { recording, seeds, ratePerSecond, isStrict = false }: ConformanceRequest,
+  { recording, seeds, ratePerSecond }: ConformanceRequest,
   simulate: (more: { seeds: number; skipped: number }) => Promise<readonly SimulatedSeed[]>,
 ): Promise<SeedsComparison> {
   const compare = (evidence: readonly SimulatedSeed[]): SeedsComparison => {
@@ -36,13 +34,13 @@ export async function compareWithSeeds(
     const agrees =
       !shares.some(isUnreached) &&
       rows.every(({ verdict }) => verdict !== 'unexplained') &&
-      (!isStrict || matches?.real.every(({ matched }) => matched) === true);
+      matches?.real.every(({ matched }) => matched) === true;
     return { evidence, rows, shares, matches, agrees };
   };
   const first = compare(await simulate({ seeds, skipped: 0 }));
-  const enoughSeeds = isStrict ? MATCH_SEEDS : seedsOfAFullRange;
-  if (first.agrees || seeds >= enoughSeeds) return first;
-  return compare([...first.evidence, ...(await simulate({ seeds: enoughSeeds - seeds, skipped: seeds }))]);
+
+  if (first.agrees || seeds >= MATCH_SEEDS) return first;
+  return compare([...first.evidence, ...(await simulate({ seeds: MATCH_SEEDS - seeds, skipped: seeds }))]);
 }
 
 /** If the recording lacks the losses of single queues, they count on neither side. */

@@ -82,17 +82,10 @@ describe('check', () => {
   );
   const risky = fileWith('risky.yaml', `${soundText}queues: [{ name: orders }]\n`);
 
-  test.each([
-    [sound, [0, 0, 0]],
-    [risky, [0, 0, 1]],
-    [warned, [0, 1, 1]],
-  ])('`check` calls a file ok only if it passes with the given flag (%#)', async (file, codes) => {
-    const outcomes = [];
-    for (const flags of [[], ['--strict'], ['--all-risks']]) {
-      const { code, out } = await perform(['check', file, ...flags]);
-      outcomes.push({ code, isOk: out.includes(`ok  ${file}`) });
-    }
-    expect(outcomes).toEqual(codes.map((code) => ({ code, isOk: code === 0 })));
+  test.each([sound, risky, warned])('`check` only validates a scenario (%#)', async (file) => {
+    const { code, out } = await perform(['check', file]);
+    expect([code, out]).toEqual([0, expect.stringContaining(`ok  ${file}`)]);
+    expect(JSON.parse((await perform(['check', file, '--json'])).out)).toMatchObject({ passed: true });
   });
 
   test.each([

@@ -31,9 +31,9 @@ test.each([
   ],
   ['rate: 1/s, stop: 50h', '', 'limits.virtual_time is 48 h'],
 ])('`check` warns that a run with %s will hit a limit', async (publish, more, warning) => {
-  const { code, err } = await perform(['check', publishing(publish, more), '--strict']);
+  const { code, err } = await perform(['check', publishing(publish, more)]);
   expect(err).toContain(warning);
-  expect(code).toBe(1);
+  expect(code).toBe(0);
 });
 
 test.each(['messages: 10', 'virtual_time: 10s'])(
@@ -47,11 +47,7 @@ test.each(['messages: 10', 'virtual_time: 10s'])(
 );
 
 test('`check` counts only the messages that a publisher is allowed to send', async () => {
-  const { code, err } = await perform([
-    'check',
-    publishing('rate: 250/s, stop: 24h, messages: 1000'),
-    '--strict',
-  ]);
+  const { code, err } = await perform(['check', publishing('rate: 250/s, stop: 24h, messages: 1000')]);
   expect([code, err]).toEqual([0, '']);
 });
 

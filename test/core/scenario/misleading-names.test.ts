@@ -1,7 +1,6 @@
 // A name that is valid, but probably means something else than its author thinks, gets a warning.
 import { expect, test } from 'vitest';
 import { loadText } from '../../../sim/core/scenario/load.ts';
-import { fileWith, perform } from '../../app/cli/captured.ts';
 
 const ZONED = 'nodes:\n  a: { zone: west }';
 const PODS = 'nodes:\n  { kind: StatefulSet, name: mq, replicas: 1, machines: { m: { zone: west } } }';
@@ -19,15 +18,6 @@ test.each([
 ])('%j with %s', (nodes, text, words) => {
   const { warnings = [] } = loadText('t.yaml', `name: t\nqueues: [{ name: q }]\n${nodes}\n${text}`)[0]!;
   expect(warnings).toMatchObject(
-    words === null ? [] : [{ line: 5, isOptIn: true, message: expect.stringContaining(words) }],
+    words === null ? [] : [{ line: 5, message: expect.stringContaining(words) }],
   );
-});
-
-test.each([
-  ['--strict', true],
-  ['--all-risks', false],
-])('check %s passes with such a warning: %s', async (flag, passed) => {
-  const file = fileWith('t.yaml', `name: t\nrabbitmq: "4.3"\n${ZONED}\nproxies: [{ name: p, zone: West }]`);
-  expect(JSON.parse((await perform(['check', file, flag, '--json'])).out)).toMatchObject({ passed });
-  expect((await perform(['check', file, flag])).out.includes('would fail on 1 risk')).toBe(passed);
 });

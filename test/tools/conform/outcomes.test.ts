@@ -94,8 +94,8 @@ describe('a comparison with two seeds', () => {
   };
 
   /** Only the seed `rare` loses messages and pauses a node. */
-  async function compare(real: Partial<ConformanceRecording>, rare: number, isStrict = false) {
-    const recording = { ...quiet, ...real };
+  async function compare(real: Partial<ConformanceRecording>, rare: number) {
+    const recording = { ...quiet, runs: [{ outage: 77 }], ...real };
     const toEvidence = (seed: number): ConformanceEvidence => ({
       seed,
       outcome: seed === rare ? 'lost' : 'kept',
@@ -105,7 +105,7 @@ describe('a comparison with two seeds', () => {
       times: {},
     });
     const found = await compareWithSeeds(
-      { recording, seeds: 2, ratePerSecond: 5, isStrict },
+      { recording, seeds: 2, ratePerSecond: 5 },
       async ({ seeds, skipped }) =>
         Array.from({ length: seeds }, (_, index) => toEvidence(skipped + index + 1)),
     );
@@ -114,11 +114,11 @@ describe('a comparison with two seeds', () => {
     return { agrees, seeds: evidence.length, text };
   }
 
-  test('fails on an unmatched scorecard only if it is strict, and after 60 seeds', async () => {
+  test('fails on an unmatched scorecard only after 60 seeds', async () => {
     const real = { runs: [{ outage: 12 }] };
-    expect(await compare(real, 61)).toMatchObject({ agrees: true, seeds: 2 });
-    expect(await compare(real, 60, true)).toMatchObject({ agrees: true, seeds: 60 });
-    expect(await compare(real, 61, true)).toMatchObject({ agrees: false, seeds: 60 });
+
+    expect(await compare(real, 60)).toMatchObject({ agrees: true, seeds: 60 });
+    expect(await compare(real, 61)).toMatchObject({ agrees: false, seeds: 60 });
   });
 
   test('stays with them if they reach everything', async () => {
@@ -132,14 +132,14 @@ describe('a comparison with two seeds', () => {
     ['an outcome', { outcomes: ['kept', 'lost', 'kept'] }],
     ['a fact of every repeat', { answers: { 'a node_paused': { yes: 3 } } }],
     ['a fact of one repeat', { answers: { 'a node_paused': { yes: 1, no: 2 } } }],
-  ])('runs 50 before it judges %s that they do not reach', async (_, real) => {
-    expect(await compare(real, 50)).toMatchObject({ agrees: true, seeds: 50 });
-    expect(await compare(real, 51)).toMatchObject({ agrees: false, seeds: 50 });
+  ])('runs 60 before it judges %s that they do not reach', async (_, real) => {
+    expect(await compare(real, 60)).toMatchObject({ agrees: true, seeds: 60 });
+    expect(await compare(real, 61)).toMatchObject({ agrees: false, seeds: 60 });
   });
 
   test('shows the real shares beside the simulated ones', async () => {
     const { text } = await compare({ outcomes: ['kept', 'queue down', 'kept'] }, 7);
-    expect(text).toMatch(/queue down +1 of 3 +6\.\.79% +0 of 50 \(0%\) +UNREACHED/);
-    expect(text).toMatch(/lost +0 of 3 +0\.\.56% +1 of 50 \(2%\) +within the interval/);
+    expect(text).toMatch(/queue down +1 of 3 +6\.\.79% +0 of 60 \(0%\) +UNREACHED/);
+    expect(text).toMatch(/lost +0 of 3 +0\.\.56% +1 of 60 \(2%\) +within the interval/);
   });
 });

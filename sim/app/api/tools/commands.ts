@@ -78,13 +78,12 @@ export const toolCommands = {
       'environment',
       'budget',
       'failOn',
-      'failUndecided',
-      'strict',
-      'allRisks',
+
       'production',
       'diffs',
       'accept',
       'baseline',
+      'update',
       'onAborted',
     ),
   }),
@@ -106,7 +105,7 @@ export const toolCommands = {
   check: requireFields<LibraryCommand<CheckRequest, CheckResult>>('check', check, {
     files: 'list',
     ...SET_FIELDS,
-    ...allowFields('deployment', 'allRisks'),
+    ...allowFields('deployment'),
   }),
   export: requireFields<LibraryCommand<ExportRequest, ExportResult>>('export', exportRun, {
     scenario: 'value',

@@ -15,7 +15,6 @@ export function checkZoneNames(checker: Checker): void {
       .warn(
         `the zones "${name}" and "${first}" differ only in case, but fail separately`,
         `did you mean "${first}"?`,
-        { isOptIn: true },
       );
   }
 }

@@ -96,7 +96,6 @@ const powerOff = defineVerb('power_off', {
       place.at.warn(
         'power_off of a pod only ends its container, which Kubernetes restarts at once',
         `for a power failure, name a worker node, such as ${[...machine][0]}`,
-        { isOptIn: true },
       );
     return hosts;
   },

@@ -191,13 +191,12 @@ export class Checker {
     if (!this.isIncomplete) this.#report({ kind: 'invalid', message, hint, fault });
   }
 
-  /** Reports a likely mistake. The scenario still loads, and only `check --strict` fails. */
-  warn(message: string, hint?: string, gate?: Pick<Warning, 'isOptIn'>): void {
+  /** Reports a likely mistake. The scenario still loads. */
+  warn(message: string, hint?: string): void {
     const place = locatePath(this.file.document, this.#original, this.#at);
     const [list, step, key] = this.path;
     this.file.warnings.push({
       ...place,
-      ...gate,
       message,
       ...(list === 'chaos' && typeof step === 'number' && key !== 'after' && { step }),
       ...(hint !== undefined && { hint }),

@@ -167,7 +167,7 @@ class Normaliser implements DocumentSpelling {
     return readHaproxyText(pasted.value, {
       nodes: listNodeNames(this.document.yaml).map((name) => name.slice(name.indexOf('@') + 1)),
       warn: (words, message, hint) =>
-        this.warnings.push({ ...this.locateLine(pasted, words), message, hint, isOptIn: true }),
+        this.warnings.push({ ...this.locateLine(pasted, words), message, hint }),
       refuse: (words, message, hint) =>
         this.problems.push({ kind: 'invalid', ...this.locateLine(pasted, words), message, hint }),
     });

@@ -13,7 +13,6 @@ import {
   formatTitle,
 } from './words.ts';
 import { DECISIVE_PARTS } from '../readers/project/unread-parts.ts';
-import { failsByDefault } from '../rules/index.ts';
 import { type FactQuestion, nameTopic } from '../questions.ts';
 import { nameVerdict } from '../verdict-kind.ts';
 
@@ -30,7 +29,25 @@ interface AuditVerdict {
   readonly headline: string;
 }
 
-export function isIncomplete({ cut_short: cutShort, skipped }: AuditExamination): boolean {
+/** Until the questions are answered, the simulations that they would allow do not count as missing. */
+export function isIncomplete(examination: AuditExamination, questions: readonly FactQuestion[]): boolean {
+  return (
+    hasEssentialGap(examination) ||
+    listUnreadPlaces(examination).length > 0 ||
+    (questions.length === 0 && describeSimulationGap(examination) !== null)
+  );
+}
+
+/** Why the simulated failures do not vouch for the cluster, as a clause; null if they do. */
+function describeSimulationGap({ runs, assumed, skipped }: AuditExamination): string | null {
+  if (runs === 0) return 'no failure could be simulated';
+  if (assumed.some(({ kind }) => kind === 'queues')) return 'failures were simulated with an assumed queue';
+  return skipped.some(({ kind }) => kind === 'failed_run')
+    ? 'some of the failure tests proved nothing'
+    : null;
+}
+
+export function hasEssentialGap({ cut_short: cutShort, skipped }: AuditExamination): boolean {
   return cutShort || skipped.some(({ essential }) => essential === true);
 }
 
@@ -42,7 +59,7 @@ const UNREAD_KINDS: ReadonlySet<string> = new Set([
   ...DECISIVE_PARTS.map((kind) => `unread_${kind}`),
 ]);
 
-export function listUnreadPlaces({ skipped }: AuditExamination): readonly string[] {
+function listUnreadPlaces({ skipped }: AuditExamination): readonly string[] {
   return [
     ...new Set(
       skipped.flatMap(({ kind, location }) => (UNREAD_KINDS.has(kind) ? (location?.file ?? []) : [])),
@@ -88,7 +105,7 @@ export function buildAuditAnswer(
     : decideVerdict(examination, certain, hasKnown);
   const sentences = [
     describeUnread(examination),
-    shown.headline + describeDependent(risks.length - certain.length) + explainPass(risks),
+    shown.headline + describeDependent(risks.length - certain.length),
     ...(examination.assumed.some(({ kind }) => kind === 'env_example')
       ? ['The values in .env.example are assumed: copy it to .env to confirm them.']
       : []),
@@ -151,18 +168,13 @@ function decideVerdict(
   }
   if (examination.clusters.length === 0)
     return { kind: 'not_checked', gravity: 'unsure', headline: 'No cluster could be read.' };
-  if (isIncomplete(examination) || listUnreadPlaces(examination).length > 0)
+  if (hasEssentialGap(examination) || listUnreadPlaces(examination).length > 0)
     return {
       kind: 'incomplete',
       gravity: 'unsure',
       headline: `No ${risk} was found in the part that was checked.`,
     };
-  if (examination.runs === 0 && !hasKnown)
-    return {
-      kind: 'incomplete',
-      gravity: 'unsure',
-      headline: 'No risk was found, but no failure could be simulated.',
-    };
+
   const harmful = examination.clusters.flatMap(({ tried }) => tried).find((each) => each.harmful);
   const hasOnlyNotes = examination.findings.every(({ severity }) => severity === 'info');
   if (harmful !== undefined && hasOnlyNotes)
@@ -171,12 +183,9 @@ function decideVerdict(
       gravity: 'unsure',
       headline: `No mistake was found, but the setup is at risk when ${harmful.failure}${harmful.assumed_queue === undefined ? '' : `, if it has ${harmful.assumed_queue} queues`}.`,
     };
-  if (!hasKnown && examination.assumed.some(({ kind }) => kind === 'queues'))
-    return {
-      kind: 'incomplete',
-      gravity: 'unsure',
-      headline: 'No risk was found, but failures were simulated with an assumed queue.',
-    };
+  const gap = describeSimulationGap(examination);
+  if (gap !== null)
+    return { kind: 'incomplete', gravity: 'unsure', headline: `No ${risk} was found, but ${gap}.` };
   const damaged = examination.clusters.flatMap(listDamaged)[0];
   if (damaged !== undefined && hasOnlyNotes)
     return {
@@ -184,12 +193,7 @@ function decideVerdict(
       gravity: 'unsure',
       headline: `No mistake was found, but the test "${damaged.failure}" showed damage: ${describeOutcome(damaged, [])}.`,
     };
-  if (!hasKnown && examination.skipped.some(({ kind }) => kind === 'failed_run'))
-    return {
-      kind: 'incomplete',
-      gravity: 'unsure',
-      headline: 'No risk was found, but some of the failure tests proved nothing.',
-    };
+
   const headline = `No ${risk} was found${describeScope(examination)}.`;
   return hasKnown
     ? { kind: 'no_new_risk', gravity: 'unsure', headline }
@@ -199,17 +203,6 @@ function decideVerdict(
 /** The note on a single node already says that it has no failover. */
 function listDamaged({ nodes, tried }: AuditedCluster): readonly TriedFailure[] {
   return tried.filter(({ damage = [] }) => damage.some((column) => column !== 'outage' || nodes.length > 1));
-}
-
-/** Explains an exit code of 0 beside open risks. */
-function explainPass(risks: readonly JudgedFinding[]): string {
-  if (risks.length === 0 || risks.some(({ fails }) => fails)) return '';
-  if (risks.some((risk) => risk.newer_than_baseline))
-    return ' This does not fail the audit, because the baseline predates the check. Review it, and update the baseline.';
-  if (risks.every((risk) => risk.depends_on?.includes('env_example')))
-    return ' This fails the audit only with --fail-undecided.';
-  if (risks.some((risk) => failsByDefault(risk, 'audit'))) return '';
-  return ' This fails the audit only with --all-risks.';
 }
 
 function were(findings: readonly JudgedFinding[], one: string, many = `${one}s`): string {

@@ -7,12 +7,12 @@ import type { FactQuestion } from '../questions.ts';
 export interface AuditData extends AuditExamination {
   /** The version of Watership. */
   readonly version: string;
-  /** False if a finding fails the audit, if nothing could be checked, or if a strict audit is incomplete. */
+  /** False if a finding fails the audit, if it is incomplete, or if a question is open. */
   readonly passed: boolean;
   readonly answer: Answer;
   /** True if the verdict depends on the answers to `questions`. */
   readonly undecided: boolean;
-  /** True if a deployment was not read, or only in part, or if something essential was not checked. */
+  /** True if a deployment was not read, or only in part, or if too little was checked or simulated to vouch for it. */
   readonly incomplete: boolean;
   readonly questions: readonly FactQuestion[];
   /** Ranked, the most urgent first. */

@@ -14,7 +14,7 @@ import { canReadTwice } from '../readers/patchable-files.ts';
 import type { ReadContext } from '../readers/read-context.ts';
 import type { SourceOptions } from '../readers/sources.ts';
 import { OUT_OF_TIME } from './allowance.ts';
-import { buildAuditAnswer, isIncomplete, isUndecided, listUnreadPlaces } from './answer.ts';
+import { buildAuditAnswer, hasEssentialGap, isIncomplete, isUndecided } from './answer.ts';
 import type { AuditData } from './audit-data.ts';
 import type { AuditExamination, AuditFinding, Remark } from './audit-finding.ts';
 import { type AuditSources, readAuditSources } from '../readers/audit-sources.ts';
@@ -42,14 +42,9 @@ export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress
   /** Folders, files, a snapshot folder, or the URL of a management API. */
   readonly sources: string | readonly string[];
   readonly budget?: Budget | undefined;
-  /** The lowest severity that fails the audit; `warning` by default. */
+  /** The lowest severity that fails the audit; `warning` by default. With `never`, gaps do not fail it either. */
   readonly failOn?: Threshold | undefined;
-  /** An audit that leaves out something essential fails, too. */
-  readonly strict?: boolean | undefined;
-  /** An audit whose verdict depends on a guess fails, too. */
-  readonly failUndecided?: boolean | undefined;
-  /** Also the kinds of risk that are only reported by default fail the audit. */
-  readonly allRisks?: boolean | undefined;
+
   /** The deployments that are production, by name, file or folder. Only their findings fail the audit. */
   readonly production?: readonly string[] | undefined;
   /** False skips the diffs of fixes, which take a second reading of the files. */
@@ -58,6 +53,8 @@ export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress
   readonly accept?: string | undefined;
   /** A baseline file. Its findings do not fail the audit. */
   readonly baseline?: string | undefined;
+  /** True if the result's `baseline` will be saved, so that no finding fails the audit. Gaps still do. */
+  readonly update?: boolean | undefined;
   /** Gets the result so far if the signal aborts the audit, before the promise is rejected. */
   readonly onAborted?: ((result: AuditResult) => void) | undefined;
 }
@@ -189,14 +186,7 @@ function deductTime(budget: Budget | undefined, spentMs: number): Budget | undef
   return budget !== undefined && 'ms' in budget ? { ms: Math.max(0, budget.ms - spentMs) } : budget;
 }
 
-function buildGate({
-  failOn = 'warning',
-  strict = false,
-  allRisks,
-  failUndecided,
-  accept,
-  baseline,
-}: AuditRequest): Gate {
+function buildGate({ failOn = 'warning', update, accept, baseline }: AuditRequest): Gate {
   if (!THRESHOLDS.includes(failOn))
     throw new UsageError(
       `--fail-on must be critical, warning or never, not "${failOn}"`,
@@ -205,9 +195,7 @@ function buildGate({
   const stored = baseline === undefined ? null : readAuditBaseline(baseline);
   return {
     failOn,
-    allRisks,
-    strict,
-    failUndecided,
+    isUpdate: update,
     accepted: accept === undefined ? [] : readAcceptedRisks(accept),
     baseline: stored?.findings ?? null,
     ruleSet: stored?.ruleSet,
@@ -258,12 +246,11 @@ function buildResult(
   );
   const undecided = isUndecided(examination, findings, questions);
   const answer = buildAuditAnswer(examination, findings, questions);
-  const isTooIncomplete = gate.strict && gate.failOn !== 'never' && isIncomplete(examination);
+  const incomplete = isIncomplete(examination, questions);
+  // An open question also fails an audit that is decided, because its answer may reveal a worse risk.
+  const isConclusive = !incomplete && questions.length === 0;
   const passed =
-    clusters.length > 0 &&
-    !isTooIncomplete &&
-    !(undecided && gate.failUndecided) &&
-    !findings.some(({ fails }) => fails);
+    clusters.length > 0 && (isConclusive || gate.failOn === 'never') && !findings.some(({ fails }) => fails);
   const version = readPackageVersion();
   return {
     passed,
@@ -276,7 +263,7 @@ function buildResult(
       passed,
       answer,
       undecided,
-      incomplete: isIncomplete(examination) || listUnreadPlaces(examination).length > 0,
+      incomplete,
       questions,
       clusters,
       findings,
@@ -287,7 +274,7 @@ function buildResult(
     },
     baseline: formatAuditBaseline([
       ...unaccepted.map(keepStoredName),
-      ...(isIncomplete(examination) ? (stored.baseline ?? []) : []),
+      ...(hasEssentialGap(examination) ? (stored.baseline ?? []) : []),
     ]),
     patch: repairs.formatPatch(findings.filter(({ state }) => state === 'open')),
     brokenRuns,

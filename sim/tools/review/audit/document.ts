@@ -37,6 +37,7 @@ import { capitalise, formatCommandLine, formatCounted, list } from '../../../cor
 import type { AuditData } from './audit-data.ts';
 import type { AuditedCluster, Remark } from './audit-finding.ts';
 import { describeSimulatedFailures } from './failure-table.ts';
+import { describeAcceptance, describeHowToPass } from './how-to-pass.ts';
 import {
   describeAuditSubject,
   describeClusterFacts,
@@ -102,6 +103,7 @@ export function describeAudit(data: AuditData, options: AuditDocumentOptions = {
     blocks: flatten(
       firstScreen(
         describeVerdict(answer, data.undecided ? 'unsure' : undefined),
+        only([...TERMINAL, 'markdown'], describeHowToPass(data)),
         only(TERMINAL, listFindings(data, sections)),
         only(['markdown', 'page'], answer.caveats.map(caveat)),
         only(
@@ -172,18 +174,24 @@ function describeSection(
     );
   };
   const inShort = (entry: NumberedFinding): Block =>
-    describeEntry(entry, listFields(buildFindingRows(entry.finding, PLACES_MAX)), describeChange(entry));
+    describeEntry(
+      entry,
+      listFields(buildFindingRows(entry.finding, PLACES_MAX)),
+      describeChange(entry),
+      describeAcceptance(entry.finding),
+    );
   const inFull = (entry: NumberedFinding): Block =>
     describeEntry(
       entry,
       listFields(buildFindingRows(entry.finding)),
       describeChange(entry),
+      only(TERMINAL, describeAcceptance(entry.finding)),
       describeEvidence(entry),
     );
   const forReview = (entry: NumberedFinding): Block =>
     key === 'known' || key === 'accepted'
       ? describeEntry(entry, field('Reason', entry.finding.accepted_because ?? ''))
-      : describeEntry(entry, listFields(buildFindingRows(entry.finding)));
+      : describeEntry(entry, listFields(buildFindingRows(entry.finding)), describeAcceptance(entry.finding));
   return [
     key === 'risks' && only('brief', entries.slice(0, EXPLAINED_MAX).map(inShort)),
     only('markdown', section(heading, keepFirst(entries.map(forReview), MARKDOWN_ITEMS_MAX, ELSEWHERE))),

@@ -5,14 +5,14 @@ import { importClusterFiles, unknownClustering } from '../readers/cluster-scenar
 import type { ScenarioOfCluster } from '../readers/cluster/scenario-of-cluster.ts';
 import { canBeSet } from '../readers/cluster/set-rows.ts';
 import { readSettingsFiles } from '../readers/project/settings-file.ts';
-import { applyRules, describeNamedFiles, describeSource } from '../rules/index.ts';
+import { applyRules, describeNamedFiles, describeSource, type Risk } from '../rules/index.ts';
 import {
   type FurtherRisks,
   splitFurtherRisks,
   listPodFindings,
   type RatedPodFinding,
 } from './static-findings.ts';
-import { readAsAudit } from './check-project.ts';
+import { hasUnknownSetting, readAsAudit } from './check-project.ts';
 import type { AuditSource } from '../readers/audit-sources.ts';
 
 export interface CheckedPods extends FurtherRisks {
@@ -21,6 +21,8 @@ export interface CheckedPods extends FurtherRisks {
   readonly replicas: number;
   /** False if the set cannot be simulated, so that its pods were not judged. */
   readonly isChecked: boolean;
+  /** False if its pods were not judged, or a decisive setting is unknown. */
+  readonly isReadInFull: boolean;
   readonly warnings: readonly Warning[];
   readonly findings: readonly RatedPodFinding[];
   readonly notes: readonly string[];
@@ -65,19 +67,26 @@ function checkCluster(
   // That reading also has the images, variables and plugins of the containers.
   const source = audited.find((each) => each.source === 'files' && each.files.scenario?.set?.name === name);
   const all = source?.source === 'files' ? applyRules(describeSource(source)).risks : risks;
+  const findings = listPodFindings(risks);
+  // A warning or a caveat does not show that a risk fails the check, so neither stands for a critical one.
+  const isPrinted = ({ kind, severity, detail }: Risk): boolean =>
+    kind === 'never_join'
+      ? findings.some(({ remedy }) => remedy === 'discovery')
+      : severity !== 'critical' && (detail?.warning !== undefined || kind === 'zone_spread');
+  const isChecked = canBeSet(read.set!);
   const zone = `A majority of the pods of "${name}" may run in one zone: nothing spreads them across zones.`;
   return {
     pods: {
       file: home.origin.file,
       name,
       replicas,
-      isChecked: canBeSet(read.set!),
+      isChecked,
+      isReadInFull: isChecked && !(source?.source === 'files' && hasUnknownSetting(source.files)),
       warnings: [...read.warnings, ...risks.flatMap(({ detail }) => detail?.warning ?? [])],
-      findings: listPodFindings(risks),
+      findings,
       ...splitFurtherRisks(
-        all.filter(({ kind }) => kind !== 'lint'),
-        ({ kind, detail }) =>
-          detail?.warning !== undefined || kind === 'zone_spread' || kind === 'never_join',
+        all.filter(({ kind, severity }) => kind !== 'lint' || severity === 'critical'),
+        isPrinted,
       ),
       notes: [
         ...(clustering === 'unknown' && replicas > 1 ? [`${name}: ${unknownClustering}`] : []),

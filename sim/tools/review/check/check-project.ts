@@ -4,7 +4,7 @@ import { UsageError, ScenarioError } from '../../../core/public/parsing.ts';
 import { isDockerfile } from '../readers/project/dockerfile.ts';
 import { isKustomization } from '../readers/project/kubernetes/kustomize.ts';
 import { isDefinitionsFile, isSettingsFile } from '../readers/project/loose-files.ts';
-import type { UnreadFile } from '../readers/project/project.ts';
+import type { ProjectCluster, UnreadFile } from '../readers/project/project.ts';
 import { readProject, UNUSED_FILE } from '../readers/project/read-project.ts';
 import { readTemplate } from '../readers/project/templates.ts';
 import { DECISIVE_PARTS } from '../readers/project/unread-parts.ts';
@@ -23,8 +23,7 @@ export interface CheckedProject {
     readonly isClean: boolean;
     /** False if one of its files could not be read, or a decisive setting is unknown. */
     readonly isReadInFull: boolean;
-    /** True if it is written in a script or a template, and has no values file or manifest of its own. */
-    readonly isInWrapper: boolean;
+
     /** Without those that an earlier cluster has on the same line. */
     readonly findings: readonly StaticFinding[];
   }[];
@@ -80,14 +79,13 @@ export async function checkProject(paths: readonly string[], deployment?: string
       source?.source === 'files' ? describeSource(source) : undefined,
     );
     const isReadInFull =
-      !unread.some(({ location }) => cluster.files.includes(location.file)) &&
-      !cluster.unreadParts.some(({ kind }) => DECISIVE_PARTS.includes(kind));
+      !unread.some(({ location }) => cluster.files.includes(location.file)) && !hasUnknownSetting(cluster);
     return {
       name: cluster.name,
       file: cluster.location.file,
       isClean: !findings.some(isRisk),
       isReadInFull,
-      isInWrapper: cluster.wrappers?.includes(cluster.location.file) === true,
+
       findings,
     };
   });
@@ -119,6 +117,11 @@ export async function readAsAudit(
     if (error instanceof UsageError || error instanceof ScenarioError) return [];
     throw error;
   }
+}
+
+/** True if a setting that decides the verdict comes from something that no reader takes in. */
+export function hasUnknownSetting({ unreadParts }: ProjectCluster): boolean {
+  return unreadParts.some(({ kind }) => DECISIVE_PARTS.includes(kind));
 }
 
 function describeUnread({ message, command }: UnreadFile): string {

@@ -21,8 +21,8 @@ import {
 import { type CheckedManifests, checkManifests } from './check-manifests.ts';
 import { type CheckedProject, checkProject, isProjectPath } from './check-project.ts';
 import { listFileFindings, listManifestFindings } from './findings.ts';
+import { judgeDeployments } from './judge-deployments.ts';
 import {
-  isRisk,
   type FurtherRisks,
   splitFurtherRisks,
   listPodFindings,
@@ -34,8 +34,6 @@ export interface CheckRequest extends SetOptions {
   readonly files: readonly string[];
   /** The only deployment to check, by its name, file or folder. */
   readonly deployment?: string | undefined;
-  /** Every risk above a note counts against `passed`. */
-  readonly allRisks?: boolean | undefined;
 }
 
 /** A scenario file with its `scenarios`, or with the `error` that keeps it from loading. */
@@ -47,7 +45,7 @@ export type CheckedFile = LoadedFile &
   };
 
 export interface CheckResult {
-  /** True if everything was checked and there is no error, warning or finding, as `--strict` demands. */
+  /** True if every scenario is valid, and the deployment files were read in full and have no critical finding. */
   readonly passed: boolean;
   /** Errors, warnings and weaknesses of all files, ranked by their damage, then what was guessed or not checked. */
   readonly findings: readonly Finding[];
@@ -71,25 +69,16 @@ export async function check(request: CheckRequest, { signal }: FeatureOptions = 
   const files = loadFiles([...others, ...project.scenarios], toReaderOptions(request)).map(checkFile);
   const manifests =
     ofClusters.length === 0 ? { caveats: [], clusters: [] } : await checkManifests(ofClusters);
-  const isStrictlyClean =
-    files.every((file) => !('error' in file) && isClean(file)) &&
-    manifests.clusters.every((pods) => pods.isChecked && isClean(pods)) &&
-    project.skipped.every(({ kind }) => kind === 'unjudged_broker') &&
-    // A wrapper that was only read in part counts like a file that was not read.
-    project.clusters.every(({ isReadInFull, isInWrapper }) => isReadInFull || !isInWrapper) &&
-    project.clusters.every((cluster) => cluster.findings.every((each) => !isRisk(each) || each.opt_in));
+
   const findings = rankByDamage([
     ...project.clusters.flatMap((cluster) => cluster.findings),
     ...project.skipped,
     ...listManifestFindings(manifests),
     ...files.flatMap(listFileFindings),
   ]);
-  const passed = isStrictlyClean && !(request.allRisks === true && findings.some(isRisk));
+  const { critical, unread } = judgeDeployments(project, manifests);
+  const passed = critical.length === 0 && unread.length === 0 && !files.some((file) => 'error' in file);
   return { passed, findings, manifests, files, project };
-}
-
-function isClean({ warnings, findings }: Pick<CheckedFile, 'warnings' | 'findings'>): boolean {
-  return findings.length === 0 && warnings.every(({ isOptIn }) => isOptIn);
 }
 
 function checkFile(loaded: LoadedFile): CheckedFile {

@@ -15,6 +15,7 @@ import { chooseVerb, formatCounted, list, quote } from '../../../core/public/wor
 import type { CheckedManifests } from './check-manifests.ts';
 import type { CheckedProject } from './check-project.ts';
 import type { CheckedFile } from './check.ts';
+import type { DeploymentFailures } from './judge-deployments.ts';
 import type { SharedFinding } from './shared-findings.ts';
 import { isRisk, type StaticFinding } from './static-findings.ts';
 
@@ -26,8 +27,19 @@ const LOCATIONS_MAX = 10;
 export interface CheckView {
   /** What passes gets a line, too, and so do notes. */
   readonly listsOk: boolean;
-  /** The flag by which the check can fail. */
-  readonly gate: 'none' | 'strict' | 'all_risks';
+}
+
+/** Says why the check failed and what to do; empty if the deployment files passed. */
+export function describeFailures({ critical, unread }: DeploymentFailures): Blocks {
+  const [first, ...others] = unread.filter((file) => file !== null);
+  const files = others.length === 0 ? first : `${first} and ${formatCounted(others.length, 'other file')}`;
+  const sentences = [
+    critical.length > 0 &&
+      'The deployment has critical risks. Fix each one that is marked "critical", or gate with "watership audit --accept FILE" to accept it.',
+    unread.length > 0 &&
+      `Not everything could be read${files === undefined ? '' : `: ${files}`}. Supply what the caveats name, or check only the files that can be read.`,
+  ].filter((sentence) => sentence !== false);
+  return sentences.length > 0 && paragraph([tint('bad', 'FAILED'), `  ${sentences.join(' ')}`]);
 }
 
 export function describeProject(project: CheckedProject, { listsOk }: CheckView): Blocks {
@@ -38,9 +50,12 @@ export function describeProject(project: CheckedProject, { listsOk }: CheckView)
 }
 
 function describeCluster({ name, file, isClean, isReadInFull }: CheckedProject['clusters'][number]): Blocks {
-  if (!isReadInFull)
-    return paragraph([tint('unsure', 'incomplete'), `  ${file}  "${name}" could not be read in full`]);
+  if (!isReadInFull) return describeIncomplete(file, name);
   return isClean && describeOk(file, `no warnings for "${name}"`);
+}
+
+function describeIncomplete(file: string, name: string): Blocks {
+  return paragraph([tint('unsure', 'incomplete'), `  ${file}  "${name}" could not be read in full`]);
 }
 
 export function listProjectCaveats(project: CheckedProject): readonly string[] {
@@ -54,7 +69,7 @@ export function listProjectCaveats(project: CheckedProject): readonly string[] {
 }
 
 function describeFinding(
-  { severity, title, locations, clusters, message, fix, opt_in: isOptIn }: SharedFinding,
+  { severity, title, locations, clusters, message, fix }: SharedFinding,
   namesClusters: boolean,
 ): Blocks {
   const places = locations.slice(0, LOCATIONS_MAX).map(({ file, line }) => `${file}:${line}`);
@@ -64,19 +79,22 @@ function describeFinding(
     places.length > 0 && code([...places, ...(rest > 0 ? [`and ${formatCounted(rest, 'more line')}`] : [])]),
     namesClusters &&
       paragraph(`In ${chooseVerb(clusters, 'deployment', 'deployments')} ${list(clusters.map(quote))}.`),
-    paragraph(isOptIn ? `${message} Only --all-risks fails on this.` : message),
+    paragraph(message),
     fix && [paragraph(fix.summary), code(markChanges(fix.lines.map(({ text }) => text)))],
   );
 }
 
 export function describePods(pods: CheckedManifests['clusters'][number], view: CheckView): Blocks {
-  const { file, name, replicas, isChecked } = pods;
+  const { file, name, replicas, isChecked, isReadInFull } = pods;
+
+  // Unlike a warning about a scenario, this one is about the real cluster.
+  const isClean = pods.warnings.length === 0 && !pods.risks.some(({ severity }) => severity === 'critical');
   return [
     describeSuspicions(pods),
     describeRisks(pods.risks, view.listsOk),
-    // Unlike a warning about a scenario, this one is about the real cluster.
-    isChecked &&
-      pods.warnings.length === 0 &&
+    isChecked && !isReadInFull && describeIncomplete(file, name),
+    isReadInFull &&
+      isClean &&
       describePassed(file, `${formatCounted(replicas, 'pod')} of ${name}`, pods, view),
   ];
 }
@@ -94,8 +112,13 @@ export function describeFile(
 }
 
 function describeSuspicions({ findings }: Pick<CheckedFile, 'findings'>): Blocks {
-  return findings.map(({ file, line, sentences, changes }) => {
-    const texts = [...sentences.map((sentence) => `${sentence}.`), ...markChanges(changes)];
+  return findings.map(({ file, line, severity, sentences, changes }) => {
+    const texts = [
+      ...sentences.map((sentence, nth): Inline =>
+        nth === 0 ? [tint(SEVERITY_TONES[severity], severity), `: ${sentence}.`] : `${sentence}.`,
+      ),
+      ...markChanges(changes),
+    ];
     const rows = texts.map((text, nth) => [nth === 0 ? [strong(`${file}:${line}`)] : '', text]);
     return table([column('text'), column('text')], rows);
   });
@@ -122,22 +145,13 @@ function markChanges(lines: readonly string[]): readonly Inline[] {
   return lines.map((text, nth) => [nth === 0 ? '→ ' : '  ', tint('good', text)]);
 }
 
-/** Nothing is called ok that fails the check as it was asked for. */
 function describePassed(
   file: string,
   what: string,
-  { warnings, findings, risks }: Pick<CheckedFile, 'warnings' | 'findings' | 'risks'>,
-  { listsOk, gate }: CheckView,
+  { findings }: Pick<CheckedFile, 'findings'>,
+  { listsOk }: CheckView,
 ): Blocks {
-  if (!listsOk || findings.length > 0) return [];
-  const strictCount = warnings.filter(({ isOptIn }) => !isOptIn).length;
-  const riskCount = risks.filter(isRisk).length + warnings.length - strictCount;
-  if ((gate !== 'none' && strictCount > 0) || (gate === 'all_risks' && riskCount > 0)) return [];
-  const failures = [
-    strictCount > 0 && `--strict would fail on ${formatCounted(strictCount, 'warning')}`,
-    riskCount > 0 && `--all-risks would fail on ${formatCounted(riskCount, 'risk')}`,
-  ].filter((each) => each !== false);
-  return describeOk(file, failures.length === 0 ? what : `${what}, but ${failures.join(', and ')}`);
+  return listsOk && findings.length === 0 && describeOk(file, what);
 }
 
 function describeOk(file: string, what: string): Blocks {

@@ -51,7 +51,7 @@ function toCaveatFinding(caveat: string, location: FindingLocation | null): Find
 }
 
 function toProblemFinding(
-  { file, line, column, message, hint, isOptIn }: Warning,
+  { file, line, column, message, hint }: Warning,
   kind: string,
   severity: Finding['severity'],
 ): Finding {
@@ -65,6 +65,5 @@ function toProblemFinding(
     hazard: null,
     evidence: [],
     fix: hint === undefined ? null : { summary: hint, lines: [], tested: false },
-    ...(isOptIn && { opt_in: true }),
   };
 }

@@ -16,7 +16,7 @@ export interface SharedFinding extends StaticFinding {
   readonly locations: readonly FindingLocation[];
 }
 
-/** Each mistake once, ranked by its damage. One that fails `--strict` is never merged into one that does not. */
+/** Each mistake once, ranked by its damage.  A critical one is never merged into one that is not. */
 export function mergeFindings(
   clusters: readonly { readonly name: string; readonly findings: readonly StaticFinding[] }[],
 ): readonly SharedFinding[] {
@@ -32,7 +32,7 @@ export function mergeFindings(
   const mistakes = groupBy(rankByDamage(all), (each) =>
     each.location === null
       ? each
-      : JSON.stringify([identifyMistake(each), each.opt_in, each.in_code ?? listFixedKeys(each)]),
+      : JSON.stringify([identifyMistake(each), each.in_code ?? listFixedKeys(each)]),
   );
   const merged = [...mistakes.values()].map((same) => ({
     ...same[0]!,
@@ -40,7 +40,7 @@ export function mergeFindings(
     locations: mergeLocations(same),
   }));
   const covers = (whole: SharedFinding, part: SharedFinding): boolean =>
-    (part.opt_in === true || whole.opt_in !== true) && isPartOfMistake(part, whole);
+    (part.severity !== 'critical' || whole.severity === 'critical') && isPartOfMistake(part, whole);
   return merged
     .filter((part) => !merged.some((whole) => covers(whole, part)))
     .map((whole) => ({

@@ -9,7 +9,6 @@ import type { ProjectCluster } from '../readers/project/project.ts';
 import {
   applyRules,
   describeFiles,
-  failsByDefault,
   findRule,
   isInCode,
   listGuessedFacts,
@@ -37,24 +36,16 @@ export interface StaticFinding extends Finding {
   readonly in_code?: true;
   /** The guessed facts without which it may not hold, if there are any. */
   readonly depends_on?: readonly string[];
-  /** Present if only `--all-risks` lets it fail the check. */
-  readonly opt_in?: true;
 }
 
-/** Ranked by their damage. `--strict` fails only on what `files` show without the rest of the cluster. */
+/** Ranked by their damage. `whole` is the same cluster with the code and the scripts around its files. */
 export function listStaticFindings(files: ProjectCluster, whole?: Cluster): readonly StaticFinding[] {
-  const described = describeFiles(files);
-  const own = applyRules(described);
-  const { risks, unchecked } = whole === undefined ? own : applyRules(whole);
-  const failing = own.risks.filter(
-    (risk) => risk.severity !== 'info' && failsByDefault(risk, 'check_folder'),
-  );
+  const cluster = whole ?? describeFiles(files);
+  const { risks, unchecked } = applyRules(cluster);
+
   const failed = risks.map((risk) => ({
-    ...toStaticFinding(
-      risk,
-      failing.some(({ kind }) => kind === risk.kind),
-    ),
-    ...describeInProject(risk, whole ?? described),
+    ...toStaticFinding(risk),
+    ...describeInProject(risk, cluster),
     // For pods, `check` calls it what it does in a single manifest.
     ...(files.platform === 'kubernetes' && { kind: findRule(risk.kind)?.alias ?? risk.kind }),
   }));
@@ -81,16 +72,11 @@ function describeInProject(
   };
 }
 
-/** The risks of a scenario or a manifest that are not weaknesses of its pods. Only `--all-risks` fails on them. */
+/** The risks of a scenario or a manifest that are not weaknesses of its pods.  */
 export interface FurtherRisks {
   readonly risks: readonly StaticFinding[];
   /** Those that `check` prints in another form, such as a warning. JSON also has them under the ids of their rules. */
   readonly warnedRisks: readonly StaticFinding[];
-}
-
-/** `--strict` fails on the weaknesses of pods that the first rule set had. */
-function findPodFinding({ detail, since }: Risk): PodFinding | undefined {
-  return since === undefined ? detail?.pod : undefined;
 }
 
 export interface RatedPodFinding extends PodFinding, Pick<Finding, 'severity'> {}
@@ -98,7 +84,7 @@ export interface RatedPodFinding extends PodFinding, Pick<Finding, 'severity'> {
 /** Ranked by their damage. */
 export function listPodFindings(risks: readonly Risk[]): readonly RatedPodFinding[] {
   return rankByDamage(risks).flatMap((risk) => {
-    const pod = findPodFinding(risk);
+    const pod = risk.detail?.pod;
     return pod === undefined ? [] : { ...pod, severity: risk.severity };
   });
 }
@@ -113,12 +99,12 @@ export function splitFurtherRisks(risks: readonly Risk[], isWarned: (risk: Risk)
   }
   const select = (wanted: boolean) =>
     [...distinct.values()]
-      .filter((risk) => findPodFinding(risk) === undefined && isWarned(risk) === wanted)
-      .map((risk) => toStaticFinding(risk, false));
+      .filter((risk) => risk.detail?.pod === undefined && isWarned(risk) === wanted)
+      .map(toStaticFinding);
   return { risks: rankByDamage(select(false)), warnedRisks: select(true) };
 }
 
-function toStaticFinding({ locations, fix, ...risk }: Risk, failsStrict: boolean): StaticFinding {
+function toStaticFinding({ locations, fix, ...risk }: Risk): StaticFinding {
   return {
     feature: 'check',
     status: 'failed',
@@ -134,7 +120,6 @@ function toStaticFinding({ locations, fix, ...risk }: Risk, failsStrict: boolean
     vhost: risk.vhost,
     queues: risk.queues,
     nodes: risk.nodes,
-    ...(!failsStrict && risk.severity !== 'info' && { opt_in: true }),
   };
 }
 

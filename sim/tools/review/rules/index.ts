@@ -24,7 +24,7 @@ export { listResourceWarnings } from './deployment/resource-warnings.ts';
 export { canPartition } from './messaging/partitions.ts';
 export { collectSetupRisks, findSetupRisks } from './setup-risks.ts';
 export { findRule, type Risk, RULE_SET } from './catalog/index.ts';
-export { applyRules, failsByDefault, findObstacles, type SkippedRules, temper } from './registry.ts';
+export { applyRules, findObstacles, type SkippedRules, temper } from './registry.ts';
 export { compareByDamage, rankByDamage } from './ranking.ts';
 export { listGuessedFacts } from './guessed-facts.ts';
 export {

@@ -232,12 +232,19 @@ function addCondition({ deployment }: Cluster, risk: Risk): Risk {
  */
 export function temper(
   cluster: Cluster,
-  { severity, feature, kind, isHappening }: Pick<Risk, 'severity' | 'feature' | 'kind' | 'isHappening'>,
+  {
+    severity,
+    feature,
+    kind,
+    hazard,
+    isHappening,
+  }: Pick<Risk, 'severity' | 'feature' | 'kind' | 'hazard' | 'isHappening'>,
 ): Risk['severity'] {
   if (severity !== 'critical' || cluster.isClustered || isHappening === true) return severity;
   const rule = findRule(kind);
   if (cluster.isProduction) return rule?.needsPeers && knows(cluster, 'nodes') ? 'warning' : severity;
-  return feature !== undefined && rule?.impact === 'malfunction' ? severity : 'warning';
+  const isMalfunction = rule?.impact === 'malfunction' || hazard === 'U-HAZ-19';
+  return feature !== undefined && isMalfunction ? severity : 'warning';
 }
 
 function addTrials(cluster: Cluster, { explains }: RiskRule, risk: Risk): Risk {

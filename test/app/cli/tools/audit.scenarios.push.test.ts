@@ -13,6 +13,8 @@ cpSync(path.resolve(import.meta.dirname, '../../../../docs/examples/deploy'), de
 /** Two runs prove the example's one risk, and the general failure tests are left out. */
 const quick = ['audit', deploy, '--budget', '2'];
 
+const facts = fileWith('facts.yaml', 'addresses: all\nreconnect: true\n');
+
 function folderWith(name: string, files: Readonly<Record<string, string>>): string {
   const folder = inFolder(name);
   mkdirSync(folder);
@@ -66,7 +68,7 @@ test('a proven risk exits with 1, is written in every format, and its scenario r
 test('a baseline lets known risks pass, and a new queue fails again', async () => {
   const changing = inFolder('changing');
   cpSync(deploy, changing, { recursive: true });
-  const words = ['audit', changing, '--budget', '2', '--baseline', inFolder('baseline.json')];
+  const words = ['audit', changing, '--facts', facts, '--baseline', inFolder('baseline.json')];
   expect((await perform([...words, '--update'])).code).toBe(0);
   const known = await perform(words);
   expect(known.code).toBe(0);
@@ -77,16 +79,16 @@ test('a baseline lets known risks pass, and a new queue fails again', async () =
   expect((await perform(words)).code).toBe(1);
 });
 
-test('an accepted risk passes, but not a strict audit that was cut short', async () => {
+test('an accepted risk passes, but not an audit that was cut short', async () => {
   const accept = fileWith(
     'accepted.yaml',
     'accepted: [{ kind: unreplicated_queue, queues: orders, reason: Staging. }]',
   );
-  const request = { sources: deploy, accept, budget: { experiments: 2 } };
-  const lenient = await audit(request, { jobs: 1 });
-  expect(lenient.passed).toBe(true);
-  expect(lenient.findings.at(-1)).toMatchObject({ state: 'accepted', accepted_because: 'Staging.' });
-  expect((await audit({ ...request, strict: true }, { jobs: 1 })).passed).toBe(false);
+  const request = { sources: deploy, accept, facts };
+  const whole = await audit(request, { jobs: 1 });
+  expect(whole.passed).toBe(true);
+  expect(whole.findings.at(-1)).toMatchObject({ state: 'accepted', accepted_because: 'Staging.' });
+  expect((await audit({ ...request, budget: { experiments: 2 } }, { jobs: 1 })).passed).toBe(false);
 });
 
 test('a budget that runs out while reading checks nothing, and says so', async () => {

@@ -39,6 +39,7 @@ function conform(changes: Partial<ConformanceRecording>, words: readonly string[
     answers: {},
     times: {},
     command_seconds: [],
+    runs: [{ lost: 0 }, { lost: 0 }],
     timelines: [{ ...NONE, lost: [[30, 1_234_567]] }, NONE],
     ...changes,
   };
@@ -54,6 +55,21 @@ test('timelines are compared, and do not decide the exit code', async () => {
   ]);
   expect(code).toBe(0);
   expect((await conform({ figures: { published: [500, 500] } })).code).toBe(1);
+});
+
+test('a real run that no seed matches fails, and the first line says so', async () => {
+  const slow = { runs: [{ lost: 0 }, { outage: 120 }] };
+  const { code, out } = await conform(slow);
+  expect([code, out]).toEqual([
+    1,
+    expect.stringMatching(/^DIFFERS +None of 60 seeds matches the real run 2\./),
+  ]);
+  expect(JSON.parse((await conform(slow, ['--json'])).out)).toMatchObject({ passed: false, differences: [] });
+});
+
+test('a recording without scorecards opens, but cannot pass', async () => {
+  const { code, out } = await conform({ runs: undefined });
+  expect([code, out]).toEqual([1, expect.stringMatching(/^NOT MATCHED .* Record the scenario again/)]);
 });
 
 test("the first real run and the scenario's own seed are drawn, on one axis", async () => {

@@ -55,7 +55,7 @@ test('init and check point to lines with which RabbitMQ does not start', async (
     'cluster.yaml',
     `kind: RabbitmqCluster\nspec:\n  rabbitmq:\n    additionalConfig: |\n${settings.join('')}`,
   );
-  const { code, out, err } = await perform(['check', '--strict', cluster]);
+  const { code, out, err } = await perform(['check', cluster]);
   expect([code, out]).toEqual([1, expect.not.stringContaining('ok  ')]);
   expect(err.match(/cluster\.yaml:\d+:\d+/g)).toEqual(
     ['5', '6', '7'].map((line) => `cluster.yaml:${line}:7`),

@@ -20,7 +20,7 @@ const python = (...lines: string[]): string =>
 const publish = (properties: string, key = "'wool'"): string =>
   `channel.basic_publish('', ${key}, b'7', pika.BasicProperties(delivery_mode=2, ${properties}))`;
 
-/** The lines of remarks of this kind, none of which fails a strict audit. */
+/** The lines of remarks of this kind, none of which is essential. */
 async function listSkipped(files: Files, wanted: string): Promise<readonly number[]> {
   const { data } = await auditStatically(repository(files));
   const own = data.skipped.filter(({ kind }) => kind === wanted);
@@ -277,11 +277,12 @@ test.each<readonly [Files, number]>([
   expect(unread.filter(({ message }) => message.includes('was not judged'))).toHaveLength(count);
 });
 
-test('a probable broker alone does not fail --strict', async () => {
+test('a probable broker that was not judged fails check', async () => {
   const sound = { 'rabbitmq.conf': 'heartbeat = 30\n' };
   const files = { ...sound, 'bus.yaml': workload('bus', { image: 'mill/wool-rabbit-mq:7' }) };
   expect(await listSkipped(files, 'unjudged_broker')).toHaveLength(1);
   const { passed, findings } = await check({ files: [repository(files)] });
   expect(findings.map(({ kind }) => kind)).toContain('unjudged_broker');
-  expect(passed).toBe(true);
+  expect(passed).toBe(false);
+  expect((await check({ files: [repository(sound)] })).passed).toBe(true);
 });

@@ -30,7 +30,8 @@ test.each<[Partial<Gate>, readonly boolean[]]>([
   [{}, [true, true, true, false]],
   [{ failOn: 'critical' }, [true, false, false, false]],
   [{ exempt: new Set(['bakery']) }, [false, false, false, false]],
-  [{ failOn: 'never', strict: true }, [false, false, false, false]],
+  [{ failOn: 'never' }, [false, false, false, false]],
+  [{ isUpdate: true }, [false, false, false, false]],
 ])('the threshold %j', (gate, expected) => {
   const findings = [proven(), proven({ severity: 'warning' }), observed(), observed({ severity: 'info' })];
   expect(judge(findings, { ...openGate, ...gate }).map(({ fails }) => fails)).toEqual(expected);

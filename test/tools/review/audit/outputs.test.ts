@@ -58,7 +58,7 @@ describe('the verdict', () => {
       'No risk was found in 12 simulations, but there were no clients to check.',
     ],
     [
-      { findings: [], runs: 0 },
+      { findings: [], runs: 0, clusters: [{ ...bakery, tried: [] }] },
       'incomplete',
       'unsure',
       'No risk was found, but no failure could be simulated.',
@@ -98,6 +98,8 @@ describe('the verdict', () => {
 test('the terminal begins with a ranked list, and ends with the gaps', () => {
   expect(formatText(sampleAudit())).toMatchInlineSnapshot(`
     "AT RISK 2 risks were found, 1 of them critical. Simulations proved 1 of them.
+    To pass Fix each risk, or list its "Accept" entry under "accepted:" in a file
+            for --accept.
      1  CRITICAL  Consumer "baker" acknowledges automatically (proven)
      2  WARNING   Nobody consumes from "crumbs"
 
@@ -109,9 +111,11 @@ test('the terminal begins with a ranked list, and ends with the gaps', () => {
         Alerts   None of your alert rules fires.
         Where    deploy/my queues.yaml:12
         Change   clients: noAck: false
+        Accept   - { kind: auto_ack, clients: [baker], reason: "" }
 
     2.  WARNING  Nobody consumes from "crumbs"
         Why      It grows by 9 messages/s.
+        Accept   - { kind: growing_queue, queues: [crumbs], reason: "" }
 
     Examined
       - bakery: RabbitMQ 4.2.5, 3 nodes, 4 queues, 5 clients

@@ -91,12 +91,6 @@ test('a risk on a guess keeps its exit code, but does not decide the verdict', a
   expect(certain).toMatchObject({ undecided: false, questions: { length: 2 } });
 });
 
-test('only the flag fails an undecided audit', async () => {
-  const root = repository(deploy());
-  expect((await auditStatically(root)).passed).toBe(true);
-  expect((await auditStatically(root, { failUndecided: true })).passed).toBe(false);
-});
-
 test.each(QUEUE_TYPES)('the rules see queues of the answered type %s', async (type) => {
   for (const code of [UNREAD, { 'mill.py': python() }]) {
     const { clusters, findings } = await examine({
@@ -218,21 +212,16 @@ test('an answer that overrules the files is named', async () => {
   expect(assumed.map(({ kind }) => kind)).toContain('overruling_answer');
 });
 
-test('only the findings that rest on .env.example need the flag to fail', async () => {
+test('a finding that rests on .env.example fails the audit', async () => {
   const files = {
     ...deploy({}, '${RABBITMQ_IMAGE}'),
     '.env.example': 'RABBITMQ_IMAGE=rabbitmq:3.12',
     [FACTS_FILE]: 'queues: quorum\naddresses: all\nreconnect: true',
-    known: { watership_audit_baseline: 2, rule_set: 2, findings: [] },
   };
-  expect((await examine(files)).passed).toBe(true);
-  expect((await auditStatically(repository(files), { failUndecided: true })).passed).toBe(false);
-  const root = repository({
-    ...files,
-    'compose.yaml': compose({ image: 'rabbitmq:3.12', mem_limit: '${LIMIT}' }),
-    '.env.example': 'LIMIT=4g',
-  });
-  expect((await auditStatically(root, { baseline: path.join(root, 'known') })).passed).toBe(false);
+  const { findings } = await examine(files);
+  expect(findings.filter(({ fails }) => fails)).toContainEqual(
+    expect.objectContaining({ kind: 'end_of_life', depends_on: ['env_example'] }),
+  );
 });
 
 test('no secret of .env.example is repeated', async () => {
@@ -293,12 +282,11 @@ test.each([
   );
 });
 
-test('.env.example is a guess that yields to .env, and fails no older baseline', async () => {
-  const known = { watership_audit_baseline: 2, rule_set: 2, findings: [] };
-  const files = { ...deploy({}, '${RABBITMQ_IMAGE}'), '.env.example': 'RABBITMQ_IMAGE=rabbitmq:3.12', known };
+test('.env.example is a guess that yields to .env', async () => {
+  const files = { ...deploy({}, '${RABBITMQ_IMAGE}'), '.env.example': 'RABBITMQ_IMAGE=rabbitmq:3.12' };
   const root = repository(files);
-  const { data } = await auditStatically(root, { baseline: path.join(root, 'known') });
-  expect(data).toMatchObject({ passed: true, clusters: [{ version: '3.12' }] });
+  const { data } = await auditStatically(root);
+  expect(data).toMatchObject({ clusters: [{ version: '3.12' }] });
   expect(data.assumed.map(({ kind }) => kind)).toContain('env_example');
   expect(data.answer.sentence).toContain('.env.example');
   expect((await examine({ ...files, '.env': 'RABBITMQ_IMAGE=rabbitmq:4.2' })).clusters[0]!.version).toBe(

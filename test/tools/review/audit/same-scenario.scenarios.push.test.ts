@@ -116,13 +116,11 @@ workloads:
   - { name: farm, publish: { routing_key: sacks, via: [a, b, c], rate: 1/s, stop: 9s, confirms: true, buffer: outbox } }
   - { name: mill, consume: { queue: sacks, via: [b, c, a], ${consumer} } }`);
   const examination = await examined(source, { budget: { experiments: 4 } });
-  const listFailing = (gate: object) =>
+  const listFailing = () =>
     judge(examination.findings, {
       failOn: 'warning',
-      strict: false,
       accepted: [],
       baseline: null,
-      ...gate,
     }).flatMap(({ kind, fails }) => (fails ? kind : []));
   return { examination, row: examination.clusters[0]!.tried[0]!, listFailing };
 }
@@ -130,23 +128,22 @@ workloads:
 test('a consumer that its supervisor restarts recovers', async () => {
   const { row, listFailing } = await killEachNode('prefetch: 5, reconnect: never, supervisor: { delay: 2s }');
   expect(isSurvived(row)).toBe(true);
-  expect(listFailing({ allRisks: true })).toEqual([]);
+  expect(listFailing()).toEqual([]);
 });
 
-test("a consumer's wait is an outage, and a missing failover fails only with all risks", async () => {
+test("a consumer's wait is an outage, and a missing failover fails the audit", async () => {
   const { row, listFailing } = await killEachNode('prefetch: 5, reconnect: 100s');
   expect(describeOutcome(row)).toMatch(/^no failover, with an outage of 10\d s/);
   expect(row.outage_s).toBeLessThan(10);
-  expect([listFailing({}), listFailing({ allRisks: true })]).toEqual([[], ['outage']]);
+  expect(listFailing()).toEqual(['outage']);
 });
 
-test("a framework's setting that stops a consumer fails the audit, whatever the rule set of its baseline", async () => {
+test("a framework's setting that stops a consumer fails the audit", async () => {
   const { examination, listFailing } = await killEachNode(
     'client: celery, settings: { broker_connection_retry: false, task_acks_late: true }',
   );
   expect(getOnlyFinding(examination, 'consumer_starved').queues).toEqual(['sacks']);
-  expect(listFailing({})).toEqual(['consumer_starved']);
-  expect(listFailing({ baseline: [], ruleSet: 2 })).toEqual(['consumer_starved']);
+  expect(listFailing()).toEqual(['consumer_starved']);
 });
 
 test('a worker that the broker refuses is named, and a wait that was not measured is not zero', async () => {

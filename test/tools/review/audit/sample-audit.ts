@@ -8,7 +8,7 @@ import type {
 } from '../../../../sim/tools/review/audit/audit-finding.ts';
 import { type Gate, judge } from '../../../../sim/tools/review/audit/gate/gate.ts';
 
-export const openGate: Gate = { failOn: 'warning', strict: false, accepted: [], baseline: null };
+export const openGate: Gate = { failOn: 'warning', accepted: [], baseline: null };
 
 export const bakery: AuditedCluster = {
   name: 'bakery',

@@ -9,7 +9,7 @@ import {
   isKnown,
   readAuditBaseline,
 } from '../../../../sim/tools/review/audit/gate/baseline.ts';
-import { auditStatically } from '../readers/application/audited.ts';
+import { auditStatically, hasFailingFinding } from '../readers/application/audited.ts';
 import { repository } from '../readers/project/repository.ts';
 
 const STORED = 'test/app/cli/released/2.8.0/wrappers';
@@ -26,11 +26,11 @@ test('what 2.8.0 could not read fails its baseline until an update, and so does 
   const root = repository({});
   cpSync(STORED, root, { recursive: true });
   const first = await auditStatically(root, { baseline });
-  expect(first.passed).toBe(false);
+  expect(first.findings.some(({ fails }) => fails)).toBe(true);
   const updated = store(first.baseline);
-  expect((await auditStatically(root, { baseline: updated })).passed).toBe(true);
+  expect(await hasFailingFinding(root, { baseline: updated })).toBe(false);
   appendFileSync(path.join(root, 'play/site.yml'), '        persistence: { storage: 0 }\n');
-  expect((await auditStatically(root, { baseline: updated })).passed).toBe(false);
+  expect(await hasFailingFinding(root, { baseline: updated })).toBe(true);
 });
 
 test('what version 1 did not record stays unknown, also after its entries were written again', () => {

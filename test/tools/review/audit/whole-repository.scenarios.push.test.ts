@@ -3,7 +3,7 @@ import { renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { auditStatically } from '../readers/application/audited.ts';
+import { auditStatically, hasFailingFinding } from '../readers/application/audited.ts';
 import { compose, type Files, kindsIn, repository } from '../readers/project/repository.ts';
 
 const audit = async (files: Files) => (await auditStatically(repository(files), { diffs: true })).data;
@@ -122,8 +122,7 @@ test('code is reported once, with its worst outcome among the deployments that i
 test('a baseline covers a renamed source file, but not another file with the mistake', async () => {
   const root = repository({ 'potter.py': POTTER, 'compose.yaml': compose() });
   const at = (name: string): string => path.join(root, name);
-  const passes = async (): Promise<boolean> =>
-    (await auditStatically(root, { baseline: at('known') })).passed;
+  const passes = async (): Promise<boolean> => !(await hasFailingFinding(root, { baseline: at('known') }));
   writeFileSync(at('known'), (await auditStatically(root)).baseline);
   renameSync(at('potter.py'), at('thrower.py'));
   expect(await passes()).toBe(true);
@@ -173,7 +172,7 @@ test.each(['application', 'mq'])(
       known: { watership_audit_baseline: 1, findings },
       accepted: `accepted: [{ kind: auto_ack, cluster: ${cluster}, reason: no }]`,
     });
-    expect((await auditStatically(root, { baseline: path.join(root, 'known') })).passed).toBe(true);
+    expect(await hasFailingFinding(root, { baseline: path.join(root, 'known') })).toBe(false);
     const accepted = await auditStatically(root, { accept: path.join(root, 'accepted') });
     expect(accepted.findings.at(-1)).toMatchObject({ kind: 'auto_ack', accepted_because: 'no' });
   },

@@ -29,8 +29,7 @@ test('the deployments share the mistakes that audit merges, in its order', async
 
 test('the text has a shared mistake once with all its lines, and the JSON has it for each line', async () => {
   const root = writeProject();
-  const { out, code } = await perform(['check', root, '--strict']);
-  expect(code).toBe(1);
+  const { out } = await perform(['check', root]);
   expect(out.match(/is out of community support/g)).toHaveLength(1);
   expect(out).toMatch(
     /community support\s+\S+east.compose\.yaml:\d+\s+\S+west.compose\.yaml:\d+\s+In deployments /,

@@ -1,12 +1,10 @@
-// Promise: a finding that is new to a command fails it only with --all-risks, and never fails an older baseline.
+// Promise: a finding that is new to a command fails it like any other, and says so if the baseline predates it.
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { audit as auditSources } from '../../../../sim/tools/review/audit/audit.ts';
-import { check } from '../../../../sim/tools/review/check/check.ts';
-import { failOnAllRisks } from '../../../../sim/core/experiments/setup-risks.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
-import { compose, kindsIn, repository } from '../readers/project/repository.ts';
+import { kindsIn, repository } from '../readers/project/repository.ts';
 
 const HEAD = 'name: mill\nrabbitmq: "4.3"\nnodes: [oak]\n';
 const HASTY = `${HEAD}queues: [{ name: jobs }]\nconfig: { consumer_timeout: 60000 }\n`;
@@ -15,38 +13,15 @@ const write = (content: string | object): string =>
 const audit = (sources: string, options = {}) =>
   auditSources({ sources, budget: { experiments: 0 }, ...options }, { jobs: 1 });
 
-test.each([false, true])('a new kind of risk fails each command if all risks do: %s', async (allRisks) => {
-  const file = write(HASTY);
-  const folder = repository({
-    'compose.yaml': compose({
-      volumes: ['mq:/var/lib/rabbitmq', './rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf'],
-    }),
-    'rabbitmq.conf': 'consumer_timeout = 60000\n',
-  });
-  for (const source of [file, folder]) {
-    expect((await audit(source, { allRisks })).passed).toBe(!allRisks);
-    expect((await check({ files: [source], allRisks })).passed).toBe(!allRisks);
-  }
-  const { risks } = (allRisks ? failOnAllRisks(findSetupRisks) : findSetupRisks)(loadText(file, HASTY)[0]!);
-  expect(risks.some(({ failsSurvives }) => failsSurvives)).toBe(allRisks);
-});
-
-test('a mistake in code fails check only if all risks do', async () => {
-  const code = 'import pika\npika.BlockingConnection().channel().queue_declare("jobs")\n';
-  const files = [repository({ 'compose.yaml': compose(), 'desk.py': code })];
-  expect((await check({ files })).passed).toBe(true);
-  expect((await check({ files, allRisks: true })).passed).toBe(false);
-});
-
-test('a known kind in a new input fails audit, unless its baseline could not record it', async () => {
+test('a finding fails audit even if its baseline could not record it, and is marked as newer', async () => {
   const file = write(`${HEAD}queues: [{ name: jobs, arguments: { x-dead-letter-exchange: gone } }]\n`);
   const older = write({ watership_audit_baseline: 2, findings: [] });
   const newer = write((await audit(write(HASTY))).baseline);
-  expect((await audit(file)).passed).toBe(false);
-  const spared = await audit(file, { baseline: older });
-  expect(spared.passed).toBe(true);
-  expect(spared.answer.sentence).toContain('the baseline predates the check');
-  expect((await audit(file, { baseline: newer })).passed).toBe(false);
+  const listFailing = async (baseline: string) =>
+    (await audit(file, { baseline })).findings.flatMap((each) =>
+      each.fails ? [each.newer_than_baseline] : [],
+    );
+  expect([await listFailing(older), await listFailing(newer)]).toEqual([[true], [undefined]]);
 });
 
 test.each([

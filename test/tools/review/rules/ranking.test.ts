@@ -65,7 +65,10 @@ describe('a critical finding', () => {
     const cluster = describeScenario('mill', loadText('mill.yaml', `name: mill\nnodes: ${nodes}\n`)[0]!);
     return IDS.filter(
       (kind) =>
-        temper({ ...cluster, isProduction }, { kind, severity: 'critical', feature: 'check' }) === 'critical',
+        temper(
+          { ...cluster, isProduction },
+          { kind, severity: 'critical', feature: 'check', hazard: null },
+        ) === 'critical',
     );
   };
 

@@ -1,6 +1,6 @@
 /** The commands that take a scenario to real brokers, or a run to other programs. */
 import type { Command } from '../../command.ts';
-import { flag, inputPath, otherPath, scenarioOptions, text } from '../../options.ts';
+import { inputPath, otherPath, scenarioOptions, text } from '../../options.ts';
 import { oneFile, seed, jobs, json, quiet } from '../../shared-options.ts';
 
 const exportRun: Command = {
@@ -47,16 +47,16 @@ const conform: Command = {
     'Each repetition takes as long as the scenario, plus about 30 s to boot.',
   exitCodes: {
     0: 'the simulation agrees with the real cluster',
-    1: 'they differ',
+    1: 'they differ, or no seed matches a real run',
     2: 'invalid command line, or the scenario cannot run on real brokers here',
   },
   options: {
     repeat: text('Run the scenario this many times on the real cluster (default: 3)'),
-    seeds: text('Simulate this many seeds; at least 50 before reporting a difference (default: 50)'),
+    seeds: text('Simulate this many seeds; at least 60 before reporting a difference (default: 50)'),
     broker: inputPath(
       'A conda-forge environment, or a folder created by docs/install-broker.sh (default: /var/lib/watership-brokers/VERSION)',
     ),
-    strict: flag('Also fail if no seed matches the scorecard of a real run; tries at least 60 seeds'),
+
     rules: inputPath('Also compare which alerts in this rule file fire, and when'),
     out: otherPath('Save the real runs as a recording'),
     recording: inputPath('Compare with this recording from --out, which needs neither brokers nor root'),

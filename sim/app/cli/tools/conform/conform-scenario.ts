@@ -8,6 +8,7 @@ import { group } from '../../../../core/document/blocks.ts';
 import { compareWithSeeds } from '../../../../tools/conform/compare-with-seeds.ts';
 import type { ConformanceRecording } from '../../../../tools/conform/conformance/recording.ts';
 import { sumPublishingRate } from '../../../../tools/conform/conformance/tolerance.ts';
+import { describeFailedComparison } from '../../../../tools/conform/describe-failure.ts';
 import { describeExperiment } from '../../../../tools/conform/document.ts';
 import { LaboratoryError } from '../../../../tools/conform/laboratory-error.ts';
 import { recordOnRealCluster, type LaboratoryProgress } from '../../../../tools/conform/laboratory.ts';
@@ -85,12 +86,7 @@ export async function conform(
       );
     output?.write(formatRecording(recording));
     output?.commit();
-    const { passed, timelines } = await compare(
-      scenario,
-      { recording, seeds, alerts, isStrict: options.strict === true },
-      flags,
-      context,
-    );
+    const { passed, timelines } = await compare(scenario, { recording, seeds, alerts }, flags, context);
     if (picture !== null) {
       const svg = drawComparisonPicture(describeComparisonPicture(timelines!, readPackageVersion()));
       await writePicture(picture, inlineColours(svg));
@@ -143,11 +139,10 @@ async function compare(
     recording,
     seeds,
     alerts,
-    isStrict,
   }: {
     readonly recording: ConformanceRecording;
     readonly seeds: number;
-    readonly isStrict: boolean;
+
     readonly alerts: AlertsOfBoth | null;
   },
   flags: OutputOptions,
@@ -155,18 +150,23 @@ async function compare(
 ): Promise<{ readonly passed: boolean; readonly timelines: ComparedTimelines | null }> {
   const { terminal } = context;
   const observe = alerts && ((seed: number) => alerts.simulate(seed));
-  const { evidence, rows, shares, matches, agrees } = await compareWithSeeds(
-    { recording, seeds, isStrict, ratePerSecond: sumPublishingRate(scenario.workloads) },
+  const comparison = await compareWithSeeds(
+    { recording, seeds, ratePerSecond: sumPublishingRate(scenario.workloads) },
     (more) => callFeature((run) => simulateSeeds(scenario, { ...more, observe }, run), flags, context),
   );
+  const { evidence, rows, shares, matches, agrees } = comparison;
   const timelines = pairTimelines(scenario, recording, evidence);
+  const compared = await alerts?.compare(recording.metrics ?? {});
+  const passed = agrees && compared?.agrees !== false;
   if (flags.isText) {
-    printOut(terminal, describeExperiment(recording, evidence.length, rows, evidence, shares));
+    printOut(terminal, [
+      !passed && group(describeFailedComparison(comparison)),
+      describeExperiment(recording, evidence.length, rows, evidence, shares),
+    ]);
     if (matches !== null) printOut(terminal, describeMatches(matches), { continues: true });
     printOut(terminal, group(describeTimelines(timelines)), { continues: true });
   }
-  const compared = await alerts?.compare(recording.metrics ?? {});
-  const passed = agrees && compared?.agrees !== false;
+
   if (flags.json) {
     const { name, broker, machine } = recording;
     const data = {
@@ -174,7 +174,7 @@ async function compare(
       broker,
       machine,
       passed,
-      strict: isStrict,
+
       ...matches,
       outcomes: shares.map(({ outcome, realRuns, simulatedRuns }) => ({
         outcome,

@@ -1,11 +1,13 @@
-/** The command `watership check`: validation without running. */
+/** The command `watership check`: validates scenarios and judges deployment files, without running anything. */
 import {
   type CheckView,
+  describeFailures,
   describeFile,
   describePods,
   describeProject,
   listProjectCaveats,
 } from '../../../../tools/review/check/document.ts';
+import { judgeDeployments } from '../../../../tools/review/check/judge-deployments.ts';
 import { podsMax } from '../../../../tools/review/readers/cluster/set-rows.ts';
 import { printScenarioError, printWarnings } from '../../../../core/scenario/problem.ts';
 import type { CheckedManifests } from '../../../../tools/review/check/check-manifests.ts';
@@ -22,18 +24,18 @@ export async function checkCommand(
   { operands, options }: ParsedArguments,
   { terminal }: CommandContext,
 ): Promise<ExitCode> {
-  const allRisks = options['all-risks'] === true;
   const { passed, findings, manifests, files, project } = await check({
     files: operands,
-    allRisks,
     deployment: readTextOption(options, 'deployment') ?? undefined,
     ...readSetOptions(options),
   });
-  const strictGate = options.strict === true ? 'strict' : 'none';
-  const view: CheckView = { listsOk: options.quiet !== true, gate: allRisks ? 'all_risks' : strictGate };
+  const view: CheckView = { listsOk: options.quiet !== true };
   if (options.json === true) terminal.out(`${JSON.stringify({ passed, findings })}\n`);
   else {
-    printOut(terminal, describeProject(project, view));
+    printOut(terminal, [
+      describeFailures(judgeDeployments(project, manifests)),
+      describeProject(project, view),
+    ]);
     printCaveats(listProjectCaveats(project), terminal);
     printManifests(manifests, view, terminal);
     for (const file of files) printFile(file, view, terminal);
@@ -46,7 +48,7 @@ export async function checkCommand(
       `a StatefulSet needs 1 to ${podsMax} replicas, and a name of lowercase letters, digits and hyphens`,
     );
   if (files.some((file) => 'error' in file)) return ExitCode.wrongUse;
-  return passed || view.gate === 'none' ? ExitCode.held : ExitCode.failed;
+  return passed ? ExitCode.held : ExitCode.failed;
 }
 
 function printManifests({ caveats, clusters }: CheckedManifests, view: CheckView, terminal: Terminal): void {

@@ -22,8 +22,8 @@ const audit: Command = {
   epilogue:
     'Without an operand, audit reads the current folder. A running cluster gets only GET requests, and all failures are simulated. The password comes from RABBITMQ_PASSWORD or a prompt.',
   exitCodes: {
-    0: 'no finding reached the threshold',
-    1: 'a finding reached the threshold; with --strict, also if something essential was not checked; with --fail-undecided, also if the verdict is undecided',
+    0: 'every risk above a note is accepted, in the baseline or below --fail-on',
+    1: 'a risk is open, a question is unanswered, or the audit is incomplete',
     2: 'invalid command line or input, or no cluster could be read',
   },
   options: {
@@ -32,9 +32,7 @@ const audit: Command = {
     rules: inputPaths('Test whether the Prometheus alert rules in this file notice each risk; repeatable'),
     budget: text('Stop after this many simulations, or after a time: --budget 30s'),
     'fail-on': text('The lowest severity that fails: critical, warning (default) or never'),
-    strict: flag('Also fail if something essential was not checked: an unread file, a failed request or run'),
-    'fail-undecided': flag('Also fail if the verdict depends on an open question, or a risk on .env.example'),
-    'all-risks': flag('Also fail on the kinds of risk that are only reported by default'),
+
     render: flag('Render charts and kustomizations with the installed helm and kustomize, offline'),
     production: otherPaths(
       'A deployment that is production, by name, file or folder. Only these fail; repeatable',
@@ -65,10 +63,11 @@ const check: Command = {
   summary: 'Validate files without simulating anything',
   epilogue:
     'Nothing is simulated. FILE may be a folder, a Compose file, a manifest, Helm values, rabbitmq.conf or definitions. For a real cluster, check reports the failures that it would not survive, each with the line to change.',
-  exitCodes: { 0: 'all files are valid', 1: 'with --strict or --all-risks: there is a warning or a finding' },
+  exitCodes: {
+    0: 'scenarios are valid, and deployment files have no critical finding',
+    1: 'deployment files have a critical finding, or were read only in part',
+  },
   options: {
-    strict: flag('Fail on warnings, and on failures that a Kubernetes cluster would not survive'),
-    'all-risks': flag('Like --strict, and also fail on the risks that it only reports'),
     deployment,
     ...scenarioOptions,
     json,

@@ -28,7 +28,7 @@ export async function readWithoutExample(
   return { clusters, project: null };
 }
 
-/** Marks the findings that `plain` lacks, and adds those that only it has: a guess neither fails nor clears a setup. */
+/** Marks the findings that `plain` lacks, and adds those that only it has: a guess does not clear a setup. */
 export function weighExample(whole: AuditExamination, plain: AuditExamination): AuditExamination {
   const isGuessed = ({ cluster, in_code: isInCode }: AuditFinding): boolean =>
     plain.clusters.some(({ name }) => name === cluster) ||

@@ -6,7 +6,6 @@ import { type AcceptedRisk, isCovered, findConcernedRisks } from './accepted-ris
 import { isKnown, type KnownFinding } from './baseline.ts';
 import {
   compareByDamage,
-  failsByDefault,
   identifyMistake,
   isPartOfMistake,
   listFixedKeys,
@@ -20,17 +19,14 @@ export type Threshold = (typeof THRESHOLDS)[number];
 export interface Gate {
   /** The lowest severity that fails the audit. */
   readonly failOn: Threshold;
-  /** An incomplete audit fails, too. */
-  readonly strict: boolean;
-  /** An undecided audit fails, too, and so does a finding that rests on `.env.example`. */
-  readonly failUndecided?: boolean | undefined;
+  /** True if the findings are being written to the baseline, so that none of them fails. */
+  readonly isUpdate?: boolean | undefined;
   readonly accepted: readonly AcceptedRisk[];
   /** Null without a baseline. */
   readonly baseline: readonly KnownFinding[] | null;
   /** The newest rule set that the baseline could record. */
   readonly ruleSet?: number | undefined;
-  /** Every rule fails the audit, not only those that do by default. */
-  readonly allRisks?: boolean | undefined;
+
   /** The clusters whose findings never fail it, because the owner marked others as production. */
   readonly exempt?: ReadonlySet<string>;
   /** The names of the clients in application code. */
@@ -44,7 +40,7 @@ export interface JudgedFinding extends AuditFinding {
   readonly accepted_because: string | null;
   /** True if this finding fails the audit. */
   readonly fails: boolean;
-  /** Present if it would fail the audit, but the release that wrote the baseline could not record it. */
+  /** Present if it fails the audit, and the release that wrote the baseline could not record it. */
   readonly newer_than_baseline?: true;
   /** Every cluster with this mistake, `cluster` first. */
   readonly clusters: readonly string[];
@@ -116,16 +112,7 @@ function countFailures({ cluster, kind }: AuditFinding, clusters: readonly Audit
 
 function judgeFinding(
   finding: AuditFinding,
-  {
-    failOn,
-    accepted,
-    baseline,
-    ruleSet = RULE_SET,
-    allRisks,
-    failUndecided,
-    exempt,
-    sourceFiles = new Set(),
-  }: Gate,
+  { failOn, accepted, baseline, ruleSet = RULE_SET, isUpdate = false, exempt, sourceFiles = new Set() }: Gate,
   all: readonly AuditFinding[],
 ): JudgedFinding {
   const usual = { ...finding, clusters: [finding.cluster], accepted_because: null, fails: false };
@@ -136,12 +123,9 @@ function judgeFinding(
   }
   if (baseline !== null && isKnown(finding, baseline, all, sourceFiles)) return { ...usual, state: 'known' };
   const isSevere = failOn !== 'never' && SEVERITY_RANK[finding.severity] <= SEVERITY_RANK[failOn];
-  const isSelected =
-    (allRisks === true || failsByDefault(finding, 'audit')) &&
-    (failUndecided === true || !finding.depends_on?.includes('env_example'));
-  if (!isSelected || !isSevere || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
-  const fails = (finding.since ?? 1) <= ruleSet;
-  return { ...usual, state: 'open', fails, ...(!fails && { newer_than_baseline: true }) };
+  if (!isSevere || isUpdate || exempt?.has(finding.cluster)) return { ...usual, state: 'open' };
+  const isNewer = (finding.since ?? 1) > ruleSet;
+  return { ...usual, state: 'open', fails: true, ...(isNewer && { newer_than_baseline: true }) };
 }
 
 /** Entries that apply to no finding: the risk is gone, or the entry has a typo. */

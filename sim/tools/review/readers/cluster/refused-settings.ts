@@ -41,6 +41,7 @@ export function listRefusedSettings(
         message: `${message}: RabbitMQ will not start ${end}`,
         title: message,
         isForPlugin,
+        preventsBoot: !isForPlugin,
         ...(hint !== undefined && { hint }),
       },
     ];

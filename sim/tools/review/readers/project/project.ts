@@ -32,7 +32,7 @@ export interface UnreadFile {
   /** The command that renders a template; null if there is none. */
   readonly command: string | null;
   readonly isInvalidJson?: true;
-  /** It may not concern RabbitMQ at all, so it alone does not fail `--strict`. */
+  /** It may not concern RabbitMQ at all. */
   readonly isDoubtful?: true;
 }
 

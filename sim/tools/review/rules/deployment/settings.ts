@@ -110,10 +110,12 @@ function toWarningFinding(warning: Warning): Detection {
       'RabbitMQ will not start unless it or a plugin defines this setting.',
       location,
     );
-  if (warning.isOptIn) return reportUnknown('unknown_setting', title, capitalise(hint ?? ''), location);
+  if (warning.isForLaterOperator)
+    return reportUnknown('unknown_setting', title, capitalise(hint ?? ''), location);
   const fix = hint === undefined ? 'Correct this line.' : capitalise(hint) + (hint.endsWith('?') ? '' : '.');
   return createProblem({
     kind: 'lint',
+    ...(warning.preventsBoot === true && { severity: 'critical', hazard: 'U-HAZ-19' }),
     title,
     message: `${capitalise(message)}.`,
     location,

@@ -17,3 +17,11 @@ export async function listMistakes(files: Files): Promise<readonly string[]> {
     )
     .toSorted();
 }
+
+/** An audit without runs is incomplete and never passes, so this asks only whether a finding fails it. */
+export async function hasFailingFinding(
+  sources: string,
+  request: Partial<AuditRequest> = {},
+): Promise<boolean> {
+  return (await auditStatically(sources, request)).findings.some(({ fails }) => fails);
+}

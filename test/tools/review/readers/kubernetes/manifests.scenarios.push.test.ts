@@ -288,13 +288,13 @@ test('check takes no values of an own chart for those of Bitnami, and asks for t
   expect(code).toBe(2);
   expect(err).toMatch(/own\.yaml:2:1: these values do not belong to a known Helm chart[\s\S]*helm template/);
   const mirrored = own.replace('repository: rabbitmq', 'registry: infra.example, repository: rabbitmq');
-  expect((await perform(['check', fileWith('mirrored.yaml', mirrored)])).code).toBe(0);
+  expect((await perform(['check', fileWith('mirrored.yaml', mirrored)])).code).toBe(1);
 });
 
 test('check points to misspelt values, which the chart ignores', async () => {
   const values =
     'replicaCount: 3\npodManagmentPolicy: Parallel\nclustering: { forceboot: true }\nextraSecrets: {}\n';
-  const { code, err } = await perform(['check', '--strict', fileWith('values.yaml', values)]);
+  const { code, err } = await perform(['check', fileWith('values.yaml', values)]);
   expect([code, err.match(/values\.yaml:\d+:\d+/g)]).toEqual([1, ['values.yaml:2:1', 'values.yaml:3:15']]);
   expect(err).toContain('did you mean "podManagementPolicy"?');
 });

@@ -261,8 +261,8 @@ test('no secret reaches the project or the output of `check`', async () => {
   });
   const { clusters, unread } = readProject([root]);
   const printed = await perform(['check', root]);
-  const json = await perform(['check', root, '--json', '--strict']);
-  expect([printed.code, json.code, unread.length]).toEqual([0, 1, 1]);
+  const json = await perform(['check', root, '--json']);
+  expect([printed.code, json.code, unread.length]).toEqual([1, 1, 1]);
   expect(printed.out).toContain('Queue "q" is not durable');
   expect(JSON.stringify([clusters, unread, printed, json])).not.toContain(secret);
 });

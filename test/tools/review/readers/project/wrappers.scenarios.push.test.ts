@@ -365,7 +365,7 @@ test('a fix names every option that overrides one of its values', async () => {
 test.each([
   ['a known number of replicas', 1, true],
   ['a computed one', '{{ n }}', false],
-])('check --strict judges a manifest in a play with %s', async (_, replicas, passes) => {
+])('check judges a manifest in a play with %s', async (_, replicas, passes) => {
   const files = MANIFESTS['a map in a play']!(operated({ replicas, image: 'rabbitmq:4.3' }));
   expect((await check({ files: [repository(files)] })).passed).toBe(passes);
 });

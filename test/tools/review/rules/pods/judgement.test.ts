@@ -133,8 +133,7 @@ test('check prints the line of the cause, what happens, and the remedy', async (
   const margin = ' '.repeat(`${file}:3`.length);
   expect([code, out]).toEqual([
     0,
-    `${file}:3  If all pods are deleted, the cluster never restarts: pod 0 waits for peers that are not created until it is ready.\n` +
+    `${file}:3  critical: If all pods are deleted, the cluster never restarts: pod 0 waits for peers that are not created until it is ready.\n` +
       `${margin}  → podManagementPolicy: Parallel\n`,
   ]);
-  expect((await perform(['check', '--strict', file])).code).toBe(1);
 });

@@ -71,10 +71,11 @@ export async function runAuditCommand(given: ParsedArguments, context: CommandCo
     );
     if (patchFile !== null) savePatch(patchFile, patch, data.cut_short, terminal);
     if (data.clusters.length === 0) return ExitCode.wrongUse;
-    if (baselineFile === null) return data.passed ? ExitCode.held : ExitCode.failed;
-    save(baselineFile, baseline);
-    terminal.err(`The baseline was written to ${toPrintable(baselineFile.path)}\n`);
-    return ExitCode.held;
+    if (baselineFile !== null) {
+      save(baselineFile, baseline);
+      terminal.err(`The baseline was written to ${toPrintable(baselineFile.path)}\n`);
+    }
+    return data.passed ? ExitCode.held : ExitCode.failed;
   });
 }
 
@@ -91,9 +92,7 @@ function readRequest({ operands, options }: ParsedArguments, terminal: Terminal)
     environment: terminal.environment,
     budget: readBudget(options),
     failOn: (readTextOption(options, 'fail-on') as Threshold | null) ?? undefined,
-    strict: options.strict === true,
-    failUndecided: options['fail-undecided'] === true,
-    allRisks: options['all-risks'] === true,
+    update: options.update === true,
     render: options.render === true,
     production: readListOption(options, 'production'),
     accept: readTextOption(options, 'accept') ?? undefined,

@@ -122,7 +122,7 @@ export function listUnknownClusterFields(spec: Part): readonly Warning[] {
         ...value.place,
         message: `a RabbitmqCluster has no field "${path}.${key}", so what it sets never applies`,
         ...(right && { hint: `did you mean "${right}"?` }),
-        isOptIn: true,
+        isForLaterOperator: true,
       };
     },
   );
