@@ -38,7 +38,7 @@ export function experimentSubjects(): readonly string[] {
 export function exercisedBy(subject: string): string {
   const isScenario = subject.startsWith(`${scenarioFolder}/`);
   const scenarios = isScenario ? loadFile(subject) : [readExperiment(subject).scenario!];
-  const asked = isScenario ? Math.max(seedsOfScenario, scenarios[0]!.seeds) : seedsOfExperiment;
+  const asked = isScenario ? Math.max(seedsOfScenario, scenarios[0]!.seeds ?? 1) : seedsOfExperiment;
   const count = oneSeed.has(subject) ? 1 : asked;
   return asWords(Array.from({ length: count }, (_, nth) => exercisedInSeed(scenarios, isScenario, nth)));
 }

@@ -49,7 +49,10 @@ export function testHazard(file: BundledFile): void {
 /** The failed expectations, one line each, with the seed. */
 function listFailures(file: BundledFile, scenario: Scenario): readonly string[] {
   const cell = Object.entries(scenario.matrix).map(([path, value]) => `${path}=${JSON.stringify(value)} `);
-  const seeds = Array.from({ length: Math.max(SEEDS_MIN, scenario.seeds) }, (_, nth) => scenario.seed + nth);
+  const seeds = Array.from(
+    { length: Math.max(SEEDS_MIN, scenario.seeds ?? 1) },
+    (_, nth) => scenario.seed + nth,
+  );
   const runs = seeds.map((seed) => file.run(scenario, seed));
   const lines = runs.flatMap(({ result }) =>
     result.failures.map(

@@ -50,7 +50,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
   });
 
   test.each([
-    ['test', '--set', 'expect={ outage: 0, lost: 0, dropped: 0 }'],
+    ['test', '--seeds', '1', '--set', 'expect={ outage: 0, lost: 0, dropped: 0 }'],
     ['run', '--seeds', '2'],
   ])('`%s %s` names every service that was hit', async (command, ...options) => {
     const { out } = await perform([command, file, ...options, '--no-remedies']);

@@ -140,7 +140,7 @@ test.each(OTHER_KEYS)('%s passes and fails', async (_, setup, expectation) => {
       side,
     );
     const [scenario] = loadText('example.yaml', text);
-    statuses.push((await verify(scenario!, { seeds: scenario!.seeds, fix: false })).status);
+    statuses.push((await verify(scenario!, { seeds: scenario!.seeds ?? 1, fix: false })).status);
   }
   expect(statuses).toEqual(['passed', 'failed']);
 });

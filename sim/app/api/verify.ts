@@ -36,7 +36,7 @@ import type { JsonResult } from '../../core/analysis/result/json-result.ts';
 import { writeResult } from '../../core/document/json/write-result.ts';
 
 export interface VerifyOptions extends SetOptions {
-  /** The number of seeds of each configuration. By default the scenario's `seeds`, but at least 5. */
+  /** The number of seeds of each configuration. By default the scenario's `seeds`, or else 5 if it has a fault. */
   readonly seeds?: number;
   /** The first seed; by default the scenario's own. */
   readonly seed?: number;

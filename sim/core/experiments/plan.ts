@@ -5,6 +5,7 @@ import { toPrintable } from '../output/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
 import type { ScenarioRun } from './engine-types.ts';
+import { listFaults } from './fault-lengths.ts';
 
 /** Set of runs: one scenario (a cell of a matrix is one) with its seeds. Expectations on a set refer to these seeds. */
 export interface PlannedSet {
@@ -12,6 +13,8 @@ export interface PlannedSet {
   readonly scenario: Scenario;
   readonly firstSeed: number;
   readonly seeds: number;
+  /** `seeds` without those that a check adds for a fault. Each cell of `survives` has this many. */
+  readonly baseSeeds?: number;
   /** For a cell of `survives`: gives a new run the verdict that it has in the grid. */
   readonly rejudge?: (run: ScenarioRun) => ScenarioRun;
 }
@@ -24,6 +27,9 @@ interface SeedsWanted {
   readonly seedsLeast?: number;
 }
 
+/** One seed is one timing of a fault, which proves little. */
+const SEEDS_WITH_FAULT = 5;
+
 export function planRuns(
   files: readonly LoadedFile[],
   { seed, seeds, seedsLeast = 1 }: SeedsWanted,
@@ -35,9 +41,18 @@ export function planRuns(
           file: loaded.file,
           scenario,
           firstSeed: seed ?? scenario.seed,
-          seeds: seeds ?? Math.max(seedsLeast, seed === null ? scenario.seeds : 1),
+          seeds: seeds ?? Math.max(seedsLeast, seed === null ? (scenario.seeds ?? 1) : 1),
         })),
   );
+}
+
+/** The runs of `test`, `verify` and the matchers.  Grids and varied faults have many runs, so they keep `baseSeeds`. */
+export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): readonly PlannedSet[] {
+  return planRuns(files, wanted).map((plan) => {
+    const { scenario } = plan;
+    const usual = listFaults(scenario).length > 0 ? SEEDS_WITH_FAULT : 1;
+    return { ...plan, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
+  });
 }
 
 /** Returns the values of a matrix cell as in results. Lists and maps become JSON. */

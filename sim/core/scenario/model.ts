@@ -70,8 +70,8 @@ export interface Scenario {
   /** Feature flags that are enabled at first. If absent, all flags of a new cluster are enabled. */
   readonly featureFlags?: readonly string[];
   readonly seed: number;
-  /** Number of seeds to run, counted up from `seed`. */
-  readonly seeds: number;
+  /** The number of runs, with consecutive seeds; null if the file does not say. */
+  readonly seeds: number | null;
   /** Values of the scenario's matrix cell by path, as written in the file; `{}` without a matrix. */
   readonly matrix: { readonly [path: string]: FieldValue };
   readonly nodes: readonly NodeSpec[];

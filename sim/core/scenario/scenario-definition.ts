@@ -2184,7 +2184,7 @@ export interface ScenarioDefinition {
   readonly rabbitmq?: string | number;
   /** the seed of the first run; the same file and seed always produce the same run (default: 1) */
   readonly seed?: number;
-  /** the number of runs, with consecutive seeds (default: 1) */
+  /** the number of runs, with consecutive seeds. By default 1, and 5 in a test of a scenario with a fault */
   readonly seeds?: number | string;
   /** the nodes, as a list of names, a map of names to settings, or a StatefulSet */
   readonly nodes: ReadonlyArray<string> | ReadonlyArray<string | DefinedNodes> | { readonly [key: string]: DefinedNodes2 | null } | DefinedNodes3;

@@ -90,8 +90,8 @@ describe('a failure', () => {
   });
 });
 
-test('a check runs five seeds by default, and `.not` inverts it', async () => {
-  expect(await verify(file, sound)).toMatchObject({ passed: true, runs: 5, failures: [], warnings: [] });
+test('`.not` inverts a check', async () => {
+  expect(await verify(file, sound)).toMatchObject({ passed: true, runs: 1, failures: [], warnings: [] });
   await expect(file).not.toHold(once);
   await expect(expect(file).not.toHold({ ...sound, ...once })).rejects.toThrow('expected a failure');
 });

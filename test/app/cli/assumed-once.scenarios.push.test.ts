@@ -6,6 +6,7 @@ const writeScenario = (expected: string, more = ''): string =>
   fileWith(
     'mill.yaml',
     `name: mill
+seeds: 1
 rabbitmq: "4.2"
 nodes: [mq]
 assumed: [spindles]

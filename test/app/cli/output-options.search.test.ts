@@ -10,6 +10,7 @@ import { exportFormats } from '../../../sim/tools/conform/export/export-run.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 const MINE = `name: shop
+seeds: 1
 rabbitmq: "4.1"
 nodes: [mq1]
 queues: [{ name: orders, durable: false }]

@@ -106,7 +106,7 @@ describe('when remedies are tried', () => {
     ['run', file, '--set', 'matrix.net_ticktime=[8s, 9s]'],
     ['run', file, '--set', 'cluster_partition_handling=pause_minority'],
     ['matrix', file, '--set', 'matrix.net_ticktime=[8s, 9s]', '--seeds', '1', '--report', 'none'],
-    ['test', file],
+    ['test', file, '--seeds', '1'],
   ])('no remedy is tried by %s %s %s %s', async (...args) => {
     const { runner, runs } = losing();
     const { out } = await perform(args, { runner });

@@ -108,7 +108,7 @@ const test: Command = {
     grep: texts(
       'Run only scenarios whose file, name or matrix cell contains this text (* and ? are wildcards); repeatable',
     ),
-    seeds: text('Run this many seeds of each scenario (default: the number in its file)'),
+    seeds: text('Run this many seeds of each scenario (default: its "seeds", or 5 if it has a fault)'),
     strict: flag('Check every scenario as if it expected "strict: true"'),
     survives: text('Check every scenario as if it expected "survives": --survives any_node,any_zone'),
     'all-risks': flag('Like --survives any_node, and also fail on the risks that it only reports'),

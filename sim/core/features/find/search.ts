@@ -246,6 +246,7 @@ export function draftUnminimisedFiles(
       {
         name,
         seed: scenario.seed,
+        seeds: 1,
         ...draft,
         ...(impact.kind !== 'expectation' && { expect: impact.expect }),
       },

@@ -16,8 +16,8 @@ const FAILURES_KEPT = 3;
 
 /** Number of seeds for a cell. An intermittent hazard gets at least as many as its file asks for. */
 export function countSeeds({ seeds, expect }: HazardScenario, asked: number | null): number {
-  if (asked === null) return Math.max(SEEDS_USUAL, seeds);
-  return expect.hazard.sometimes ? Math.max(asked, seeds) : asked;
+  if (asked === null) return Math.max(SEEDS_USUAL, seeds ?? 1);
+  return expect.hazard.sometimes ? Math.max(asked, seeds ?? 1) : asked;
 }
 
 /** Calls `runOne` for every run of the demo, in order, and puts the results together. */

@@ -29,18 +29,17 @@ export function planAddedFault(
   return { files, plans: planRuns(files, seeds).map((plan) => ({ ...plan, ...cells.get(plan.scenario) })) };
 }
 
-/** Gives each set that expects `survives` its check. `seeds` replaces the number of seeds of the sets. */
+/** Gives each set that expects `survives` its check.  */
 export async function* checkSurvival(
   sets: readonly SeedSet[],
   session: Session,
   rerun: (set: SeedSet, seed: number, file?: string, fault?: string) => string,
-  seeds: (set: SeedSet) => number = ({ plan }) => plan.seeds,
 ): AsyncFeature<void> {
   const findRisks = await session.loadRules?.();
   const owners = new Map<SurvivalCheck, SeedSet>();
   for (const set of sets) {
     if (set.setup === null || set.plan.scenario.expect?.survival === undefined) continue;
-    set.survival = new SurvivalCheck({ ...set.plan, seeds: seeds(set) });
+    set.survival = new SurvivalCheck(set.plan);
     set.survival.coverage = assessCoverage(set.plan.scenario, set.setup, findRisks);
     owners.set(set.survival, set);
   }

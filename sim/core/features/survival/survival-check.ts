@@ -44,6 +44,7 @@ interface FailedCellRun {
 }
 
 export class SurvivalCheck {
+  readonly plan: PlannedSet;
   readonly cells: readonly GridCell[] = [];
   /** The owner sets it after the first run of the scenario as it is written. */
   coverage: CheckCoverage | null = null;
@@ -53,7 +54,8 @@ export class SurvivalCheck {
   private readonly obstacle: string | null = null;
 
   /** The scenario must expect `survives`. */
-  constructor(readonly plan: PlannedSet) {
+  constructor(plan: PlannedSet) {
+    this.plan = { ...plan, seeds: plan.baseSeeds ?? plan.seeds };
     try {
       const grid = new SurvivalGrid(plan.scenario);
       this.cells = grid.faults.map((added) => new GridCell(added, grid.stageFault(added)));

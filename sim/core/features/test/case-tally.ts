@@ -46,7 +46,7 @@ import { ProblemCauses } from './problem-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
 import { describeUnguardedLoss } from './unguarded-loss.ts';
-import { describeOneSample, planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
+import { planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
 import { waiveAcceptedHazards } from './varied-expectations.ts';
 import {
   assessCoverage,
@@ -499,9 +499,8 @@ export class CaseTally {
   /** What a pass rests on, where that is less than a reader would assume. */
   private describeBasis(): readonly string[] {
     const { varied } = this;
+    if (varied === undefined) return [];
     const { plan } = this.planned;
-    if (varied === undefined)
-      return isEmpty(plan.scenario.expect) ? [] : [describeOneSample(plan) ?? []].flat();
     const open = this.variedRuns.filter(({ verdict }) => verdict === 'unknown');
     return [
       ...(varied.obstacle === null ? [] : [`no other fault length was tried: ${varied.obstacle}.`]),

@@ -2,7 +2,7 @@
 import { requireHeap } from '../../engine/heap-check.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { formatCell, formatCellValues, type PlannedSet, planRuns } from '../../experiments/plan.ts';
+import { formatCell, formatCellValues, type PlannedSet, planChecks } from '../../experiments/plan.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import { listAddedFaults } from '../survival/index.ts';
 import type { Shard } from './report.ts';
@@ -29,7 +29,7 @@ export interface PlannedCase {
 }
 
 interface TestSelection {
-  /** Number of seeds of each case; null: the number in its file. */
+  /** Number of seeds of each case; null: the number in its file, or the default. */
   readonly seeds: number | null;
   readonly patterns: readonly string[];
   readonly shard: Shard | null;
@@ -44,7 +44,7 @@ export function planTests(
   { seeds, patterns, shard, isPart, varyFaults = false }: TestSelection,
 ): readonly PlannedFile[] {
   const all = loaded.map((each, nth): PlannedFile => {
-    const cases = numberCases(planRuns([each], { seed: null, seeds }));
+    const cases = numberCases(planChecks([each], { seed: null, seeds }));
     return { file: each.file, nth, error: 'error' in each ? each.error : null, cases };
   });
   const selected = all.map((file) => ({
@@ -73,7 +73,7 @@ export function planSuiteScope(
   if (patterns.length > 0 || (shard?.index ?? 1) > 1) return null;
   const files = loaded.map((each) => ({
     file: each.file,
-    cases: numberCases(planRuns([each], { seed: null, seeds: null })).map(({ plan, variant }) => ({
+    cases: numberCases(planChecks([each], { seed: null, seeds: null })).map(({ plan, variant }) => ({
       matrix: formatCellValues(plan.scenario.matrix),
       variant,
     })),
@@ -106,8 +106,8 @@ function isSelected({ plan }: PlannedCase, patterns: readonly string[]): boolean
   return patterns.length === 0 || patterns.some((pattern) => matchesName(pattern, name));
 }
 
-function countRuns({ scenario, seeds }: PlannedSet): number {
-  return seeds * (1 + (scenario.expect?.survival === undefined ? 0 : listAddedFaults(scenario).length));
+function countRuns({ scenario, seeds, baseSeeds = seeds }: PlannedSet): number {
+  return seeds + (scenario.expect?.survival === undefined ? 0 : baseSeeds * listAddedFaults(scenario).length);
 }
 
 /** Selects the part of a shard. Cells with most runs are dealt out first, so every shard finds the same split. */

@@ -12,7 +12,6 @@ import type { VariationBudget } from '../../experiments/aim-variations.ts';
 import { toRereadOptions } from '../../fixes/edits/change.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { applyVariation, planVariations } from '../../fixes/trials/try-variations.ts';
-import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { keepUpperLimits } from './varied-expectations.ts';
 import { describeFaultLengths } from '../../output/index.ts';
@@ -35,13 +34,14 @@ const BUDGET: VariationBudget = { aimed: 55, endsPerSeed: 2, asWritten: 4, messa
 /** Further seeds add no budget, because all variations of a suite are in memory at once. */
 const BUDGETED_SEEDS_MAX = 20;
 
-export function* planVariedRuns({ file, scenario, firstSeed, seeds }: PlannedSet): Rounds<VariedPlan> {
+export function* planVariedRuns(plan: PlannedSet): Rounds<VariedPlan> {
+  const { file, scenario, firstSeed, seeds, baseSeeds = seeds } = plan;
   if (scenario.expect === null || listFaults(scenario).length === 0) return { runs: [], obstacle: null };
   const expect = keepUpperLimits(scenario.expect);
   if (expect === null)
     return { runs: [], obstacle: 'it expects no upper limit for the whole run, such as "lost: 0"' };
   const { allowUnmodelled = false } = scenario.source;
-  const shares = Math.min(seeds, BUDGETED_SEEDS_MAX);
+  const shares = Math.min(baseSeeds, BUDGETED_SEEDS_MAX);
   const budget = { ...BUDGET, aimed: BUDGET.aimed * shares, messages: BUDGET.messages * shares };
   const variations = yield* planVariations(scenario, firstSeed, budget);
   // The case itself runs the written fault with its own seeds.
@@ -77,13 +77,4 @@ export function rebuildVariation(scenario: Scenario, seconds: number | undefined
 export function describeVariation({ seed, fault, faultSeconds, changes }: FaultVariation): string {
   if (changes.length === 0) return `with seed ${seed}`;
   return `with seed ${seed} and ${describeFaultLengths(fault, [faultSeconds!])}`;
-}
-
-/** The note on a pass that rests on one run of a fault whose outcome is a race; null if there is no such fault. */
-export function describeOneSample({ scenario, seeds }: PlannedSet): string | null {
-  const race = listFaults(scenario).find(({ action }) => getVerb(action).silencesNodes);
-  if (race === undefined || seeds > 1) return null;
-  const { verb } = race.action;
-  const fault = verb === 'freeze' || verb === 'nemesis' ? verb : 'partition';
-  return `The ${fault} ran with one seed; --vary-faults tries more.`;
 }

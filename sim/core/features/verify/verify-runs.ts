@@ -5,7 +5,7 @@ import { judgeSeeds, Overlooked, StepRemarks } from '../../analysis/verdict/inde
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
-import { planRuns } from '../../experiments/plan.ts';
+import { planChecks } from '../../experiments/plan.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { Session } from '../../experiments/runner.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
@@ -14,9 +14,6 @@ import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import { describeUnguardedLoss } from '../test/index.ts';
 import type { VerifiedScenario } from './subject.ts';
-
-/** Unless the scenario or the caller asks for another number. One seed is one timing, which proves little. */
-const SEEDS_LEAST = 5;
 
 export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 
@@ -29,8 +26,7 @@ export class VerifiedSet {
   unguardedLoss: string | null = null;
   readonly overlooked: Overlooked;
   readonly stepRemarks = new StepRemarks();
-  /** A grid has many runs already, so it takes as many seeds as `watership test` would. */
-  readonly gridSeeds: number;
+
   private idleRuns = 0;
   private refutedRuns = 0;
 
@@ -39,9 +35,9 @@ export class VerifiedSet {
     wanted: { readonly seed: number | null; readonly seeds: number | null },
   ) {
     const { scenario, file } = subject;
-    const [plan] = planRuns([{ file, scenarios: [scenario] }], { ...wanted, seedsLeast: SEEDS_LEAST });
+    const [plan] = planChecks([{ file, scenarios: [scenario] }], wanted);
     this.seeds = new SeedSet(plan!);
-    this.gridSeeds = planRuns([{ file, scenarios: [scenario] }], wanted)[0]!.seeds;
+
     this.overlooked = new Overlooked(scenario.expect);
     if (scenario.expect === null) this.refuseEmpty();
   }
@@ -120,11 +116,8 @@ export async function* runSets(sets: readonly VerifiedSet[], session: Session): 
     sets.filter((set) => set.subject.scenario.expect?.survival).map((set) => [set.seeds, set]),
   );
   if (owners.size === 0) return;
-  yield* checkSurvival(
-    [...owners.keys()],
-    session,
-    (own, seed, _, fault) => owners.get(own)!.rerun(seed, fault),
-    (own) => owners.get(own)!.gridSeeds,
+  yield* checkSurvival([...owners.keys()], session, (own, seed, _, fault) =>
+    owners.get(own)!.rerun(seed, fault),
   );
   if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
 }

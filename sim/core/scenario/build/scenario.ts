@@ -97,7 +97,7 @@ export function buildScenario(
     ...(metadataStore !== undefined && { metadataStore }),
     ...(featureFlags !== undefined && { featureFlags }),
     seed: written.seed,
-    seeds: written.seeds,
+    seeds: written.seeds ?? null,
     matrix,
     nodes,
     ...(statefulSet !== undefined && { statefulSet }),

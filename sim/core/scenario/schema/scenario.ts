@@ -41,7 +41,13 @@ export const scenario = z.strictObject({
       .default(1)
       .describe('the seed of the first run; the same file and seed always produce the same run'),
   ),
-  seeds: fact(count(1, 1_000_000).default(1).describe('the number of runs, with consecutive seeds')),
+  seeds: fact(
+    count(1, 1_000_000)
+      .optional()
+      .describe(
+        'the number of runs, with consecutive seeds. By default 1, and 5 in a test of a scenario with a fault',
+      ),
+  ),
   ...clusterKeys,
   ...topologyKeys,
   ...proxyKeys,

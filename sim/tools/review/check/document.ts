@@ -103,7 +103,7 @@ export function describeFile(
   checked: Exclude<CheckedFile, { readonly error: unknown }>,
   view: CheckView,
 ): Blocks {
-  const runs = checked.scenarios.reduce((sum, { seeds }) => sum + seeds, 0);
+  const runs = checked.scenarios.reduce((sum, { seeds }) => sum + (seeds ?? 1), 0);
   return [
     describeSuspicions(checked),
     describeRisks(checked.risks, view.listsOk),

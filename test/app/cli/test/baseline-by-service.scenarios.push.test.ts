@@ -15,6 +15,7 @@ function writePair(queue: string, via: string): string {
 }
 
 const write = (...pairs: string[]): string => `name: pairs
+seeds: 1
 rabbitmq: "4.2"
 nodes: [mq1, mq2, mq3]
 queues: [{ name: a, type: quorum, declare_on: mq2 }, { name: b, type: quorum, declare_on: mq2 }]

@@ -7,6 +7,7 @@ import { parse } from '../../../../sim/core/inputs/load.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const sound = `name: depot
+seeds: 1
 rabbitmq: "3.13"
 nodes: [mq1, mq2, mq3]
 exchanges: [{ name: events, type: topic }]

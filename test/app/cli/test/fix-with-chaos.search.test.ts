@@ -6,6 +6,7 @@ test('the fix of the run as written is extended to a crash of consumers', async 
   const file = fileWith(
     'tickets.yaml',
     `name: tickets
+seeds: 1
 rabbitmq: "3.13"
 nodes: [n1]
 net_ticktime: 4s

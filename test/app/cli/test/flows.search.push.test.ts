@@ -156,7 +156,7 @@ describe('coverage of a check without survives', () => {
         'spared.yaml',
         '{ strict: true, outage: any, refused: any, duplicates: any }',
         ['audit, type: quorum', 'audit, type: classic'],
-        ['workloads:', 'chaos: [{ at: 3s, kill: mq1, for: 3s }]\nworkloads:'],
+        ['workloads:', 'seeds: 1\nchaos: [{ at: 3s, kill: mq1, for: 3s }]\nworkloads:'],
       ),
     );
     expect(coverage!.spared_nodes).toEqual(['mq2', 'mq3']);

@@ -12,6 +12,7 @@ import { byName, isTrial, scenario } from './setting.ts';
 const LOSES_MESSAGES = `queues: [{ name: jobs, durable: false }]
 workloads: [{ name: api, publish: { routing_key: jobs, via: rabbit2, messages: 3, confirms: true } }]
 chaos: [{ at: 2s, kill: rabbit1, for: 2s }]
+seeds: 1
 `;
 const runByName: Simulate = (given, options) => (given.name === 'fails' ? simulate : byName)(given, options);
 

@@ -11,6 +11,7 @@ policies: [{ name: ha, pattern: orders, definition: { ha-mode: all } }]
 workloads:
   - { name: shop, publish: { routing_key: orders, via: a, rate: 2/s, stop: 8s, confirms: true } }
 chaos: [{ at: 1s, partition: [[a], [b]], for: 5s }]
+seeds: 1
 settle: 2s
 `;
 
@@ -59,7 +60,7 @@ test('a passing confirmed_lost: 0 gets a note under a lasting split-brain', asyn
   const file = fileWith('split.yaml', `${SPLIT_BRAIN}expect: { messages: { confirmed_lost: 0 } }\n`);
   const { code, out } = await perform(['test', file]);
   expect(code).toBe(0);
-  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/line 10: confirmed_lost is 0, but .*split-brain/);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/line 11: confirmed_lost is 0, but .*split-brain/);
 });
 
 test('a scenario that passes gets a note on its blind spot', async () => {

@@ -18,15 +18,9 @@ async function readCase(file: string, options: readonly string[], runner = engin
 }
 
 test.each([
-  {
-    fault: 'partition: [a], for: 10s',
-    options: [],
-    notes: [expect.stringMatching(/partition.*one seed.*--vary-faults/)],
-  },
-  { fault: 'freeze: a, for: 10s', options: [], notes: [expect.stringMatching(/freeze.*one seed/)] },
-  { fault: 'partition: [a], for: 10s', options: ['--seeds', '2'], notes: [] },
+  { fault: 'partition: [a], for: 10s', options: [], notes: [] },
   { fault: 'partition: [a], for: 10s', options: ['--vary-faults'], notes: [] },
-  { fault: 'kill: a, for: 10s', options: [], notes: [] },
+
   { fault: 'kill: a', options: ['--vary-faults'], notes: [expect.stringContaining('no other fault length')] },
 ])('a pass of $fault with $options says what it rests on', async ({ fault, options, notes }) => {
   expect(await readCase(writeScenario(fault), options)).toMatchObject({ code: 0, notes });
@@ -43,7 +37,7 @@ test('a variation that breaks an expectation fails the test, with the command th
   );
   expect((await readCase(file, [], runner)).code).toBe(0);
   const { code, runs, varied_runs: varied, findings } = await readCase(file, ['--vary-faults'], runner);
-  expect([code, runs.length]).toEqual([1, 1]);
+  expect([code, runs.length]).toEqual([1, 5]);
   expect(varied!.filter(({ verdict }) => verdict === 'failed')).toMatchObject([{ fault: { seconds: 120 } }]);
   const { seed } = varied!.find(({ verdict }) => verdict === 'failed')!;
   expect(findings).toMatchObject([

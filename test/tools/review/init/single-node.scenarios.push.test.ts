@@ -12,7 +12,7 @@ async function writeScenario(nodes = 'a'): Promise<string> {
 }
 
 const runTest = (text: string) =>
-  perform(['test', fileWith('mill.yaml', text), '--jobs', '1', '--no-remedies']);
+  perform(['test', fileWith('mill.yaml', text), '--seeds', '1', '--jobs', '1', '--no-remedies']);
 
 test('a sound single node passes, and the verdict names the missing failover', async () => {
   const { code, out } = await runTest(await writeScenario());
