@@ -35,3 +35,8 @@ export function toDisplayName(resource: string): string {
 export function formatDisplayName(vhost: string, name: string): string {
   return toDisplayName(toResourceName(vhost, name));
 }
+
+/** The queue in which an upstream keeps the messages of a federated exchange for its downstream. */
+export function formatUpstreamQueue(exchange: string, downstream: string): string {
+  return `federation: ${exchange} -> ${downstream}`;
+}

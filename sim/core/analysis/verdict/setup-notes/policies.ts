@@ -2,8 +2,10 @@
  * Notes on policies that are not in force although the scenario seems to want them, and on operator policies that set
  * other values than the policies of users.
  */
+import { matches } from '../../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { decidesPolicyKey } from '../../../scenario/checks/arguments.ts';
-import { toPlainName } from '../../../../model/world/records/resource-name.ts';
+import { toPlainName, formatUpstreamQueue } from '../../../../model/world/records/resource-name.ts';
+import { predeclaredExchanges } from '../../../scenario/checks/names.ts';
 import { type Declarations, collectDeclarations, type DeclaredQueue } from '../../../scenario/declared.ts';
 import type { FieldTable, FieldValue, Policy, Scenario } from '../../../scenario/model.ts';
 import {
@@ -25,6 +27,12 @@ export function listPolicyNotes(
   const { policies } = topology;
   const matchesOf = createPolicyMatcher(policies, declared.queues, rabbitmq);
   const varied = Object.keys(matrix);
+  // The link of a federated exchange declares its upstream queue when it starts.
+  const upstreamQueues = topology.parameters.some(({ component }) => component === 'federation-upstream')
+    ? [...predeclaredExchanges, ...declared.exchanges.map(({ name }) => toPlainName(name))].map((name) =>
+        formatUpstreamQueue(name, ''),
+      )
+    : [];
   const hasBothTypes = varied.some((path) => /^queues\..*\.(x-queue-)?type$/.test(path));
   return policies.flatMap((policy, index) => {
     // A matrix that varies a policy, or the type of queues, compares the cluster with and without the policy. Such a
@@ -36,6 +44,7 @@ export function listPolicyNotes(
     )
       return [];
     const met = matchesOf(policy);
+    if (met.length === 0 && upstreamQueues.some((name) => matches(policy.pattern, name))) return [];
     if (met.length > 0)
       return [...(hasBothTypes ? [] : noteRefused(policy, met)), ...noteOverridden(policy, met)];
     return policy.applyTo === 'exchanges' || matchesExchange(policy, declared.exchanges)

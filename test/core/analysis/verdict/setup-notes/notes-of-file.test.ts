@@ -3,7 +3,10 @@
  * intended settings.
  */
 import { describe, expect, test } from 'vitest';
-import { collectWarnings } from '../../../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
+import {
+  collectWarnings,
+  listFileNotes,
+} from '../../../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 
 const head = 'name: x\nnodes: [rabbit1, rabbit2]\n';
@@ -131,4 +134,20 @@ chaos: [{ at: ${at}, kill: rabbit1 }]\n`;
     expect(warnings(load('processing_time: 60s', '10m'))).toEqual([]);
     expect(warnings(load('ack: never', '10m'))).toEqual([]);
   });
+});
+
+test.each([
+  ['[{ component: federation-upstream, name: edge, value: { uri: "amqp://edge" } }]', 0],
+  ['[]', 1],
+])('a policy for upstream queues with the parameters %s gets %i warnings', (parameters, count) => {
+  const [scenario] = loadText(
+    'upstream.yaml',
+    `name: upstream
+nodes: { core: { cluster: core }, edge: { cluster: edge } }
+parameters: ${parameters}
+policies: [{ name: bounded, pattern: "^federation:", apply-to: queues, cluster: edge, definition: { max-length: 9 } }]`,
+  );
+  expect(listFileNotes(scenario!).filter(({ kind }) => kind === 'policy_matches_nothing')).toHaveLength(
+    count,
+  );
 });

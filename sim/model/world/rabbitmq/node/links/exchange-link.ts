@@ -6,6 +6,7 @@
  *
  * Left out: the check of the internal exchange every 90 seconds, and the second check of the hops (BRK-97).
  */
+import { formatUpstreamQueue } from '../../../records/resource-name.ts';
 import type { FieldTable } from '../../broker/amqp/basic-message.ts';
 import type { BasicDeliver } from '../../broker/amqp/message-methods.ts';
 import { toBindingKey, rabbitRoute, type BindingRecord } from '../../broker/routing/binding.ts';
@@ -58,7 +59,7 @@ export class ExchangeLink extends FederationLink {
     private readonly exchange: string,
   ) {
     super(home, recordName, upstream, 'exchange', exchange, BRK_54);
-    this.queue = `federation: ${this.upstreamName} -> ${home.clusterName}${this.ownPart()}`;
+    this.queue = formatUpstreamQueue(this.upstreamName, `${home.clusterName}${this.ownPart()}`);
     this.hearNoMore = home.context.database.subscribe(rabbitRoute, () => this.deliver(BINDINGS_CHANGED));
   }
 
