@@ -45,6 +45,21 @@ function listAcceptedLosses({ federation, queue }: Features): readonly string[] 
   return ['duplicate_federation_link', ...(queue === 'mirrored' ? ['mirror_confirms_before_pause'] : [])];
 }
 
+/** None of them loses a message under the faults of `survives`. */
+function listAcceptedRisks({ federation }: Features): readonly SetupKeys[] {
+  const risk = [
+    'budget',
+    'stream_without_retention:work',
+    'unlimited_prefetch:archive',
+    'unconfirmed_copies:worker',
+  ];
+  // The policy of a federated queue also applies upstream, where there is no dead-letter queue.
+  return [
+    { risk },
+    ...(federation === 'queue' ? [{ ineffective_setting: 'dead_letters_lead_nowhere:work' }] : []),
+  ];
+}
+
 class SetupBuilder {
   readonly setup: PairSetup;
   /** The publisher has a cluster of its own. */
@@ -96,6 +111,7 @@ class SetupBuilder {
           'stalled_stream_client',
           ...listAcceptedLosses(features),
         ],
+        allow: listAcceptedRisks(features),
         // A handler does nothing else between its attempts, even without a fault.
         ...(features.retry === 'in_process' && { outage: '< 10s' }),
       },

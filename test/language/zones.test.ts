@@ -58,12 +58,8 @@ test.each([
   expect(result.messages.confirmed > 1).toBe(isLeft);
 });
 
-test.each([
-  ['--all-risks', null, true],
-  ['--survives', 'any_node', false],
-  ['--survives with a list', 'any_zone,any_node', false],
-])('%s keeps the zones of a check', (_, scopes, allRisks) => {
-  const options = applySurvives({ overrides: [] }, scopes, allRisks);
+test.each(['any_node', 'any_zone,any_node'])('--survives %s keeps the zones of a check', (scopes) => {
+  const options = applySurvives({ overrides: [] }, scopes);
   const [scenario] = loadText('zoned.yaml', writeZonedSetup(), options);
   expect(scenario!.expect!.survival!.scopes).toEqual(['any_zone', 'any_node']);
 });

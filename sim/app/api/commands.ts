@@ -62,7 +62,7 @@ const simulatorCommands = {
         'seeds',
         'varyFaults',
         'strict',
-        'allRisks',
+
         'survives',
         'remedies',
         'bail',

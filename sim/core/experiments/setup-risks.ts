@@ -5,7 +5,6 @@ import type { CoverageGap } from '../analysis/result/flows.ts';
 import type { QueueRisk, QueueSurvey } from '../analysis/result/queue-risks.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
-import type { UsualFaultKind } from '../faults/fault.ts';
 
 /** An entry of `latent_risks` in a baseline. */
 export interface StoredRisk {
@@ -26,14 +25,13 @@ export interface SetupRisk extends QueueRisk {
   readonly hazard: string | null;
   /** The columns in which it can show, whatever hazard a run records. */
   readonly damages: readonly ScorecardColumn[];
-  /** The faults under which it can show, even if a run does not. */
-  readonly bearsOn: readonly UsualFaultKind[];
+
   readonly fix: string | null;
   /** It may be in a file that the scenario imports. */
   readonly location: FindingLocation | null;
   /** The risk by each name that `allow` has for it. Never empty. */
   readonly gaps: readonly CoverageGap[];
-  /** Otherwise it is a note. */
+  /** True for a risk above a note, and for a setting without effect. */
   readonly failsSurvives: boolean;
   readonly isAboutPods: boolean;
   /** The rule set that first reported it; absent for the first rule set. */
@@ -50,17 +48,6 @@ export interface SetupRisks {
 }
 
 export type RiskFinder = (scenario: Scenario) => SetupRisks;
-
-/** `--all-risks`: every risk above a note fails `survives`. */
-export function failOnAllRisks(findRisks: RiskFinder): RiskFinder {
-  return (scenario) => {
-    const found = findRisks(scenario);
-    const risks = found.risks.map((risk) =>
-      risk.severity === 'info' ? risk : { ...risk, failsSurvives: true },
-    );
-    return { ...found, risks };
-  };
-}
 
 /** What a fix must not bring: titles by kind. */
 export function selectCritical({ risks }: SetupRisks): ReadonlyMap<string, string> {

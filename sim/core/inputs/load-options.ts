@@ -40,13 +40,12 @@ export function applyStrict<Load extends { readonly overrides: readonly Override
   return isStrict ? { ...load, overrides: [...load.overrides, ['expect.strict', 'true']] } : load;
 }
 
-/** `--survives` adds to what the file expects, and `--all-risks` alone adds `any_node`. Throws UsageError. */
+/** `--survives` adds to what the file expects. Throws UsageError. */
 export function applySurvives<Load extends { readonly overrides: readonly Override[] }>(
   load: Load,
   given: string | readonly string[] | null | undefined,
-  allRisks = false,
 ): Load {
-  if (given === null || given === undefined) return allRisks ? applySurvives(load, 'any_node') : load;
+  if (given === null || given === undefined) return load;
   const scopes = String(given).split(',');
   const unknown = scopes.find((scope) => !survivalScopes.some((each) => each === scope));
   if (unknown !== undefined)

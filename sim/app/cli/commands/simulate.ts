@@ -111,7 +111,6 @@ const test: Command = {
     seeds: text('Run this many seeds of each scenario (default: its "seeds", or 5 if it has a fault)'),
     strict: flag('Check every scenario as if it expected "strict: true"'),
     survives: text('Check every scenario as if it expected "survives": --survives any_node,any_zone'),
-    'all-risks': flag('Like --survives any_node, and also fail on the risks that it only reports'),
     'no-remedies': flag('Skip the search for a fix after a failure'),
     'vary-faults': flag('Also end the fault just as the cluster reacts to it, with many seeds'),
     shard: text('Run one shard of the tests: --shard 1/3'),

@@ -65,11 +65,7 @@ export async function testFiles(
     const { brokenRuns } = await callFeature(
       (run, clear) => {
         progress.onStart(clear);
-        return runTests(
-          planned,
-          { reporters, load, bail, baseline, remedies, allRisks: request.allRisks, onVerdicts },
-          run,
-        );
+        return runTests(planned, { reporters, load, bail, baseline, remedies, onVerdicts }, run);
       },
       { jobs: request.jobs ?? undefined, showsProgress: !request.quiet },
       context,

@@ -40,11 +40,10 @@ export function readTestRequest(given: ParsedArguments, terminal: Terminal) {
     open: options.open === true,
     quiet: options.quiet === true,
     remedies: options['no-remedies'] !== true,
-    allRisks: options['all-risks'] === true,
+
     load: applySurvives(
       applyStrict(readLoadOptions(options), options.strict === true),
       readTextOption(options, 'survives'),
-      options['all-risks'] === true,
     ),
   };
 }

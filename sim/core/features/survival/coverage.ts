@@ -16,7 +16,6 @@ import {
   type StoredRisk,
 } from '../../experiments/setup-risks.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import type { Fault } from '../../faults/fault.ts';
 
 export interface CheckCoverage {
   /** The nodes that no fault hit. */
@@ -86,20 +85,12 @@ function isAllowed({ expect }: Scenario, gap: CoverageGap): boolean {
   );
 }
 
-/**
- * The risks that neither fail the check nor are allowed, the worst first. Of mere notes, only what baselines compare.
- */
+/** The notes that baselines compare, unless they are allowed. */
 export function listNotedRisks(scenario: Scenario, coverage: CheckCoverage | null): readonly SetupRisk[] {
   return (coverage?.setup?.risks ?? [])
-    .filter(({ severity, storedAs }) => severity !== 'info' || storedAs !== undefined)
+    .filter(({ storedAs }) => storedAs !== undefined)
     .filter(({ failsSurvives, gaps }) => !failsSurvives && !gaps.every((gap) => isAllowed(scenario, gap)))
     .toSorted(compareRisks);
-}
-
-/** The rules by which this fault can do damage, however one run ends. */
-export function listKnownRisks(coverage: CheckCoverage | null, fault: Fault): readonly string[] {
-  const known = coverage?.setup?.risks.filter(({ bearsOn }) => bearsOn.includes(fault.kind));
-  return [...new Set(known?.map(({ kind }) => kind))];
 }
 
 export function listForbiddenGaps(coverage: CheckCoverage | null): readonly CoverageGap[] {

@@ -81,16 +81,11 @@ function listLegend(cells: readonly CellOutcome[]): readonly string[] {
     .flatMap(({ acceptedHazards: names }): readonly string[] =>
       names.length > 0 ? names : ['within the limits of "expect"'],
     );
-  const open = [...new Set(cells.flatMap(({ openRisks }) => openRisks))];
+
   return [
-    open.length > 0 && `✓* ${describeOpenRisks(open)}`,
     reasons.length > 0 && `~ accepted: ${[...new Set(reasons)].join(', ')}`,
     cells.some(showsShare) && '(n/m): failed with n of m seeds',
   ].filter((text) => text !== false);
-}
-
-function describeOpenRisks(risks: readonly string[]): string {
-  return `passed, but possibly by luck: ${risks.length === 1 ? 'rule' : 'rules'} ${risks.join(', ')} still ${risks.length === 1 ? 'warns' : 'warn'} of this fault`;
 }
 
 function showsShare({ state, seeds }: CellOutcome): boolean {
@@ -101,13 +96,13 @@ function showsShare({ state, seeds }: CellOutcome): boolean {
 export function formatCellVerdict(cell: CellOutcome): string {
   const { text } = markCell(cell);
   if (cell.state === 'accepted') return `${text} (accepted)`;
-  if (cell.openRisks.length > 0) return `${text} ${describeOpenRisks(cell.openRisks)}`;
+
   return cell.state === 'passed' ? `${text} passed` : text;
 }
 
 function markCell(cell: CellOutcome): TextSpan {
   const { state, seeds, scorecard } = cell;
-  if (state === 'passed') return cell.openRisks.length > 0 ? tint('unsure', '✓*') : tint('good', '✓');
+  if (state === 'passed') return tint('good', '✓');
   if (state === 'not_applied') return tint('unsure', '? not applied');
   if (state === 'accepted') return tint('unsure', appendWorst('~', scorecard, cell.acceptedColumns));
   const share = showsShare(cell) ? ` (${seeds.failed}/${seeds.tried})` : '';

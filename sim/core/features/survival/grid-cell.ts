@@ -30,8 +30,7 @@ export interface CellOutcome extends GridPlace {
   readonly lacksFailover: boolean;
   readonly acceptedColumns: readonly ScorecardColumn[];
   readonly acceptedHazards: readonly UnavoidableHazardName[];
-  /** For a cell that passed: the rules that know a risk for its fault, for which the runs had nothing at stake. */
-  readonly openRisks: readonly string[];
+
   /** With the repeats of a failed cell. */
   readonly seeds: { readonly failed: number; readonly tried: number };
 }
@@ -59,8 +58,7 @@ export class GridCell {
   shownRun: Pick<RunResult, 'seed' | 'trace_hash'> | null = null;
   /** The cause of the longest outage; null if no record shows one. */
   outageCause: string | null = null;
-  /** The rules that know a risk for this fault. */
-  knownRisks: readonly string[] = [];
+
   private scorecard: Scorecard | null = null;
   private readonly acceptedColumns = new Set<ScorecardColumn>();
   private readonly acceptedHazards = new Set<UnavoidableHazardName>();
@@ -85,7 +83,7 @@ export class GridCell {
       lacksFailover: this.failures.some(({ lacksFailover }) => lacksFailover === true),
       acceptedColumns: [...this.acceptedColumns],
       acceptedHazards: [...this.acceptedHazards],
-      openRisks: state === 'passed' ? this.knownRisks : [],
+
       seeds: {
         failed: counts.failed + repeats.filter((each) => each === 'failed').length,
         tried:

@@ -12,7 +12,7 @@ import type { PlannedSet } from '../../experiments/plan.ts';
 import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { cellVerdicts } from './cell-state.ts';
-import { type CheckCoverage, listForbiddenGaps, listKnownRisks, listNotedRisks } from './coverage.ts';
+import { type CheckCoverage, listForbiddenGaps, listNotedRisks } from './coverage.ts';
 import { listCellFailures, listGapFailures, type SurvivalFailure } from './failures.ts';
 import { GridCell } from './grid-cell.ts';
 import { SurvivalGrid } from './grid.ts';
@@ -128,7 +128,7 @@ export class SurvivalCheck {
   add(cell: GridCell, run: ScenarioRun): void {
     const judged = this.judge(cell, run);
     cell.add(run.result, judged);
-    cell.knownRisks = listKnownRisks(this.coverage, cell.added.fault);
+
     const failure = findWorstFailure(cell.failures);
     if (failure === undefined || !judged.failures.includes(failure)) return;
     const result = { ...run.result, answer: focusAnswer(run, cell.added, failure) };

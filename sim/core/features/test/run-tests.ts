@@ -12,7 +12,7 @@ import { type AsyncFeature, type Rounds, runEach } from '../../experiments/round
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../experiments/runner.ts';
 import { formatFaultId } from '../survival/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { failOnAllRisks, type RiskFinder } from '../../experiments/setup-risks.ts';
+import { type RiskFinder } from '../../experiments/setup-risks.ts';
 import type { Change } from '../../fixes/edits/change.ts';
 import { listEarlierValues } from './settings.ts';
 
@@ -30,8 +30,7 @@ export interface TestOptions {
     judge(file: string, report: CaseReport, replay: (seed: number) => string): CaseReport;
     addChanges(file: string, report: CaseReport): CaseReport;
   } | null;
-  /** Every risk above a note fails `survives`. */
-  readonly allRisks?: boolean | undefined;
+
   /** False skips the search for fixes. */
   readonly remedies?: boolean;
   /** False skips the further seeds for the failed cells of `survives`. */
@@ -64,22 +63,13 @@ export function runTests(
   return runFeature((session) => testRounds(planned, options, session), featureOptions);
 }
 
-async function loadRules(
-  planned: readonly PlannedFile[],
-  { allRisks }: TestOptions,
-  session: Session,
-): Promise<RiskFinder | undefined> {
-  const hasChecks = planned.some(({ cases }) => cases.some(({ plan }) => plan.scenario.expect !== null));
-  const findRisks = hasChecks ? await session.loadRules?.() : undefined;
-  return findRisks && allRisks === true ? failOnAllRisks(findRisks) : findRisks;
-}
-
 async function* testRounds(
   planned: readonly PlannedFile[],
   options: TestOptions,
   session: Session,
 ): AsyncFeature<TestRun> {
-  const tests = new TestSession(planned, options, await loadRules(planned, options, session));
+  const hasChecks = planned.some(({ cases }) => cases.some(({ plan }) => plan.scenario.expect !== null));
+  const tests = new TestSession(planned, options, hasChecks ? await session.loadRules?.() : undefined);
   const run = { files: tests.files, durations: tests.durations, brokenRuns: session.brokenRuns };
   try {
     yield* runCases(tests, options, session);

@@ -168,8 +168,6 @@ export const storedSurvival = z.strictObject({
       outages: seconds.optional(),
       /** The part of each that a baseline without `outages` can be compared with. */
       gaps: seconds.optional(),
-      /** For a cell that passed: the rules that know a risk for its fault. */
-      open_risks: names.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
       /** Present if the worst failure is that of a workload's limit. `size` is in messages or seconds. */
       failed_workload: z

@@ -48,7 +48,7 @@ export function reportSurvival(
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
       outages: storeSeconds(outages),
       gaps: storeSeconds(gaps),
-      ...(outcome.openRisks.length > 0 && { open_risks: outcome.openRisks }),
+
       failed_columns: outcome.failedColumns,
       ...storeFailedService(outcome),
       ...(outcome.lacksFailover && { lacks_failover: true as const }),
@@ -200,7 +200,7 @@ export function readCellOutcome(cell: SurvivalReport['cells'][number]): CellOutc
     lacksFailover: cell.lacks_failover === true,
     acceptedColumns: cell.accepted?.columns ?? [],
     acceptedHazards: cell.accepted?.hazards ?? [],
-    openRisks: cell.open_risks ?? [],
+
     seeds: cell.seeds ?? { failed: 0, tried: 0 },
   };
 }

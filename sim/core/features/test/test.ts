@@ -26,8 +26,7 @@ export interface TestRequest extends SetOptions {
   readonly strict?: boolean;
   /** Expects this of every scenario, like `--survives`. */
   readonly survives?: SurvivalScope | readonly SurvivalScope[];
-  /** Implies `survives`, and lets every risk above a note fail it, like `--all-risks`. */
-  readonly allRisks?: boolean;
+
   /** False skips the search for a fix, like `--no-remedies`. */
   readonly remedies?: boolean;
   /** Skips the rest when this many scenarios have not passed. */
@@ -126,8 +125,6 @@ interface TestedCase {
           readonly verdict: 'passed' | 'failed' | 'unknown';
           /** An accepted cell has the verdict `passed`. */
           readonly state?: 'passed' | 'accepted' | 'failed' | 'not_applied' | undefined;
-          /** For a cell that passed: the rules that know a risk for its fault. */
-          readonly open_risks?: readonly string[] | undefined;
           readonly failed_columns: readonly string[];
           readonly replay: string;
         }[];
@@ -161,7 +158,6 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
   const load = applySurvives(
     applyStrict(toReaderOptions(request), request.strict === true),
     request.survives,
-    request.allRisks,
   );
   const remedies = request.remedies !== false;
   const loaded = loadFiles(findFiles(request.files ?? []), load);
@@ -173,11 +169,7 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
     varyFaults: request.varyFaults === true,
   });
   const baseline = loadBaseline(request);
-  const { files, brokenRuns } = await runTests(
-    planned,
-    { load, bail, baseline, remedies, allRisks: request.allRisks },
-    options,
-  );
+  const { files, brokenRuns } = await runTests(planned, { load, bail, baseline, remedies }, options);
   const {
     notes = [],
     text = null,

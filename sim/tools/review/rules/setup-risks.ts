@@ -5,14 +5,13 @@ import type { Scenario } from '../../../core/public/scenario.ts';
 import { findRule, type Risk, RULE_SET } from './catalog/index.ts';
 import type { Cluster, ClusterQueue } from './cluster/cluster.ts';
 import { describeScenario } from './cluster/from-scenario.ts';
-import { applyRules, failsByDefault } from './registry.ts';
+import { applyRules } from './registry.ts';
 
 export function findSetupRisks(scenario: Scenario): SetupRisks {
   return collectSetupRisks(describeScenario(scenario.name, scenario));
 }
 
 export function collectSetupRisks(cluster: Cluster): SetupRisks {
-  const gates = ['survives', ...(cluster.scenario?.expect?.survival?.scopes ?? [])] as const;
   return {
     ruleSet: RULE_SET,
     queues: cluster.queues.map((queue) => {
@@ -27,7 +26,7 @@ export function collectSetupRisks(cluster: Cluster): SetupRisks {
     risks: applyRules(cluster).risks.map((risk) => {
       const { kind, severity, title, location, since, fix, detail } = risk;
       const gaps = listGaps(cluster, risk);
-      const matters = severity !== 'info' || gaps[0]?.kind === 'ineffective_setting';
+
       return {
         kind,
         severity,
@@ -36,13 +35,12 @@ export function collectSetupRisks(cluster: Cluster): SetupRisks {
         message: risk.message,
         hazard: risk.hazard,
         damages: findRule(kind)?.damages ?? [],
-        bearsOn: findRule(kind)?.bearsOn ?? [],
+
         fix: fix?.summary ?? null,
         location,
         queues: listExposed(cluster, risk),
         gaps,
-        failsSurvives:
-          matters && detail?.isOptIn !== true && gates.some((gate) => failsByDefault(risk, gate)),
+        failsSurvives: severity !== 'info' || gaps[0]?.kind === 'ineffective_setting',
         isAboutPods: detail?.pod !== undefined,
         since,
         storedAs: detail?.storedAs,

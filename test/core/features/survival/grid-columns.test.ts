@@ -18,7 +18,6 @@ test.each([
     lacksFailover: false,
     acceptedColumns: [],
     acceptedHazards: [],
-    openRisks: [],
     seeds: { failed: 0, tried: 1 },
   }));
   const [heading = ''] = renderTerminal(describeGrid(cells)).trim().split('\n');

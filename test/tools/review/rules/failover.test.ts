@@ -12,7 +12,7 @@ import {
 function listRisks(parts: ZonedParts): readonly string[] {
   return findSetupRisks(loadText('zoned.yaml', writeZonedSetup(parts))[0]!)
     .risks.filter(({ kind }) => /^(?:proxy_|zones|replica_placement|idle_timeout)/.test(kind))
-    .map(({ kind, failsSurvives }) => `${kind} ${failsSurvives ? 'fails' : 'is noted'}`);
+    .flatMap(({ kind, failsSurvives }) => (failsSurvives ? kind : []));
 }
 
 const placeFive = (keys = (_zone: string): string => ''): string =>
@@ -28,11 +28,11 @@ const tag = (toValue: (zone: string) => string): ZonedParts => ({
   nodes: `{ ${placeFive((zone) => `config: { node_tags.az: ${toValue(zone)} }`)} }`,
   queues: declare('type: quorum, arguments: { x-member-placement-tag: az }'),
 });
-const FAILS = ['replica_placement fails'];
+const FAILS = ['replica_placement'];
 
 test.each<[string, ZonedParts, readonly string[]]>([
   ['three of five nodes', {}, FAILS],
-  ['the same without any_zone', { expected: 'survives: any_node' }, ['replica_placement is noted']],
+  ['the same without any_zone', { expected: 'survives: any_node' }, ['replica_placement']],
   ['all five', { queues: declare('type: quorum, arguments: { x-quorum-initial-group-size: 5 }') }, []],
   ['named members', { queues: declare('type: quorum, members: [a1, b1, c1]') }, []],
   ['named members in one zone', { queues: declare('type: quorum, members: [a1, a2, c1]') }, FAILS],
@@ -52,7 +52,7 @@ test.each<[string, ZonedParts, readonly string[]]>([
     },
     FAILS,
   ],
-  ['two sites', { nodes: TWO_SITES }, ['zones is noted']],
+  ['two sites', { nodes: TWO_SITES }, ['zones']],
 ])('placement: %s', (_, parts, risks) => {
   expect(listRisks({ nodes: `{ ${placeFive()} }`, ...parts })).toEqual(risks);
 });
@@ -65,17 +65,14 @@ test.each([
   ['options: [timeout client 61s]', []],
   ['options: [timeout client 50s, timeout tunnel 1h]', []],
 ])('a proxy with %s', (keys, kinds) => {
-  const check = (scope: string) =>
-    listRisks({ via: 'p', more: `proxies: [{ name: p, ${keys} }]`, expected: `survives: ${scope}` });
-  expect(check('any_proxy')).toEqual(kinds.map((kind) => `${kind} fails`));
-  expect(check('any_node')).toEqual(kinds.map((kind) => `${kind} is noted`));
+  expect(listRisks({ via: 'p', more: `proxies: [{ name: p, ${keys} }]` })).toEqual(kinds);
 });
 
 test.each([
-  ['{ clients: { idle_timeout: 60s } }', 'a1', ['idle_timeout is noted']],
+  ['{ clients: { idle_timeout: 60s } }', 'a1', ['idle_timeout']],
   ['{ clients: { idle_timeout: 61s } }', 'a1', []],
   ['{ between: all, idle_timeout: 60s }', 'a1', []],
-  ['{ between: [p, a1], idle_timeout: 60s }', 'p', ['idle_timeout is noted']],
+  ['{ between: [p, a1], idle_timeout: 60s }', 'p', ['idle_timeout']],
 ])('the default heartbeat behind %s, via %s', (link, via, risks) => {
   const more = `proxies: [{ name: p }]\nlinks: [${link}]`;
   expect([...new Set(listRisks({ via, more, expected: 'survives: any_node' }))]).toEqual(risks);
@@ -83,21 +80,17 @@ test.each([
 
 const PROXY = 'proxies: [{ name: p, options: [timeout client 50s] }]';
 const FIREWALL = 'proxies: [{ name: p }]\nlinks: [{ between: [p, a1], idle_timeout: 50s }]';
-const LATER = [{ since: 3, failsSurvives: false }];
+const LATER = [{ since: 3 }];
 
 test.each([
   [PROXY, 'consume: { queue: bills, via: p, heartbeat: 60s }', LATER],
   [PROXY, 'consume: { queue: bills, via: p, heartbeat: 0s }', LATER],
-  [
-    PROXY,
-    'consume: { queue: bills, via: p, client: pika, heartbeat: 100s }',
-    [{ since: 2, failsSurvives: true }],
-  ],
+  [PROXY, 'consume: { queue: bills, via: p, client: pika, heartbeat: 100s }', [{ since: 2 }]],
   [PROXY, 'publish: { routing_key: bills, via: p, rate: 1/m, stop: 2m }', LATER],
   [PROXY, 'publish: { routing_key: bills, via: p, rate: 1/s, stop: 2m }', []],
   [FIREWALL, 'consume: { queue: bills, via: p, client: java }', LATER],
   [FIREWALL, 'consume: { queue: bills, via: p }', [{ since: 2 }]],
-])('only what rule set 2 reported fails its gates and baselines: %j, %s', (more, role, expected) => {
+])('a risk has the rule set that first reported it: %j, %s', (more, role, expected) => {
   const text = writeZonedSetup({ more, workloads: `{ name: w, ${role} }`, expected: 'survives: any_proxy' });
   const { risks } = findSetupRisks(loadText('zoned.yaml', text)[0]!);
   expect(risks.filter(({ kind }) => ['proxy_timeout', 'idle_timeout'].includes(kind))).toMatchObject(
