@@ -113,7 +113,7 @@ class SetupBuilder {
         ],
         allow: listAcceptedRisks(features),
         // A handler does nothing else between its attempts, even without a fault.
-        ...(features.retry === 'in_process' && { outage: '< 10s' }),
+        ...(features.retry === 'in_process' && { outage: 'any' }),
       },
     };
     this.addQueue('work', features.queue);

@@ -35,7 +35,7 @@ queues: [{ name: orders, type: quorum }]
 workloads:
   - name: shop
     publish: { routing_key: orders, via: [rabbit1, rabbit2, rabbit3], rate: 1/s, stop: 40s, confirms: true, republish_unconfirmed: true }
-  - { name: warehouse, consume: { queue: orders, via: [rabbit1, rabbit2, rabbit3] } }
+  - { name: warehouse, consume: { queue: orders, via: [rabbit1, rabbit2, rabbit3], prefetch: 10 } }
 `;
 
 const aroundFlows = `nodes: [rabbit1]

@@ -49,7 +49,20 @@ export interface SurvivalExpectation {
   readonly accepted?: readonly UnavoidableHazardName[];
 }
 
-export type ColumnLimits = Pick<Expectations, 'scorecard' | 'openColumns' | 'services'>;
+export interface ColumnLimits extends Pick<Expectations, 'scorecard' | 'openColumns' | 'services'> {
+  readonly metrics?: readonly MetricLimit[];
+}
+
+/** An upper limit on a counter or a latency of the run, a workload, a queue or a node. */
+export interface MetricLimit {
+  readonly section: 'messages' | 'availability' | 'workloads' | 'queues' | 'resources';
+  /** The workload, queue or node; null for the run. */
+  readonly name: string | null;
+  readonly metric: string;
+  /** Empty for `any`. */
+  readonly bounds: readonly Bound[];
+  readonly line: number;
+}
 
 export interface AllowedCoverageGap {
   readonly kind: CoverageGapKind;

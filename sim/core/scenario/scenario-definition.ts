@@ -1955,15 +1955,6 @@ interface DefinedExpectCauses {
   readonly never?: true;
 }
 
-interface DefinedExpectUnderFaultsWorkloads {
-  /** messages that were due to this consumer and that it did not process, including those that never arrived */
-  readonly unprocessed?: number | string | DefinedExpectLost;
-  /** messages whose work this consumer did more than once, including repeats from upstream */
-  readonly duplicates?: number | string | DefinedExpectLost;
-  /** the longest wait of this workload, such as `"< 30s"` */
-  readonly outage?: number | string | DefinedExpectLost;
-}
-
 interface DefinedExpectUnderFaultsKill {
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
@@ -1987,8 +1978,16 @@ interface DefinedExpectUnderFaultsKill {
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** the limits on message counts */
+  readonly messages?: DefinedExpectMessages;
+  /** the limits on latencies */
+  readonly availability?: DefinedExpectAvailability;
   /** the limits of single workloads, by name */
-  readonly workloads?: { readonly [key: string]: DefinedExpectUnderFaultsWorkloads };
+  readonly workloads?: { readonly [key: string]: DefinedExpectWorkloads };
+  /** the limits of single queues, by name */
+  readonly queues?: { readonly [key: string]: DefinedExpectQueues };
+  /** the limits of single nodes, by name */
+  readonly resources?: { readonly [key: string]: DefinedExpectResources };
 }
 
 interface DefinedExpectUnderFaults {
@@ -2014,8 +2013,16 @@ interface DefinedExpectUnderFaults {
   readonly outage?: number | string | DefinedExpectLost;
   /** the limit on `ends` for every added fault */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** the limits on message counts */
+  readonly messages?: DefinedExpectMessages;
+  /** the limits on latencies */
+  readonly availability?: DefinedExpectAvailability;
   /** the limits of single workloads, by name */
-  readonly workloads?: { readonly [key: string]: DefinedExpectUnderFaultsWorkloads };
+  readonly workloads?: { readonly [key: string]: DefinedExpectWorkloads };
+  /** the limits of single queues, by name */
+  readonly queues?: { readonly [key: string]: DefinedExpectQueues };
+  /** the limits of single nodes, by name */
+  readonly resources?: { readonly [key: string]: DefinedExpectResources };
   /** the limits for `kill` alone */
   readonly kill?: DefinedExpectUnderFaultsKill;
   /** the limits for `power_off` alone */
@@ -2157,7 +2164,7 @@ interface DefinedExpect {
   readonly survives?: 'any_node' | 'any_zone' | 'any_proxy' | ReadonlyArray<'any_node' | 'any_zone' | 'any_proxy'>;
   /** the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives` */
   readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause'>;
-  /** the limits for the faults that `survives` adds */
+  /** the limits for the faults that `survives` adds, in place of the upper limits in `expect` */
   readonly under_faults?: DefinedExpectUnderFaults;
   /** by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange */
   readonly receives?: { readonly [key: string]: string | ReadonlyArray<string> | { readonly [key: string]: string | ReadonlyArray<string> } };

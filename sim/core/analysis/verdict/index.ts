@@ -88,3 +88,4 @@ export type {
 } from './sweep/sweep.ts';
 export { findGroupColumn } from './scorecard/scorecard.ts';
 export { findMainCause, formatMainCause } from './problems/main-cause.ts';
+export { selectUpperLimits } from './expectations/upper-limits.ts';

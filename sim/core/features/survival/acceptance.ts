@@ -8,14 +8,17 @@ import {
   type Scorecard,
   scorecardColumns,
   type StrictRun,
+  selectUpperLimits,
 } from '../../analysis/verdict/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { formatSeconds, list } from '../../output/words/phrases.ts';
+import type { ColumnLimits } from '../../scenario/expect-model.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
+import { nestLimits, toLimitPath } from './metric-limits.ts';
 import type { SurvivalCheck } from './survival-check.ts';
 import { mergeScorecards } from '../../output/index.ts';
 
@@ -67,7 +70,10 @@ function writeHazardNames({ expect }: Scenario, checks: readonly SurvivalCheck[]
  */
 function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChange[] | null {
   const failures = listFailures(checks).filter(({ hazards }) => hazards.length === 0);
-  if (checks.some(({ cells }) => cells.length === 0) || failures.some(({ column }) => column === null))
+  if (
+    checks.some(({ cells }) => cells.length === 0) ||
+    failures.some(({ column, metric }) => column === null && !metric)
+  )
     return null;
   const outcomes = checks.flatMap(({ cells }) => cells).map(({ outcome }) => outcome);
   const written = toMap(checks[0]?.plan.scenario.expect!.strictness!.written['under_faults']);
@@ -84,15 +90,19 @@ function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChan
       toMap(written[kind]),
       own.flatMap(({ service }) => service ?? []),
     );
+    const lifted = own.flatMap(({ metric }) => (metric ? { path: toLimitPath(metric), limit: 'any' } : []));
     const waitsForReturn = own.some(({ isBeyondExpect, lacksFailover }) => isBeyondExpect && lacksFailover);
     return [
       [
         kind,
-        {
-          ...toMap(written[kind]),
-          ...Object.fromEntries([...limits, ...ofServices]),
-          ...(waitsForReturn && { outage: 'any' }),
-        },
+        nestLimits(
+          {
+            ...toMap(written[kind]),
+            ...Object.fromEntries([...limits, ...ofServices]),
+            ...(waitsForReturn && { outage: 'any' }),
+          },
+          lifted,
+        ),
       ] as const,
     ];
   });
@@ -170,8 +180,11 @@ const FAILOVER_SECONDS_MAX = 30;
 
 /** Null if the file limits it already, or if no run has ended. */
 function findKillOutage(checks: readonly SurvivalCheck[]): Scorecard['outage'] | null {
-  const { all, kill } = checks[0]?.plan.scenario.expect!.survival!.limits ?? {};
-  const isLimited = [all, kill].some(
+  const expect = checks[0]?.plan.scenario.expect;
+  if (!expect) return null;
+  const { all, kill } = expect.survival!.limits;
+  const sources: readonly (ColumnLimits | undefined)[] = [selectUpperLimits(expect), all, kill];
+  const isLimited = sources.some(
     (limits) =>
       limits?.openColumns?.includes('outage') || limits?.scorecard?.some(({ column }) => column === 'outage'),
   );

@@ -12,12 +12,13 @@ import {
   failoverCosts,
   type ScorecardColumn,
   scorecardColumns,
+  selectUpperLimits,
 } from '../../analysis/verdict/index.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Bound, ServiceExpectation } from '../../scenario/expect-model.ts';
+import { type CellTraffic, nestLimits, writeMetricLimits } from './metric-limits.ts';
 
-/** The limits that the file has for its own steps hold under the added faults, too. */
+/** Whatever the file allows in these columns for its own steps, it allows under the added faults, too. */
 export const INHERITED_COLUMNS: readonly ScorecardColumn[] = [
   'lost',
   'unconfirmed',
@@ -28,13 +29,6 @@ export const INHERITED_COLUMNS: readonly ScorecardColumn[] = [
 ];
 /** These can come from the traffic alone, so a limit on them stands for a share of it. */
 const GROWS_WITH_TRAFFIC: readonly ScorecardColumn[] = ['dropped', 'unroutable', 'stuck', 'parked'];
-
-export interface CellTraffic {
-  /** The cell's messages for each message of the scenario as it is written. */
-  readonly growth: number;
-  /** The messages that the cell puts into queues that nobody consumes. */
-  readonly parkedProbes: number;
-}
 
 interface CellLimit {
   /** Null if the column may have any value. */
@@ -89,11 +83,11 @@ export function allowRoutine(scenario: Scenario, kind: AddedFaultKind): AllowedD
 function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: ScorecardColumn): CellLimit {
   const expect = scenario.expect!;
   const { line, limits } = expect.survival!;
-  const sources: readonly ColumnLimits[] = [
-    limits[kind] ?? {},
-    limits.all,
-    ...(INHERITED_COLUMNS.includes(column) ? [expect] : []),
-  ];
+  // Of the other columns, only upper limits are inherited. The cluster has to end healthy in any case.
+  const inherited: ColumnLimits = INHERITED_COLUMNS.includes(column)
+    ? expect
+    : { scorecard: selectUpperLimits(expect).scorecard.filter((each) => each.column !== 'ends') };
+  const sources: readonly ColumnLimits[] = [limits[kind] ?? {}, limits.all, inherited];
   for (const source of sources) {
     const limit = source.scorecard?.find((each) => each.column === column) ?? null;
     // A lower bound demonstrates a loss under the written steps. It allows none under other faults.
@@ -101,9 +95,9 @@ function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: Scor
       limit !== null &&
       'bounds' in limit &&
       limit.bounds.every(({ comparison }) => comparison.startsWith('>'));
-    if (source === expect && isOpenEnded) continue;
+    if (source === inherited && isOpenEnded) continue;
     if (limit !== null || source.openColumns?.includes(column) === true)
-      return { limit, isInherited: source === expect };
+      return { limit, isInherited: source === inherited };
   }
   const isPromised = column === 'duplicates' && expect.guarantee?.name === 'exactly_once';
   if (failoverCosts.includes(column) && !isPromised) return { limit: null, isInherited: false };
@@ -114,10 +108,12 @@ function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: Scor
   return { limit, isInherited: false };
 }
 
-/** The limits of workloads. One for the kind of fault replaces that for all faults. */
+/** The limits of workloads. One for the kind of fault replaces that for all faults, which replaces that in `expect`. */
 export function listServiceLimits({ expect }: Scenario, kind: AddedFaultKind): readonly ServiceExpectation[] {
   const { limits } = expect!.survival!;
-  const written = [limits.all, limits[kind]].flatMap((each) => each?.services ?? []);
+  const written = [selectUpperLimits(expect!), limits.all, limits[kind]].flatMap(
+    (each) => each?.services ?? [],
+  );
   return [...new Map(written.map((each) => [`${each.measure} ${each.workload}`, each])).values()];
 }
 
@@ -129,14 +125,12 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     const growth = isInherited && GROWS_WITH_TRAFFIC.includes(column) ? traffic.growth : 1;
     return writeUpperLimit(column, limit?.bounds ?? [], growth, extra);
   };
-  const workloads = [...groupBy(listServiceLimits(scenario, kind), ({ workload }) => workload)].map(
-    ([name, own]) => [
-      name,
-      Object.fromEntries(own.map(({ measure, bounds }) => [measure, writeUpperLimit(measure, bounds)])),
-    ],
-  );
+  const services = listServiceLimits(scenario, kind).map(({ workload, measure, bounds }) => ({
+    path: ['workloads', workload, measure],
+    limit: writeUpperLimit(measure, bounds),
+  }));
   // Poison messages are parked with and without a fault.
-  const parked = write('parked', traffic.parkedProbes);
+  const parked = write('parked', traffic.probes.parked);
   return {
     strict: true,
     allow: [...proofGapKinds],
@@ -145,7 +139,7 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     // The clients in a zone wait as long as it is away, so `checkFailover` applies the limit to the others.
     ...(findFaultScope(kind) === 'any_zone' && { outage: 'any' }),
     ...(parked !== 'any' && { work: { parked_healthy: parked } }),
-    ...(workloads.length > 0 && { workloads: Object.fromEntries(workloads) }),
+    ...nestLimits({}, [...services, ...writeMetricLimits(scenario, kind, traffic)]),
   };
 }
 

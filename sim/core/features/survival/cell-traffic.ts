@@ -100,6 +100,8 @@ function moveAddress({ name, kind, via }: Workload, host: string, to: 'first' | 
 
 export interface DeadLetterProbes {
   readonly changes: readonly Change[];
+  /** The queue of each probe. */
+  readonly queues: readonly string[];
   /** Those that no consumer will take. */
   readonly parked: number;
   /** The queues that do not exist yet, or would discard a probe without any fault. */
@@ -148,6 +150,7 @@ export function probeDeadLetterQueues(scenario: Scenario, atUs: number, keepUs: 
   const unconsumed = queues.filter(({ name }) => !consumed.has(toPlainName(name)));
   return {
     changes,
+    queues: queues.map(({ name }) => toDisplayName(name)),
     unprobed: [...new Set(unprobed.map(({ name }) => toDisplayName(name)))],
     parked: new Set(unconsumed.map(({ cluster, name }) => `${cluster} ${name}`)).size,
   };

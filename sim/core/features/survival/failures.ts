@@ -13,6 +13,7 @@ import { compareFailures } from './failure-order.ts';
 import { outlastsDowntime } from '../../faults/fault.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { formatScorecardCell, nameAmount } from '../../output/index.ts';
+import { toLimitPath } from './metric-limits.ts';
 
 export interface SurvivalFailure extends Failure {
   /** For people. Absent if a limit ended the run. */
@@ -60,8 +61,8 @@ export function listCellFailures(
     )
     .toSorted((a, b) => compareFailures(a.failure, b.failure));
   const groups = [
-    ...groupBy(all, ({ failure: { service, column, hazards } }) =>
-      JSON.stringify([service?.workload, service?.measure ?? column, hazards]),
+    ...groupBy(all, ({ failure: { service, metric, column, hazards } }) =>
+      JSON.stringify([service?.workload, service?.measure ?? column, metric && toLimitPath(metric), hazards]),
     ).values(),
   ];
   return groups.map((alike, nth) => {
@@ -96,8 +97,9 @@ export function listCellFailures(
 function findLimitLine(
   scenario: Scenario,
   { kind }: AddedFault,
-  { service, column }: CellFailure,
+  { service, metric, column }: CellFailure,
 ): number | undefined {
+  if (metric) return metric.line;
   if (service === undefined)
     return column === null ? undefined : findCellLimit(scenario, kind, column).limit?.line;
   return listServiceLimits(scenario, kind).find(

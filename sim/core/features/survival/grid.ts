@@ -18,7 +18,7 @@ import {
   selectSurvivalFaults,
   listSurvivalScopes,
 } from '../../faults/selections/survives.ts';
-import { writeCellExpect } from './cell-limits.ts';
+import { writeCellExpect, listServiceLimits } from './cell-limits.ts';
 import {
   chooseHangUs,
   connectAllTo,
@@ -28,9 +28,10 @@ import {
   probeDeadLetterQueues,
   prolongTraffic,
 } from './cell-traffic.ts';
+import { listMetricLimits } from './metric-limits.ts';
 import { computeReadyUs, listFinalNodes, removeFaults } from './setup-steps.ts';
 import { computeDetectionUs, stageBacklog } from '../../faults/catalog.ts';
-import { findFaultScope, type SurvivalScope } from '../../scenario/results.ts';
+import { findFaultScope, type SurvivalScope, addedFaultKinds } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { describeUnconsumedQueues } from './failover.ts';
 
@@ -71,8 +72,7 @@ export class SurvivalGrid {
   /** The scenario must expect `survives`. Throws ScenarioError, as `stageFault` does, if it cannot be changed so. */
   constructor(readonly scenario: Scenario) {
     const { scenario: whole, omittedLines } = removeFaults(scenario);
-    const limited = Object.values(scenario.expect!.survival!.limits).flatMap(({ services = [] }) => services);
-    const groups = groupQueues(whole, { keptWorkloads: limited.map(({ workload }) => workload) });
+    const groups = groupQueues(whole, listLimitedNames(scenario));
     const setup = groups?.scenario ?? whole;
     const ending = omitRetiredClients(setup);
     const running = new Set(ending.workloads);
@@ -135,7 +135,8 @@ export class SurvivalGrid {
     const growth = Math.max(1, messages / Math.max(1, this.writtenMessages));
     const expect = writeCellExpect(this.scenario, added.kind, {
       growth,
-      parkedProbes: probes.parked,
+      probes,
+      hangUs: placed[0]!.fault === added.fault ? 0 : placed[0]!.fault.lastsUs,
     });
     const changes = [
       ...stage.changesFor(placed),
@@ -166,6 +167,19 @@ export class SurvivalGrid {
     const { lastsUs } = fault;
     return [...placed, hang(hangAtUs + lastsUs, 0), { fault, atUs: faultAtUs + lastsUs + CRASH_DELAY_US }];
   }
+}
+
+/** The workloads and queues that a limit names. No other one can stand for them. */
+function listLimitedNames(scenario: Scenario) {
+  const services = addedFaultKinds.flatMap((kind) => listServiceLimits(scenario, kind));
+  const metrics = addedFaultKinds.flatMap((kind) => listMetricLimits(scenario, kind));
+  const listNames = (wanted: string) =>
+    metrics.flatMap(({ section, name }) => (section === wanted ? name! : []));
+  const clients = listNames('workloads').flatMap((name) => [name, name.replace(/\.\d+$/, '')]);
+  return {
+    keptWorkloads: [...services.map(({ workload }) => workload), ...clients],
+    keptQueues: listNames('queues'),
+  };
 }
 
 function describeOmitted(lines: readonly number[]): string {

@@ -11,12 +11,14 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
+import type { MetricLimit } from '../../scenario/expect-model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { allowRoutine, findCellLimit, waivesFailover } from './cell-limits.ts';
 import type { CellState } from './cell-state.ts';
 import { describeMissingEffect } from './fault-proof.ts';
 import type { SurvivalGrid } from './grid.ts';
+import { listMetricLimits, toLimitPath } from './metric-limits.ts';
 import { findMissingNodeFailover, type MissingFailover } from './node-failover.ts';
 import { outlastsDowntime } from '../../faults/fault.ts';
 import {
@@ -34,6 +36,8 @@ interface CellProblem extends Omit<Failure, 'line'> {
   readonly column: ScorecardColumn | null;
   /** Present if it is the limit of a workload. `column` is then that of its worst damage. */
   readonly service?: MeasuredService;
+  /** Present if it is the limit on a counter or a latency, which has no column. */
+  readonly metric?: MetricLimit;
   /** Clients waited until the node was back. */
   readonly lacksFailover?: boolean;
   /** No expectation of the cell's scenario expresses it, so the run's own result lacks it. */
@@ -167,6 +171,10 @@ function listBrokenLimits(
     .flatMap((failure): CellProblem | readonly CellProblem[] => {
       const check = judgement.checked.find(({ expected }) => expected === failure.expected);
       if (check === undefined || check.isUndecided) return { ...failure, column: null };
+      const metric = listMetricLimits(scenario, kind).find(
+        (each) => toLimitPath(each).join('.') === check.path.slice(1).join('.'),
+      );
+      if (metric) return { ...failure, metric, column: null };
       const { service } = check;
       if (service) return { ...failure, service, column: service.columns[0] ?? null };
       const column = check.column ?? 'parked';

@@ -22,7 +22,6 @@ import { listZones } from '../../scenario/zones.ts';
 import { listSurvivalScopes } from '../../faults/selections/survives.ts';
 import { survivalScopes } from '../../scenario/results.ts';
 import { compareFailures, findWorstFailure, rankDamage } from './failure-order.ts';
-import { describeIdleLimits } from './idle-limits.ts';
 import { focusAnswer } from './focus-answer.ts';
 import { abridgeRisks, type LeadingRisk, listLeadingRisks } from './leading-risks.ts';
 
@@ -99,7 +98,6 @@ export class SurvivalCheck {
 
   get caveats(): readonly string[] {
     return [
-      ...describeIdleLimits(this.plan.scenario),
       ...(this.grid?.caveats ?? []),
       ...this.describeNotedRisks(),
       ...this.describeRace(),

@@ -1,41 +1,23 @@
 /** What a scenario still expects when its faults are varied. */
-import {
-  findHazardsOfColumns,
-  isUpperLimit,
-  keepStrictLimits,
-  satisfies,
-} from '../../analysis/verdict/index.ts';
-import type { Expectations, MetricExpectation, Scenario } from '../../scenario/model.ts';
+import { findHazardsOfColumns, keepStrictLimits, selectUpperLimits } from '../../analysis/verdict/index.ts';
+import type { Expectations, Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 
-/** Times, events and exact counts were written for the fault as it is. Null if nothing else is expected. */
+/** Null if no expectation holds for other faults. */
 export function keepUpperLimits(expect: Expectations): Expectations | null {
-  const isZero = ({ bounds }: MetricExpectation): boolean =>
-    bounds.every(({ comparison, than }) => comparison === '=' && than === 0);
-  const scorecard = (expect.scorecard ?? []).filter(isUpperLimit);
-  const services = (expect.services ?? []).filter(({ bounds }) =>
-    bounds.every((bound) => satisfies(0, bound)),
-  );
-  const messages = expect.messages.filter(isZero);
-  const work = (expect.work ?? []).map((each) => ({ ...each, figures: each.figures.filter(isZero) }));
+  const limits = selectUpperLimits(expect);
   const { line, guarantee } = expect;
-  const count =
-    scorecard.length +
-    services.length +
-    messages.length +
-    work.flatMap(({ figures: metrics }) => metrics).length;
-  if (count === 0 && guarantee === undefined && expect.strictness === undefined) return null;
-  const none = { availability: [], workloads: [], queues: [], at: [], timeline: [], anyOf: [] };
+  const hasLimits = Object.values(limits).some(({ length }) => length > 0);
+  if (!hasLimits && guarantee === undefined && expect.strictness === undefined) return null;
   return {
-    ...none,
+    ...limits,
     line,
-    scorecard,
-    services,
-    messages,
-    work,
     ...(guarantee && { guarantee }),
     ...keepStrictLimits(expect),
+    at: [],
+    timeline: [],
+    anyOf: [],
     allReached: false,
     sometimes: null,
   };

@@ -38,8 +38,7 @@ export function* planVariedRuns(plan: PlannedSet): Rounds<VariedPlan> {
   const { file, scenario, firstSeed, seeds, baseSeeds = seeds } = plan;
   if (scenario.expect === null || listFaults(scenario).length === 0) return { runs: [], obstacle: null };
   const expect = keepUpperLimits(scenario.expect);
-  if (expect === null)
-    return { runs: [], obstacle: 'it expects no upper limit for the whole run, such as "lost: 0"' };
+  if (expect === null) return { runs: [], obstacle: 'it expects no upper limit, such as "lost: 0"' };
   const { allowUnmodelled = false } = scenario.source;
   const shares = Math.min(baseSeeds, BUDGETED_SEEDS_MAX);
   const budget = { ...BUDGET, aimed: BUDGET.aimed * shares, messages: BUDGET.messages * shares };

@@ -80,10 +80,12 @@ class StoredCheck {
     }
     if (written !== undefined) return written;
     if (kind !== undefined) return this.findLimit(`under_faults.${rest}`);
+    const ofExpect = this.values.get(rest);
+    if (ofExpect?.every((condition) => /^(?:<|0$)/.test(condition))) return ofExpect;
     if (rest === 'duplicates' && this.get('guarantee') === 'exactly_once') return ['0'];
     if (!COLUMNS.includes(rest) || failoverCosts.some((each) => each === rest)) return ['any'];
     const isInherited = INHERITED_COLUMNS.some((each) => each === rest);
-    return (isInherited ? this.values.get(rest) : undefined) ?? [rest === 'ends' ? 'healthy' : '0'];
+    return (isInherited ? ofExpect : undefined) ?? [rest === 'ends' ? 'healthy' : '0'];
   }
 
   /** False if a client may wait until a killed node is back, which takes `downtimeSeconds`. */

@@ -40,10 +40,12 @@ export function groupQueues(
   {
     needsExpectations = false,
     keptWorkloads = [],
+    keptQueues = [],
     onObstacle,
   }: {
     needsExpectations?: boolean;
     keptWorkloads?: readonly string[];
+    keptQueues?: readonly string[];
     onObstacle?: (reason: string) => void;
   } = {},
 ): Groups | null {
@@ -51,8 +53,10 @@ export function groupQueues(
   const queueCount = flows.flatMap(({ queues }) => queues).length;
   if (queueCount < QUEUES_MIN) return null;
   const kinds = [...groupBy(flows, (flow) => flow.signature ?? flow).values()];
-  const named = flows.filter(({ clients }) =>
-    clients.some(({ workload }) => keptWorkloads.includes(workload.name)),
+  const named = flows.filter(
+    ({ clients, queues }) =>
+      clients.some(({ workload }) => keptWorkloads.includes(workload.name)) ||
+      queues.some((name) => keptQueues.includes(name)),
   );
   const kept = includeEarlierClients(new Set([...kinds.map(([first]) => first!), ...named]), flows);
   const testedCount = [...kept].flatMap(({ queues }) => queues).length;

@@ -14,6 +14,7 @@ import { buildColumns, listOpenColumns } from './expect-columns.ts';
 import type { Written } from '../schema/scenario.ts';
 import type { NodeSpec } from '../model-parts.ts';
 import type { Workload } from '../workload-model.ts';
+import { buildMetricLimits } from './expect-metric-limits.ts';
 import { buildServiceLimits } from './expect-services.ts';
 
 /** How the management UI and permissions name the exchange without a name. */
@@ -81,7 +82,17 @@ function buildLimits(at: Checker, workloads: readonly Workload[], written: Writt
   const services = buildServiceLimits(at, written, workloads);
   for (const { workload, measure, bounds } of services)
     checkUpperLimit(at.in('workloads', workload, measure), bounds);
-  return { scorecard, openColumns: listOpenColumns(written), ...(services.length > 0 && { services }) };
+  for (const name of Object.keys(written.queues ?? {})) at.in('queues', name).key.known(name, 'queue');
+  for (const name of Object.keys(written.resources ?? {})) at.in('resources', name).key.known(name, 'node');
+  const metrics = buildMetricLimits(at, written);
+  for (const { section, name, metric, bounds } of metrics)
+    checkUpperLimit(name === null ? at.in(section, metric) : at.in(section, name, metric), bounds);
+  return {
+    scorecard,
+    openColumns: listOpenColumns(written),
+    ...(services.length > 0 && { services }),
+    ...(metrics.length > 0 && { metrics }),
+  };
 }
 
 function checkUpperLimit(at: Checker, bounds: readonly Bound[]): void {

@@ -257,12 +257,15 @@ const hazard = z.strictObject({
   sometimes: flag(false, 'the hazard is timing-dependent, so only one seed per matrix cell has to show it'),
 });
 
-const workloadLimits = z
-  .record(name, z.strictObject(serviceKeys))
-  .optional()
-  .describe('the limits of single workloads, by name');
+const metricLimits = {
+  messages: metrics(messageMetrics).optional().describe('the limits on message counts'),
+  availability: metrics(availabilityMetrics).optional().describe('the limits on latencies'),
+  workloads: ofWorkload.optional().describe('the limits of single workloads, by name'),
+  queues: ofQueue.optional().describe('the limits of single queues, by name'),
+  resources: byNode(ofNode).optional().describe('the limits of single nodes, by name'),
+};
 
-const limits = z.strictObject({ ...columnKeys, workloads: workloadLimits }).meta({ title: 'columns' });
+const limits = z.strictObject({ ...columnKeys, ...metricLimits }).meta({ title: 'columns' });
 
 const underFaults = z.strictObject({
   ...(Object.fromEntries(
@@ -271,7 +274,7 @@ const underFaults = z.strictObject({
       schema.describe(`the limit on \`${column}\` for every added fault`),
     ]),
   ) as typeof columnKeys),
-  workloads: workloadLimits,
+  ...metricLimits,
   ...(Object.fromEntries(
     addedFaultKinds.map((kind) => [kind, limits.optional().describe(`the limits for \`${kind}\` alone`)]),
   ) as Record<AddedFaultKind, z.ZodOptional<typeof limits>>),
@@ -309,7 +312,9 @@ export const expect = z.strictObject({
   accept: oneOrMore(z.enum(unavoidableHazardNames))
     .optional()
     .describe('the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives`'),
-  under_faults: underFaults.optional().describe('the limits for the faults that `survives` adds'),
+  under_faults: underFaults
+    .optional()
+    .describe('the limits for the faults that `survives` adds, in place of the upper limits in `expect`'),
   receives: flows
     .optional()
     .describe(

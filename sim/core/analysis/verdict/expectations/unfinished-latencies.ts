@@ -4,7 +4,7 @@
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { isPublisher } from '../../../scenario/workload-roles.ts';
+import { isPublisher, DEAD_LETTER_PROBE } from '../../../scenario/workload-roles.ts';
 import { wantsConfirms } from '../../facts/messages/availability.ts';
 import { LatencyHistogram } from '../../facts/messages/latency-histogram.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
@@ -43,12 +43,11 @@ export class UnfinishedLatencies {
     private readonly metrics: LedgerMetrics,
     private readonly durationUs: number,
   ) {
-    // The way of a poison message ends in its dead-letter queue.
+    // The way of a poison message, or of a probe, ends in its dead-letter queue.
     this.open = metrics.work.groups.filter(
       (group) =>
         group.reason === 'draining' ||
-        (UNPROCESSED.has(classifyGroup(group, metrics.messages)) &&
-          !(group.poison && group.state === 'parked')),
+        (UNPROCESSED.has(classifyGroup(group, metrics.messages)) && !isMeantToBeParked(group)),
     );
     this.byQueue = indexGroups(this.open, ({ queue }) => [queue]);
     this.byConsumer = indexGroups(this.open, ({ consumers }) => consumers);
@@ -152,6 +151,10 @@ function indexGroups(
   for (const group of groups)
     for (const name of listNames(group)) getOrInsert(index, name, () => []).push(group);
   return index;
+}
+
+function isMeantToBeParked({ state, poison, publishers }: JobGroup): boolean {
+  return state === 'parked' && (poison || publishers.every((name) => name.startsWith(DEAD_LETTER_PROBE)));
 }
 
 function isDraining({ reason }: JobGroup): boolean {

@@ -1,0 +1,70 @@
+// An upper limit in `expect` also covers the faults that `survives` adds, unless `under_faults` replaces it.
+import { expect, test } from 'vitest';
+import { simulate } from '../../../../sim/core/engine/simulate.ts';
+import { formatAcceptance, SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
+import { keepUpperLimits } from '../../../../sim/core/features/test/varied-expectations.ts';
+import { loadText } from '../../../../sim/core/scenario/load.ts';
+
+const load = (expected: string) =>
+  loadText(
+    'depot.yaml',
+    `name: depot
+rabbitmq: "4.2"
+nodes: [elm, oak, ash]
+net_ticktime: 8s
+queues:
+  - name: parcels
+    type: quorum
+    arguments: { x-dead-letter-exchange: "", x-dead-letter-routing-key: failed }
+  - { name: failed, type: quorum }
+workloads:
+  - { name: depot, publish: { routing_key: parcels, via: [elm, oak, ash], rate: 1/s, stop: 5s, confirms: true, buffer: outbox } }
+  - { name: courier, consume: { queue: parcels, via: [oak, ash, elm], prefetch: 10, processing_time: 100ms } }
+${expected}`,
+  )[0]!;
+
+function runCell(scenario: ReturnType<typeof load>, kind: string): SurvivalCheck {
+  const check = new SurvivalCheck({ file: 'depot.yaml', scenario, firstSeed: 1, seeds: 1 });
+  const cell = check.cells.find(({ added }) => added.kind === kind)!;
+  check.add(cell, simulate(cell.scenario, { seed: 1 }));
+  return check;
+}
+
+const listFailed = (limits: string, kind: string): readonly string[] =>
+  runCell(load(`expect: { survives: any_node, ${limits} }`), kind)
+    .listFailures()
+    .map(({ expected }) => expected);
+
+test.each([
+  ['freeze', 'outage: "< 5s"', 'outage'],
+  ['freeze', 'workloads: { courier: { outage: "< 5s" } }', 'courier: outage'],
+  ['freeze', 'availability: { end_to_end_latency_max: "< 5s" }', 'end_to_end_latency_max'],
+  ['consumer_crash', 'queues: { parcels: { redelivered: 0 } }', 'parcels: redelivered'],
+])('under %s, { %s } fails until under_faults lifts it', (kind, limit, name) => {
+  expect(listFailed(limit, kind)).toEqual([expect.stringContaining(name)]);
+  const lifted = limit.replace(/"< 5s"|0/, 'any');
+  expect(listFailed(`${limit}, under_faults: { ${kind}: { ${lifted} } }`, kind)).toEqual([]);
+});
+
+test('what a cell adds to the traffic breaks no limit, and neither do exact counts', () => {
+  const limits = `messages: { published: "<= 5", confirmed: 4, drained: 0 },
+    queues: { failed: { published: 0 } }, availability: { end_to_end_latency_max: "< 3s" }`;
+  expect(listFailed(limits.replace('\n', ''), 'kill')).toEqual([]);
+});
+
+test('the accepting line lifts a limit on a counter for the fault that broke it', () => {
+  const scenario = load('expect: { survives: any_node, messages: { redelivered: 0 } }');
+  const checks = [runCell(scenario, 'consumer_crash')];
+  const line = formatAcceptance(scenario, { strictRuns: [], checks, flows: undefined });
+  expect(line).toContain('under_faults: { consumer_crash: { messages: { redelivered: any } } }');
+  expect(runCell(load(line!), 'consumer_crash').listFailures()).toEqual([]);
+});
+
+test('varied faults keep the same limits', () => {
+  const written =
+    'availability: { confirm_latency_p99: "< 1s" }, messages: { published: 4, redelivered: "< 3" }';
+  expect(keepUpperLimits(load(`expect: { ${written} }`).expect!)).toMatchObject({
+    availability: [{ figure: 'confirm_latency_p99' }],
+    messages: [{ figure: 'redelivered' }],
+  });
+});
