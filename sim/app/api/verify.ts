@@ -61,7 +61,10 @@ export interface Verification {
   readonly passed: boolean;
   /** `incomplete`: nothing failed, but the runs prove nothing, for example because one hit a limit. */
   readonly status: VerificationStatus;
-  /** True if an expectation failed, and false if the check only failed because a step never started. */
+  /**
+   * True if an expectation failed in a run that proves something. With the option `expect`, it must be one that the
+   * option names, unless the check is strict.
+   */
   readonly refuted: boolean;
   /** For people. After a failure it has the headline, the causes, the fix and the command to rerun. */
   readonly message: string;
@@ -131,11 +134,13 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     });
     answer = { ...answer, do_this: advice };
   }
+  const isStrict = options.strict === true || expect?.strict === true;
+  const namedKeys = expect === undefined || isStrict ? null : Object.keys(expect);
   const shown = writeResult({ ...(run?.result ?? first), answer });
   return {
     passed: status === 'passed',
     status,
-    refuted: sets.some(({ isRefuted }) => isRefuted),
+    refuted: sets.some((each) => each.isRefuted(namedKeys)),
     message: renderTerminal(describeVerification(set, sets, { answer, rerun, report })).trimEnd(),
     warnings: [...ignored, ...listWarnings(sets)],
     runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),

@@ -58,7 +58,12 @@ function createMatcher(name: string, guarantee?: VerifyOptions['expect']) {
     return {
       // A check that proves nothing fails with and without `.not`.
       pass: isNot ? !refuted : status === 'passed',
-      message: () => (status === 'passed' ? `expected a failure, but ${message}` : message),
+      message: () => {
+        if (status === 'passed') return `expected a failure, but ${message}`;
+        return isNot
+          ? `expected ${name} to be refuted, but the check failed for another reason:\n${message}`
+          : message;
+      },
     };
   };
 }

@@ -124,6 +124,19 @@ test('a step that never started does not satisfy `.not`', async () => {
   await expect(expect(file).not.toLoseNoMessages(options)).rejects.toThrow('alarm_set');
 });
 
+test('`.not` needs the damage that its matcher names', async () => {
+  const stuck = { ...once, set: { ...sound.set, 'workloads.warehouse.consume.ack': 'never' } };
+  await expect(expect(file).not.toLoseNoMessages(stuck)).rejects.toThrow(
+    /toLoseNoMessages|expected a failure/,
+  );
+});
+
+test('a run that proves nothing fails with and without `.not`', async () => {
+  const idle = { ...once, strict: true, set: { chaos: '[{ at: 60s, kill: mq, for: 1s }]' } };
+  await expect(expect(file).toLoseNoMessages(idle)).rejects.toThrow('meets no traffic');
+  await expect(expect(file).not.toLoseNoMessages(idle)).rejects.toThrow('for another reason');
+});
+
 test('a passing check warns of a loss that its expectation does not cover', async () => {
   const { passed, warnings } = await verify(file, { ...once, expect: { messages: { confirmed_lost: 0 } } });
   expect([passed, warnings]).toEqual([true, [expect.stringContaining('"dropped: 0"')]]);

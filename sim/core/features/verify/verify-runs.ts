@@ -28,7 +28,8 @@ export class VerifiedSet {
   readonly stepRemarks = new StepRemarks();
 
   private idleRuns = 0;
-  private refutedRuns = 0;
+  /** The keys of `expect` that have failed in a run which proves something. */
+  private readonly refutedKeys = new Set<unknown>();
 
   constructor(
     readonly subject: VerifiedScenario,
@@ -50,7 +51,7 @@ export class VerifiedSet {
     if (hasNoChecks && result.verdict === 'passed') this.refuseEmpty();
     this.seeds.add(run);
     this.seeds.release();
-    if (result.verdict === 'failed' && judgement.failures.length > 0) this.refutedRuns += 1;
+    for (const { path } of listRefutations(run)) this.refutedKeys.add(path[1]);
     const order = ['passed', 'unknown', 'failed'];
     if (this.shown === null || order.indexOf(result.verdict) > order.indexOf(this.shown.verdict))
       this.shown = result;
@@ -68,12 +69,13 @@ export class VerifiedSet {
     return this.obstacle === null ? 'passed' : 'incomplete';
   }
 
-  /** True if an expectation failed. A run also fails if one of its steps never started, which refutes nothing. */
-  get isRefuted(): boolean {
-    const { seeds } = this;
+  /** True if the runs show that an expectation does not hold. With `keys`, it must be under one of these. */
+  isRefuted(keys: readonly string[] | null): boolean {
+    const { seeds, refutedKeys } = this;
+    const hasFailed = keys === null ? refutedKeys.size > 0 : keys.some((key) => refutedKeys.has(key));
     return (
       this.status === 'failed' &&
-      (this.refutedRuns > 0 || seeds.survival?.verdict === 'failed' || seeds.setFailures().length > 0)
+      (hasFailed || seeds.survival?.verdict === 'failed' || seeds.setFailures().length > 0)
     );
   }
 
@@ -98,6 +100,15 @@ export class VerifiedSet {
         'add "expect: { strict: true }" to it',
     );
   }
+}
+
+/** The failed checks of a run. None if it has a gap, or if a step never started, because it then proves nothing. */
+function listRefutations({ result, judgement }: ScenarioRun): readonly CheckedExpectation[] {
+  const failed = judgement.checked.filter(({ held }) => !held);
+  const hasOtherFailures = result.failures.length > failed.length;
+  if (result.verdict !== 'failed' || hasOtherFailures || failed.some(({ gap }) => gap !== undefined))
+    return [];
+  return failed.filter(({ isUndecided }) => !isUndecided);
 }
 
 /** Throws the error of a cluster that cannot form, and internal errors. */
