@@ -82,4 +82,3 @@ export { computeScheduledEndUs, fixEnd } from '../engine/run/schedule.ts';
 export { computePlannedEndUs } from '../scenario/queries/planned-size.ts';
 export { countMostReplicas } from '../scenario/predictions/zone-placement.ts';
 export { listZones } from '../scenario/zones.ts';
-export type { SurvivalScope } from '../scenario/results.ts';

@@ -10,7 +10,7 @@ import { buildPodTrials } from './trials/pod-trials.ts';
 import { mentionBlockers, reportBlockers } from './upgrade/blockers.ts';
 import { isBlocker, type UpgradeObstacle } from './upgrade/obstacle.ts';
 import { collectObstacles, type FoundObstacle } from './upgrade/obstacles.ts';
-import { detect, type RiskDetector, type RiskRule, type RuleGate, type RuleNeeds } from './catalog/define.ts';
+import { detect, type RiskDetector, type RiskRule, type RuleNeeds } from './catalog/define.ts';
 import { findRule, isRiskRuleId, type Risk, RISK_RULES } from './catalog/index.ts';
 import { UPGRADE_DETECTORS } from './catalog/upgrade.ts';
 import { addDocumentedPolicy, describeDoubted } from './messaging/guesses.ts';
@@ -41,17 +41,6 @@ export interface RuleResults {
   /** Risks of the model that the real cluster may well not have. `unchecked` names them. */
   readonly doubted: readonly Risk[];
   readonly unchecked: readonly Unchecked[];
-}
-
-/** Whether a finding that is severe enough fails a command without `--all-risks`. */
-export function failsByDefault(
-  { kind, since }: Pick<DetectedRisk, 'kind' | 'since'>,
-  gate: RuleGate,
-): boolean {
-  const rule = findRule(kind);
-  // A missing failover loses nothing, and was no finding when the exit codes were released.
-  if (rule === undefined) return gate === 'audit' && kind !== 'outage';
-  return rule.fails?.includes(gate) === true && (gate !== 'check_folder' || since === undefined);
 }
 
 /** The rules that were skipped for one reason. */

@@ -43,8 +43,7 @@ interface RiskDetail {
   readonly isWarning?: boolean;
   /** What `allow` names after the kind, if that is not each queue or client, with the sentence of a failed check. */
   readonly subjects?: readonly { readonly name: string; readonly sentence: string; readonly line?: number }[];
-  /** True if it fails `survives` only with `--all-risks`, although its rule does so without. */
-  readonly isOptIn?: boolean;
+
   readonly storedAs?: readonly StoredRisk[] | undefined;
   /** It is left out if this rule reports the same queues or setting. */
   readonly partOf?: string | undefined;

@@ -90,11 +90,6 @@ describe.each(Object.entries(RISK_RULES))('%s', (id, rule) => {
     expect(INPUTS.filter(findTrigger)).toEqual(shownBy);
     expect(rule.since).toBeLessThanOrEqual(RULE_SET);
     expect(manual.includes(`\`${id}\``)).toBe(true);
-    // Released exit codes.
-    if (rule.since > 1)
-      expect(
-        rule.fails?.filter((gate) => !['survives', 'any_zone', 'any_proxy'].includes(gate)) ?? [],
-      ).toEqual([]);
   });
 
   test.each(shownBy)('is reported alike by every command that reads the input "%s"', async (input) => {

@@ -5,14 +5,10 @@ import type { StaticCheck } from '../deployment/problem.ts';
 import type { Detection } from '../rule.ts';
 import type { TrialFailure } from '../trials/failures.ts';
 import { losesMirrors, type UpgradeCheck } from '../upgrade/obstacle.ts';
-import type { SurvivalScope } from '../../../../core/public/scenario.ts';
 import type { SetupRisks } from '../../../../core/public/experiments.ts';
 
 /** `files` deploy a cluster or use it, and `running` is the management API or a snapshot of it. */
 export type RuleInput = 'scenario' | 'files' | 'running';
-
-/** `check_folder` is `check --strict` for a project, and `survives` that expectation in `test` and `run`. */
-export type RuleGate = 'audit' | 'check_folder' | 'survives' | SurvivalScope;
 
 export interface RuleNeeds {
   /** What is listed as not checked if a needed value is unknown. */
@@ -77,8 +73,7 @@ export interface RiskRule {
    */
   readonly patch?: 'lines' | 'setting' | 'policy' | 'budget';
   readonly detectors: readonly RiskDetector[];
-  /** What it fails without `--all-risks`. Exit codes are released, so a new rule has only new gates. */
-  readonly fails?: readonly RuleGate[];
+
   /** The rule set that added it. Each release with new rules takes the next number, and baselines record it. */
   readonly since: number;
   /** The later rule sets that extended it to further inputs. */
@@ -153,7 +148,4 @@ export function detectOnUpgrade(
 }
 
 /** The rules of release 2.2. */
-export const FIRST_SET = { since: 1, fails: ['audit', 'check_folder'] } as const;
-
-/** For mistakes whose damage needs a rare moment or a long failure, so that the runs of `survives` may not show it. */
-export const EVERY_GATE = ['audit', 'check_folder', 'survives'] as const;
+export const FIRST_SET = { since: 1 } as const;

@@ -1,5 +1,5 @@
 /** Rules about containers, pods, settings and sizes. */
-import { detect, EVERY_GATE, FIRST_SET, defineRules, detectInFiles, detectOnUpgrade } from './define.ts';
+import { detect, FIRST_SET, defineRules, detectInFiles, detectOnUpgrade } from './define.ts';
 import { NODE_FAULTS, NODE_STOPS, REPLACEMENTS } from './fault-groups.ts';
 import { MODEL_NOTES } from './routing.ts';
 import { TRAFFIC } from './running.ts';
@@ -242,7 +242,6 @@ export const settingRules = {
       patch: 'setting',
       fix: 'Remove the setting.',
       detectors: [SETTINGS, MODEL_NOTES],
-      fails: EVERY_GATE,
       isIneffective: true,
       allowedAs: 'setting_without_effect',
       exceptions: NOT_IN_API,
@@ -260,7 +259,6 @@ export const settingRules = {
         },
         MODEL_NOTES,
       ],
-      fails: EVERY_GATE,
       isIneffective: true,
       allowedAs: 'policy_without_effect',
       exceptions: { running: 'It is reported as upgrade_mirroring, and on 4.x as unreplicated_queue.' },

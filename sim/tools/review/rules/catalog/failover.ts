@@ -13,7 +13,6 @@ const NO_ZONES = 'Only a scenario states the zone of every node.';
 const OF_PROXIES = {
   since: 2,
   severity: 'warning',
-  fails: ['any_proxy'],
   detectors: [detect('proxies', [], checkProxies)],
   exceptions: { files: NO_PROXIES, running: NO_PROXIES },
 } as const;
@@ -80,7 +79,6 @@ export const failoverRules = {
     since: 2,
     severity: 'warning',
     label: 'one zone may hold too many replicas',
-    fails: ['any_zone'],
     fix: 'Give the queue a replica on every node, with x-quorum-initial-group-size, x-initial-cluster-size or ha-mode, or run one node in each zone.',
     detectors: [detect('zones', [], checkPlacements)],
     exceptions: { files: NO_ZONES, running: NO_ZONES },

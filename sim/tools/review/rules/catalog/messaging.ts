@@ -1,5 +1,5 @@
 /** Rules about queues, clients and the size of the cluster. */
-import { detect, EVERY_GATE, FIRST_SET, defineRules, detectOnUpgrade } from './define.ts';
+import { detect, FIRST_SET, defineRules, detectOnUpgrade } from './define.ts';
 import { NODE_FAULTS, NODE_STOPS, SPLITS } from './fault-groups.ts';
 import { TRAFFIC } from './running.ts';
 import { checkAutoAck, checkUnlimitedPrefetch } from '../messaging/acknowledgements.ts';
@@ -52,7 +52,6 @@ const OF_HEARTBEATS = {
   impact: 'disruption',
   severity: 'warning',
   detectors: [detect('heartbeats', ['runtime'], checkNoHeartbeat)],
-  fails: EVERY_GATE,
   exceptions: { files: 'Heartbeats are not read from code.' },
   bearsOn: [...SPLITS, 'power_off'],
 } as const;
@@ -101,7 +100,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     severity: 'warning',
     fix: 'Acknowledge tasks after they have run, and make them idempotent.',
     detectors: [ACKNOWLEDGEMENTS, { ...detect('acknowledgements', [], checkEarlyWorkloads), since: 2 }],
-    fails: EVERY_GATE,
     exceptions: { running: OF_HANDLERS.exceptions.running },
     bearsOn: ['consumer_crash'],
   },
@@ -145,7 +143,6 @@ export const messagingRules = defineRules(FIRST_SET, {
       },
       detect('replication', [], noteUnreplicatedQueue),
     ],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   single_replica: {
@@ -155,7 +152,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     severity: 'critical',
     label: 'only one replica',
     detectors: [REPLICAS],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   two_replicas: {
@@ -165,7 +161,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     severity: 'critical',
     label: 'only two replicas',
     detectors: [REPLICAS],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   two_nodes: {
@@ -191,7 +186,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     patch: 'lines',
     label: 'split-brain in a partition',
     detectors: [detect('network partitions', ['partitionHandling'], checkPartitionHandling)],
-    fails: EVERY_GATE,
     isAboutAbsence: true,
     exceptions: { running: 'The management API does not show the strategy.' },
     bearsOn: SPLITS,
@@ -204,7 +198,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     fix: 'Synchronise mirrors automatically, or migrate to quorum queues.',
     label: 'mirrors need a manual sync',
     detectors: [detect('replication', ['nodes'], checkManualSynchronisation)],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   no_confirms: {
@@ -219,7 +212,6 @@ export const messagingRules = defineRules(FIRST_SET, {
         onUpgrade: detectOnUpgrade(['runtime'], checkUnconfirmedPublishing),
       },
     ],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   auto_delete_queue: {
@@ -268,7 +260,6 @@ export const messagingRules = defineRules(FIRST_SET, {
     fix: 'Use at-least-once dead-lettering, which needs both of these settings.',
     label: 'at-most-once dead-lettering',
     detectors: [detect('dead-lettering', ['queues', 'nodes'], checkAtMostOnceDeadLettering)],
-    fails: EVERY_GATE,
     bearsOn: NODE_FAULTS,
   },
   no_heartbeat: OF_HEARTBEATS,

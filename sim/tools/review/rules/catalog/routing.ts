@@ -1,5 +1,5 @@
 /** Rules about policies, routes and links that do not do what they seem to. */
-import { detect, EVERY_GATE, FIRST_SET, defineRules } from './define.ts';
+import { detect, FIRST_SET, defineRules } from './define.ts';
 import { NODE_FAULTS } from './fault-groups.ts';
 import { TRAFFIC } from './running.ts';
 import { checkDeadEnds } from '../messaging/dead-ends.ts';
@@ -13,12 +13,11 @@ export const MODEL_NOTES = { ...detect('policies', [], checkModelNotes), since: 
 const DEAD_ENDS = detect('dead-lettering', [], checkDeadEnds);
 const OF_DEAD_LETTERS = {
   since: 1,
-  fails: EVERY_GATE,
   detectors: [TRAFFIC, DEAD_ENDS],
   isIneffective: true,
   allowedAs: 'dead_letters_lead_nowhere',
 };
-const INEFFECTIVE = { since: 2, fails: ['survives'], detectors: [MODEL_NOTES], isIneffective: true } as const;
+const INEFFECTIVE = { since: 2, detectors: [MODEL_NOTES], isIneffective: true } as const;
 const IN_FORCE = {
   running: 'The API names the policy in force, and unused_policy reports one that is in force nowhere.',
 };
@@ -74,7 +73,6 @@ export const routingRules = {
       impact: 'no_effect',
       severity: 'warning',
       fix: 'Set apply-to to "queues".',
-      fails: [],
       detectors: [detect('policies', [], checkPolicyTargets)],
     },
     policy_refused: { impact: 'no_effect', severity: 'warning', exceptions: IN_FORCE },

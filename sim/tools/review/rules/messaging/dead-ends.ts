@@ -64,7 +64,6 @@ function checkScenario({ definitions }: Cluster, scenario: Scenario): readonly D
     ...reportLost(group, false),
     detail: {
       isWarning: group.every((lost) => isEvident(scenario, lost)),
-      isOptIn: group[0]!.why === 'no_queue' || mayBindLater(scenario),
       subjects: group.map((lost) => ({
         name: lost.queue,
         line: lost.line,

@@ -62,7 +62,7 @@ export const checkEarlyWorkloads: RuleCheck = ({ scenario }) =>
   (scenario?.workloads ?? [])
     .filter(isSubscriber)
     .filter(({ acksEarly }) => acksEarly)
-    .map(({ name, line, pollUs }) =>
+    .map(({ name, line }) =>
       createRisk({
         kind: 'early_ack',
         title: `Consumer ${quote(name)} acknowledges each message before processing it`,
@@ -71,7 +71,7 @@ export const checkEarlyWorkloads: RuleCheck = ({ scenario }) =>
         location: { file: scenario!.source.file, line },
         clients: [name],
         // The crash that `survives` adds shows the loss, unless it falls between two polls.
-        detail: { isOptIn: pollUs === undefined, storedAs: [] },
+        detail: { storedAs: [] },
       }),
     );
 

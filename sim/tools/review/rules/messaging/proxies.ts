@@ -68,7 +68,7 @@ const checkTimeouts: ProxyCheck = (proxy, scenario) => {
     title: `Proxy "${name}" drops idle clients after ${formatSeconds(idleUs / SECOND_US)} ("${option}"), but ${heartbeats}`,
     message: `It can close healthy connections of ${clients} when their traffic pauses. HAProxy reads a time without a unit as milliseconds.`,
     // Rule set 2 did not report heartbeats that are skipped or off.
-    ...(!dropped.some(beatsTooSlowly) && { since: 3, detail: { isOptIn: true } }),
+    ...(!dropped.some(beatsTooSlowly) && { since: 3 }),
   };
 };
 
