@@ -56,8 +56,8 @@ const TASKS = {
   },
   edits: {
     entry: 'edits/main.ts',
-    usage: 'SEED COUNT [outages]',
-    purpose: 'Edit sound scenarios, and count the edits that strict checks and baselines judge wrongly.',
+    usage: 'SEED COUNT [survives|outages]',
+    purpose: 'Edit sound scenarios, and count the edits that a test with a baseline judges wrongly.',
   },
   baselines: {
     entry: 'checks/baseline-main.ts',

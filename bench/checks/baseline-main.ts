@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- baselines SEED COUNT [survives]` edits setups until COUNT edits fail `--fail-on worse` with each of
+ * `npm run bench -- baselines SEED COUNT [survives]` edits setups until COUNT edits fail a baseline with each of
  * five seeds. Each must also fail once its setup is joined with an independent one, or the task exits with 1. With
  * `survives`, it checks the grid instead of one fault, and tries only one seed.
  */

@@ -48,7 +48,7 @@ export interface BaselineTrial {
 
 export interface JoinedEdit {
   readonly name: string;
-  /** Why `--fail-on worse` fails; null if it passes. */
+  /** Why the baseline fails it; null if it passes. */
   readonly alone: string | null;
   readonly joined: string | null;
 }
@@ -81,7 +81,7 @@ export function tryJoinedEdit(
     after: IndependentSetup,
     nth: number,
   ): string | null | undefined => {
-    const [was, is] = [before, after].map((each) => runCase(file, { ...each, ...check, seed: nth })?.report);
+    const [was, is] = [before, after].map((each) => runCase(file, { ...each, ...check, seed: nth, seeds: 1 })?.report);
     if (was === undefined || is === undefined) return undefined;
     const judged = saveBaseline(file, 'baseline.json', was)(is);
     return judged.status === 'passed' ? null : describeVerdict(judged)!.text;

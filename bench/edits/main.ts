@@ -1,8 +1,8 @@
 /**
  * `npm run bench -- edits SEED COUNT` edits sound scenarios until it has COUNT breaking and COUNT harmless edits. A
- * strict check and a baseline with `--fail-on worse` must each fail 98 % of the former, and together at most 3 % of the
- * latter. It prints each wrong result with its scenario, and exits with 1 if a limit is missed. Risky edits that do no
- * clear damage under the written fault are checked with `survives`.
+ * test with default options and a baseline must fail all of the former, and none of the latter. It prints each wrong
+ * result with its scenario, and then exits with 1. With a further argument `survives`, the risky edits that do no clear
+ * damage under the written fault are checked with `survives`.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,18 +16,17 @@ import { drawSoundSetup } from './setups.ts';
 import { prepareTrial, type SurvivalOutcome } from './trial.ts';
 import { checkOutageEdits } from './outages.ts';
 
-const CAUGHT_SHARE_MIN = 0.98;
-const FALSE_ALARM_SHARE_MAX = 0.03;
 /** Edits share the runs of their sound setup. Many risky ones do not apply to a given setup, or do no harm there. */
 const EDITS_PER_SETUP = { risky: 8, routine: 3 };
 
 interface CountedEdit {
   readonly kind: string;
-  readonly strict: boolean;
+  readonly rule: boolean;
   readonly baseline: boolean;
 }
 
 const [seed = 1, count = 200] = argv.slice(2).map(Number);
+const mode = argv[4];
 const counted = {
   breaking: [] as CountedEdit[],
   harmless: [] as CountedEdit[],
@@ -59,28 +58,28 @@ function editSetup(index: number, folder: string): void {
     const truth = outcome.truth === 'harmless' && kind in riskyEdits ? 'debatable' : outcome.truth;
     if (truth !== 'debatable' && counted[truth].length === count) continue;
     counted[truth].push({ kind, ...fails });
-    if (truth === 'debatable') {
-      const ofSurvival = trial.trySurvival(edited);
+    if (truth === 'debatable' && mode === 'survives') {
+ const ofSurvival = trial.trySurvival(edited);
       survivals.push({ kind, outcome: ofSurvival });
       if (ofSurvival === 'none') stdout.write(`PASSES setup ${index}: ${kind} ${JSON.stringify(edited)}\n`);
     }
-    if (truth !== 'debatable' && Object.values(fails).includes(truth === 'harmless'))
+    if (truth !== 'debatable' && (fails.rule || fails.baseline) === (truth === 'harmless'))
       stdout.write(`WRONG setup ${index}, ${truth}: ${kind} ${JSON.stringify({ fails, ...evidence })}\n`);
   }
 }
 
 function countFailures(edits: readonly CountedEdit[]) {
   return {
-    strict: edits.filter(({ strict }) => strict).length,
+    rule: edits.filter(({ rule }) => rule).length,
     baseline: edits.filter(({ baseline }) => baseline).length,
-    either: edits.filter(({ strict, baseline }) => strict || baseline).length,
+    either: edits.filter(({ rule, baseline }) => rule || baseline).length,
   };
 }
 
 function printRow(name: string, edits: readonly CountedEdit[]): void {
-  const { strict, baseline, either } = countFailures(edits);
+  const { rule, baseline, either } = countFailures(edits);
   stdout.write(
-    `${name}: of ${edits.length}, strict fails ${strict}, baseline ${baseline}, either ${either}\n`,
+    `${name}: of ${edits.length}, the rule fails ${rule}, the baseline ${baseline}, either ${either}\n`,
   );
 }
 
@@ -91,7 +90,7 @@ function printSurvivals(name: string, edits: typeof survivals): void {
   stdout.write(`${name}: of ${edits.length}, caught by ${counts.join(', ')}\n`);
 }
 
-/** True if the checks are within both limits. */
+/** True if no edit was judged wrongly. */
 function checkEdits(folder: string): boolean {
   let setups = 0;
   while (Math.min(counted.breaking.length, counted.harmless.length) < count) editSetup(setups++, folder);
@@ -100,21 +99,17 @@ function checkEdits(folder: string): boolean {
     printRow(`${truth}, ${kinds.size} kinds`, edits);
     for (const [kind, own] of kinds) printRow(`  ${kind}`, own);
   }
-  printSurvivals('debatable, with survives', survivals);
+  if (mode === 'survives') printSurvivals('debatable, with survives', survivals);
   for (const [kind, own] of groupBy(survivals, (each) => each.kind)) printSurvivals(`  ${kind}`, own);
   stdout.write(
     `${leftOut.setups} of ${setups} setups were not sound, and ${leftOut.edits} edits were invalid.\n`,
   );
-  const { strict, baseline } = countFailures(counted.breaking);
-  return (
-    Math.min(strict, baseline) >= CAUGHT_SHARE_MIN * count &&
-    countFailures(counted.harmless).either <= FALSE_ALARM_SHARE_MAX * count
-  );
+  return countFailures(counted.breaking).either === count && countFailures(counted.harmless).either === 0;
 }
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watership-edits-'));
 try {
-  if (!(argv[4] === 'outages' ? checkOutageEdits(seed, count, folder) : checkEdits(folder)))
+  if (!(mode === 'outages' ? checkOutageEdits(seed, count, folder) : checkEdits(folder)))
     process.exitCode = 1;
 } finally {
   rmSync(folder, { recursive: true });

@@ -1,10 +1,10 @@
-/** Applies edits to one sound setup, and runs its strict check and its baseline on each. */
+/** Applies edits to one sound setup, and tests each as `watership test --baseline` does by default. */
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import { readPackageVersion } from '../../sim/core/engine/package.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
-import { Baseline } from '../../sim/core/features/test/baseline.ts';
+import { Baseline, parseFailOn } from '../../sim/core/features/test/baseline.ts';
 import { CaseTally } from '../../sim/core/features/test/case-tally.ts';
 import type { CaseReport } from '../../sim/core/features/test/report.ts';
 import { readScorecard } from '../../sim/core/features/test/stored-scorecard.ts';
@@ -18,7 +18,7 @@ import type { EditedSetup } from './setups.ts';
 
 interface EditOutcome {
   readonly truth: ReturnType<typeof judgeEdit>;
-  readonly fails: { readonly strict: boolean; readonly baseline: boolean };
+  readonly fails: { readonly rule: boolean; readonly baseline: boolean };
   readonly evidence: object;
 }
 
@@ -35,12 +35,13 @@ interface EditTrial {
 /** Null if the setup is not sound. */
 export function prepareTrial(sound: EditedSetup, folder: string): EditTrial | null {
   const file = path.join(folder, 'setup.yaml');
-  const before = runCase(file, sound);
+  const expect = {};
+  const before = runCase(file, { ...sound, expect });
   if (before === null || !before.clients.every(isSoundRun)) return null;
   // Clients do not notice a node that fails to boot. The check would fail before the edit, and say nothing about it.
   if (before.report.runs.some((run) => readScorecard(run).ends.length > 0)) return null;
   const judge = saveBaseline(file, 'baseline.json', before.report);
-  const expect = chooseLimits(before.report);
+  
   const tryEdit: EditTrial['tryEdit'] = (edited) => {
     const after = runCase(file, { ...edited, expect });
     if (after === null) return null;
@@ -48,7 +49,7 @@ export function prepareTrial(sound: EditedSetup, folder: string): EditTrial | nu
     const findings = after.report.findings.map(({ message }) => message);
     return {
       truth: judgeEdit(before.clients, after.clients),
-      fails: { strict: after.report.status !== 'passed', baseline: status !== 'passed' },
+      fails: { rule: after.report.status !== 'passed', baseline: status !== 'passed' },
       evidence: {
         before: before.clients,
         after: after.clients,
@@ -60,17 +61,18 @@ export function prepareTrial(sound: EditedSetup, folder: string): EditTrial | nu
   };
   // A grid costs many runs, so that of the sound setup waits until an edit needs it.
   let trySurvival: EditTrial['trySurvival'] | undefined;
-  return { tryEdit, trySurvival: (edited) => (trySurvival ??= prepareSurvival(file, sound, expect))(edited) };
+  return { tryEdit, trySurvival: (edited) => (trySurvival ??= prepareSurvival(file, sound))(edited) };
 }
 
 /** The limit that the guide recommends for the outage after a node is killed. */
 const FAILOVER_SECONDS_MAX = 30;
 
 /** If the sound setup does not survive, as with mirrored queues, the check is the one of its `Accept` line. */
-function prepareSurvival(file: string, sound: EditedSetup, limits: object): EditTrial['trySurvival'] {
-  const wanted = { ...limits, survives: 'any_node' };
-  const { report } = runCase(file, { ...sound, seeds: 1, expect: wanted })!;
-  const { expect } = report.accept === undefined ? { expect: wanted } : parse(report.accept);
+function prepareSurvival(file: string, sound: EditedSetup): EditTrial['trySurvival'] {
+  const wanted = { survives: 'any_node' };
+  const first = runCase(file, { ...sound, seeds: 1, expect: wanted })!.report;
+  const { expect } = first.accept === undefined ? { expect: wanted } : parse(first.accept);
+  const report = expect === wanted ? first : runCase(file, { ...sound, seeds: 1, expect })!.report;
   const judge = saveBaseline(file, 'survival.json', report);
   const failsOver = ({ survival }: CaseReport): boolean =>
     survival!.cells.every(
@@ -84,7 +86,7 @@ function prepareSurvival(file: string, sound: EditedSetup, limits: object): Edit
   };
 }
 
-/** Returns the function that compares a later report with this one, as `--fail-on worse` does. */
+/** Returns the function that compares a later report with this one, as `--baseline` does by default. */
 export function saveBaseline(
   file: string,
   name: string,
@@ -94,8 +96,7 @@ export function saveBaseline(
     file: path.join(path.dirname(file), name),
     tolerances: {},
     exact: false,
-    failOn: 'worse',
-    isStrict: false,
+    failOn: parseFailOn(null, false),
   } as const;
   const open = (update: boolean) => new Baseline({ ...request, update }, readPackageVersion());
   writeFileSync(
@@ -106,17 +107,6 @@ export function saveBaseline(
   return (after) => open(false).judge(file, { ...after, status: 'passed', findings: [] }, null);
 }
 
-/** As a user would write them: half as much again as the sound setup needs, and a little more. */
-function chooseLimits({ runs }: CaseReport): object {
-  const scorecards = runs.map(readScorecard);
-  const addRoom = (values: readonly number[]): number => Math.ceil(1.5 * Math.max(...values)) + 3;
-  return {
-    strict: true,
-    outage: `<= ${addRoom(scorecards.map(({ outage }) => outage.seconds))}s`,
-    refused: `<= ${addRoom(scorecards.map(({ refused }) => refused))}`,
-    duplicates: `<= ${addRoom(scorecards.map(({ duplicates }) => duplicates))}`,
-  };
-}
 
 /** What `watership test` does, without its search for fixes. */
 export function runCase(

@@ -53,7 +53,7 @@ jobs:
         continue-on-error: true
         run: npx watership merge results/*.json --baseline scenarios/baseline.json --update --reporter dot
       - name: Merge
-        run: npx watership merge results/*.json --baseline scenarios/baseline.json --fail-on worse --strict-baseline --reporter default --reporter github --reporter junit=watership.xml
+        run: npx watership merge results/*.json --baseline scenarios/baseline.json --reporter default --reporter github --reporter junit=watership.xml
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

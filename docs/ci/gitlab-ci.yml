@@ -29,7 +29,7 @@ result:
   needs: [scenarios]
   script:
     - test -f scenarios/baseline.json || npx watership merge watership-*.json --baseline scenarios/baseline.json --update --reporter dot || true
-    - npx watership merge watership-*.json --baseline scenarios/baseline.json --fail-on worse --strict-baseline --reporter default --reporter junit=watership.xml
+    - npx watership merge watership-*.json --baseline scenarios/baseline.json --reporter default --reporter junit=watership.xml
   artifacts:
     when: always
     paths: [scenarios/baseline.json]

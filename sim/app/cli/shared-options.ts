@@ -24,14 +24,16 @@ export const reporterOptions = {
     'default, dot, json, junit, tap or github. NAME=FILE writes to a file instead of stdout; repeatable',
   ),
   junit,
-  baseline: otherPath('Compare with this baseline file, and say whether each scenario got worse or better'),
-  'fail-on': text('Which differences from the baseline fail: worse, or changed for all (default)'),
-  'strict-baseline': flag('Also fail if a scenario of the baseline is gone, or expects less than it did'),
+  baseline: otherPath(
+    'Fail a scenario that is worse than in this baseline file, gone, checked less or not in it',
+  ),
+  'fail-on': text('Which differences from the baseline fail: worse (default), or changed for all'),
+
   update: flag('Update the baseline instead of comparing with it'),
   tolerance: texts(
     'Allowed deviation from the baseline: 5%, duplicated=3, or bursts=2 (seconds). --update saves it; repeatable',
   ),
-  exact: flag('Also fail if only a trace hash differs from the baseline'),
+  exact: flag('Fail on any difference from the baseline, even in a trace hash'),
 };
 
 export const files = { least: 1, most: Infinity, name: 'FILE', arePaths: true };

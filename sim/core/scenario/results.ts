@@ -55,13 +55,6 @@ const ofMessages = {
 export type MessageMetric = keyof typeof ofMessages;
 export const messageMetrics = Object.keys(ofMessages) as readonly MessageMetric[];
 
-/** The metrics that results and baselines of 2.8.0 and earlier lack. There they are unknown, and not 0. */
-export const laterMessageMetrics: readonly string[] = [
-  'confirm_timeouts',
-  'processed_out_of_order',
-  'processed_ahead_of_urgent',
-] satisfies MessageMetric[];
-
 const ofAvailability = {
   longest_without_confirm: 'the longest period without a confirm to any publisher, in seconds',
   longest_without_delivery: 'the longest period without a delivery to any consumer, in seconds',

@@ -53,21 +53,8 @@ describe('test', () => {
     );
   });
 
-  test('a baseline and a shard of 1.0.0 still pass', async () => {
-    const { code, out } = await perform(['test', limit, '--baseline', released('baseline')]);
-    expect(code).toBe(0);
-    expect(out).toContain('the "work" metrics were not compared for 1 run');
+  test('a shard of 1.0.0 still passes', async () => {
     expect((await perform(['merge', released('shard')])).code).toBe(0);
-  });
-
-  test('an entry of 1.0.0 still passes after other entries were updated', async () => {
-    const scenario = fileWith('limit.yaml', readFileSync(limit, 'utf8'));
-    const other = fileWith('other.yaml', readFileSync(limit, 'utf8'));
-    const baseline = fileWith('partial.json', readFileSync(released('baseline'), 'utf8'));
-    await perform(['test', other, '--baseline', baseline, '--update']);
-    const { code, out } = await perform(['test', scenario, '--baseline', baseline]);
-    expect(code).toBe(0);
-    expect(out).toContain('the "work" metrics were not compared for 1 run');
   });
 });
 

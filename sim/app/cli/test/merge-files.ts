@@ -1,4 +1,5 @@
 /** The command `watership merge`: reports the shards of a test or a search as if one process had run them all. */
+import { readPackageVersion } from '../../../core/engine/package.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { type ExitCode, UsageError } from '../../shared/errors.ts';
 import { keepsSearch } from '../find/kept-search.ts';
@@ -52,14 +53,20 @@ function mergeFiles(given: ParsedArguments, { terminal }: CommandContext): Promi
         'these results were already compared with a baseline',
         'use --baseline either with test or with merge, not with both',
       );
-    const baseline = openBaseline(request.baseline, open, inputs, merged.version);
+    const version = readPackageVersion();
+    if (request.baseline !== null && merged.version !== version)
+      throw new UsageError(
+        `these results are from Watership ${merged.version}, so they cannot be used with a baseline`,
+        'run the tests again with this version',
+      );
+    const baseline = openBaseline(request.baseline, open, inputs, version);
     const judged = merged.files.map((file): FileReport => {
       if (isInvalid(file)) reporters.fileInvalid(file);
       const cases = file.cases.map((each) => baseline?.judge(file.file, each, null) ?? each);
       for (const each of cases) reporters.caseEnded(file.file, each, durations);
       return { ...file, cases };
     });
-    const suite = merged.filtered ? null : { folders: merged.folders ?? [], files: judged };
+    const suite = merged.filtered ? null : judged;
     const closed = baseline?.close(judged, suite !== null, suite);
     const notes = [...merged.notes, ...(closed?.notes ?? [])];
     const code = reporters.end({ ...merged, ...closed, files: judged, notes }, durations);

@@ -20,7 +20,6 @@ import { makeDot } from './reporters/dot.ts';
 import { makeGithub } from './reporters/github.ts';
 import { makeJunit } from './reporters/junit.ts';
 import { makeTap } from './reporters/tap.ts';
-import { listFailedObsolete } from '../../../core/features/test/obsolete-entries.ts';
 
 const makers: ReadonlyMap<string, MakeReporter> = new Map<string, MakeReporter>([
   ['default', makeDefault],
@@ -188,8 +187,8 @@ const EXIT_CODES: Readonly<Record<CaseStatus, ExitCode>> = {
   passed: ExitCode.held,
 };
 
-function chooseExitCode({ files, obsolete }: TestReport): ExitCode {
+function chooseExitCode({ files, obsolete = [] }: TestReport): ExitCode {
   const codes = files.flatMap(({ cases }) => cases.map(({ status }) => EXIT_CODES[status]));
-  if (listFailedObsolete({ obsolete }).length > 0) codes.push(ExitCode.failed);
+  if (obsolete.length > 0) codes.push(ExitCode.failed);
   return codes.reduce(pickWorse, files.some(isInvalid) ? ExitCode.wrongUse : ExitCode.held);
 }

@@ -5,8 +5,7 @@ import { readPackageVersion } from '../../../core/engine/package.ts';
 import type { Durations, TestReport } from '../../../core/features/test/report.ts';
 import { runTests, type TestOptions } from '../../../core/features/test/run-tests.ts';
 import { renderSuitePage } from '../../../core/features/test/suite-page.ts';
-import { listRootFolders } from '../../../core/features/test/find-files.ts';
-import { planSuiteScope, planTests } from '../../../core/features/test/test-plan.ts';
+import { listSuiteFiles, planTests } from '../../../core/features/test/test-plan.ts';
 import { listInputFiles, loadFiles } from '../../../core/inputs/scenario-files.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
 import { callFeature, clearProgressOnOutput } from '../call-feature.ts';
@@ -31,11 +30,7 @@ export async function testFiles(
   const loaded = loadFiles(files, load);
   if (!request.quiet) printLeftOut(loaded, terminal);
   const planned = planTests(loaded, request);
-  const folders = isPart ? [] : listRootFolders(request.operands);
-  const selection = {
-    ...(folders.length > 0 && { folders }),
-    ...(patterns.length > 0 && { filtered: true as const }),
-  };
+  const selection = patterns.length > 0 && { filtered: true as const };
   const version = readPackageVersion();
   const inputs = listInputFiles(files, load.overrides);
   const allInputs = listProtectedFiles(inputs, request.baseline);
@@ -49,7 +44,7 @@ export async function testFiles(
     const onVerdicts: TestOptions['onVerdicts'] = ({ files: reports, durations }, state) => {
       const isWhole = shard === null && patterns.length === 0 && !isPart;
       const ending = state.isComplete
-        ? (baseline?.close(reports, isWhole, planSuiteScope(loaded, folders, request)) ?? { notes: [] })
+        ? (baseline?.close(reports, isWhole, listSuiteFiles(loaded, request)) ?? { notes: [] })
         : { interrupted: true as const, notes: ['the tests were interrupted, so the rest were skipped'] };
       durations.totalMs = terminal.nowMs() - beganMs;
       verdicts = {

@@ -50,23 +50,14 @@ export function readTestRequest(given: ParsedArguments, terminal: Terminal) {
 
 export function readReportRequest({ options }: ParsedArguments, { environment }: Terminal) {
   const file = readTextOption(options, 'baseline');
-  for (const option of ['update', 'tolerance', 'exact', 'fail-on', 'strict-baseline'])
+  for (const option of ['update', 'tolerance', 'exact', 'fail-on'])
     if (options[option] !== undefined && file === null)
       throw new UsageError(`--${option} needs --baseline`, 'for example: --baseline baseline.json');
   const tolerances = parseTolerances(readListOption(options, 'tolerance'));
   const exact = options.exact === true;
   const failOn = parseFailOn(readTextOption(options, 'fail-on'), exact);
   const baseline: BaselineRequest | null =
-    file === null
-      ? null
-      : {
-          file,
-          tolerances,
-          update: options.update === true,
-          exact,
-          failOn,
-          isStrict: options['strict-baseline'] === true,
-        };
+    file === null ? null : { file, tolerances, update: options.update === true, exact, failOn };
   const junit = readTextOption(options, 'junit');
   const reporters = [
     ...readListOption(options, 'reporter'),

@@ -43,10 +43,7 @@ export class GridCell {
   readonly failures: CellFailure[] = [];
   /** The longest outage of each workload, in seconds. */
   readonly outages = new Map<string, number>();
-  /**
-   * The part of it that was a gap in the confirms or deliveries of a single client. Earlier baselines know no other.
-   */
-  readonly gaps = new Map<string, number>();
+
   /** The workloads that did not fail over, with any seed. */
   readonly withoutFailover = new Set<string>();
   /** The queues for which the broker nacked a message. */
@@ -124,13 +121,8 @@ export class GridCell {
     this.scorecard = mergeScorecards([this.scorecard ?? scorecard, scorecard]);
     this.comparableScorecard = mergeScorecards([this.comparableScorecard ?? comparable, comparable]);
     if (!isWaived('not_recovered'))
-      for (const [name, seconds] of outages) {
+      for (const [name, seconds] of outages)
         this.outages.set(name, Math.max(this.outages.get(name) ?? 0, seconds));
-        const { longest_without_confirm: confirm = 0, longest_without_delivery: delivery = 0 } =
-          result.by_workload[name] ?? {};
-        const gap = Math.min(seconds, Math.max(confirm, delivery));
-        this.gaps.set(name, Math.max(this.gaps.get(name) ?? 0, gap));
-      }
     for (const [queue, { nacked = 0 }] of Object.entries(result.by_queue))
       if (nacked > 0) this.nackingQueues.add(queue);
   }

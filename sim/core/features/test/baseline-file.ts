@@ -5,10 +5,12 @@ import { isMissingFile } from '../../inputs/text-file.ts';
 import { bursts, fingerprint, type ReadonlyDeep, storedSettings } from './report.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { storedFlows, storedResilience } from './stored-setup.ts';
-import { isTolerance } from './tolerance.ts';
+import { baselineMetrics, isTolerance, type Tolerances } from './tolerance.ts';
+import { formerBaseline, migrateBaseline } from './migrate-baseline.ts';
+import { scorecardColumns } from '../../analysis/verdict/index.ts';
 import path from 'node:path';
 import * as z from 'zod';
-import { concealCookie } from '../../scenario/redaction/cookies.ts';
+
 import { findTypedPath, resolveStoredPath } from '../../scenario/files/user-path.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
@@ -18,15 +20,15 @@ const run = z.strictObject({
   trace_hash: z.string(),
   /** Metrics by name. Counts that were zero are absent. */
   figures: z.record(z.string(), z.number().nullable()),
-  /** Absent if no message was affected, and in baselines of earlier versions. */
+  /** Absent if no message was affected. */
   bursts: bursts.optional(),
-  /** Absent in baselines of earlier versions. */
-  scorecard: storedScorecard.optional(),
+  scorecard: storedScorecard,
   faults: storedFaults.optional(),
-  /** Absent if a limit ended the run, and in baselines of 2.8.0 and earlier. */
+  /** Absent if a limit ended the run. */
   problems: z.array(storedProblem).optional(),
 });
 
+/** An optional part that is absent is unknown, and is not compared. */
 const entry = z.strictObject({
   /** Scenario file, relative to the folder of the baseline, with `/` between folders. */
   file: z.string(),
@@ -34,18 +36,19 @@ const entry = z.strictObject({
   cell: z.string(),
   /** Its position, from 1, among the cells that differ only in a secret. Absent if there is no other. */
   variant: z.int().optional(),
-  /** Absent in baselines of earlier versions. */
+  /** The release that recorded it; null if that is not known. Absent if it is the release of the file. */
+  version: z.string().nullable().optional(),
+  /** The metrics and columns that this release did not record. Absent if there are none. */
+  unknown: z
+    .strictObject({ figures: z.array(z.string()), columns: z.array(z.enum(scorecardColumns)) })
+    .optional(),
   fingerprint: fingerprint.optional(),
-  /** Tells which corrections the figures include. A partial update keeps entries of earlier versions, without it. */
-  revision: z.int().optional(),
   runs: z.array(run),
-  /** Absent in baselines of earlier versions. */
   flows: storedFlows.optional(),
-  /** Absent in baselines of 2.8.0 and earlier. */
   services: z.array(storedService).optional(),
   /** Only under `survives`. */
   resilience: storedResilience.optional(),
-  /** The worst of each cell's seeds. Absent in baselines of 2.4.0 and earlier. */
+  /** The worst of each cell's seeds. */
   cells: z
     .array(
       z.strictObject({
@@ -55,13 +58,13 @@ const entry = z.strictObject({
       }),
     )
     .optional(),
-  /** These two only explain a failure. Absent in baselines of earlier versions. `risks` has their names in `allow`. */
   settings: storedSettings.optional(),
+  /** The names of its risks, as `accept` takes them. */
   risks: z.array(z.string()).optional(),
 });
 
 const content = z.strictObject({
-  watership_baseline: z.literal(1),
+  watership_baseline: z.literal(2),
   version: z.string(),
   /** Names of all metrics that this version knew, zero or not. */
   figures: z.array(z.string()),
@@ -70,22 +73,47 @@ const content = z.strictObject({
 });
 
 export type BaselineRun = ReadonlyDeep<z.infer<typeof run>>;
-export type BaselineEntry = ReadonlyDeep<z.infer<typeof entry>>;
-export type BaselineContent = Omit<ReadonlyDeep<z.infer<typeof content>>, 'watership_baseline'>;
+type StoredEntry = ReadonlyDeep<z.infer<typeof entry>>;
+
+export interface BaselineEntry extends StoredEntry {
+  readonly version: string | null;
+  readonly unknown: NonNullable<StoredEntry['unknown']>;
+}
+
+export interface BaselineContent {
+  readonly tolerances: Tolerances;
+  readonly entries: readonly BaselineEntry[];
+}
 
 /** Reads a baseline; null if the file does not exist. Throws UsageError if the file is not a baseline. */
 export function readBaseline(file: string): BaselineContent | null {
   if (isMissingFile(file)) return null;
-  return migrateBaseline(file, parseJsonFile(file, 'baseline', content));
+  const migrated = formerBaseline
+    .transform((former) => migrateBaseline(former, (name) => readScenario(file, name)))
+    .pipe(content);
+  const stored = parseJsonFile(
+    file,
+    'baseline',
+    z.discriminatedUnion('watership_baseline', [content, migrated]),
+  );
+  const laterMetrics = baselineMetrics.filter((metric) => !stored.figures.includes(metric));
+  const entries = stored.entries.map(
+    ({ version = stored.version, unknown = { figures: [], columns: [] }, ...rest }): BaselineEntry => ({
+      ...rest,
+      version,
+      unknown: { ...unknown, figures: [...new Set([...unknown.figures, ...laterMetrics])] },
+    }),
+  );
+  return { tolerances: stored.tolerances, entries: respellFiles(file, entries) };
 }
 
-/** Gives the files and cells of a baseline the names that they have today. */
-function migrateBaseline(file: string, stored: BaselineContent): BaselineContent {
-  const entries = respellFiles(file, stored.entries);
-  return { ...stored, entries: entries.map((each) => ({ ...each, cell: renameCell(file, each) })) };
+function readScenario(baseline: string, name: string): string | null {
+  const folder = path.dirname(baseline);
+  const file = path.resolve(folder, resolveStoredPath(name, folder));
+  return existsSync(file) ? readFileSync(file, 'utf8') : null;
 }
 
-/** Earlier releases stored a path as it was typed, and so could store a file twice. Then the name on disk wins. */
+/** Gives each file the letter case that it has on disk. If that name is stored too, its entry wins. */
 function respellFiles(baseline: string, entries: readonly BaselineEntry[]): readonly BaselineEntry[] {
   const stored = new Set(entries.map(({ file }) => file));
   return entries.flatMap((each) => {
@@ -94,65 +122,44 @@ function respellFiles(baseline: string, entries: readonly BaselineEntry[]): read
   });
 }
 
-/** Earlier releases named a cell after its Erlang cookie. */
-function renameCell(baseline: string, stored: BaselineEntry): string {
-  if (!stored.cell.includes('cookie') || !entryFileExists(baseline, stored)) return stored.cell;
-  const text = readFileSync(path.resolve(path.dirname(baseline), stored.file), 'utf8');
-  return stored.cell.replaceAll(/(?<=\.cookie=|"cookie":")[^\s"]+/g, (cookie) =>
-    concealCookie(cookie, { text }),
-  );
-}
-
-export function formatBaseline({ version, figures: metrics, tolerances, entries }: BaselineContent): string {
+/** `version` is the release that writes the file. */
+export function formatBaseline({ tolerances, entries }: BaselineContent, version: string): string {
   const lines = [
     '{',
-    ` "watership_baseline": 1,`,
+    ` "watership_baseline": 2,`,
     ` "version": ${JSON.stringify(version)},`,
-    ` "figures": ${JSON.stringify(metrics)},`,
+    ` "figures": ${JSON.stringify(baselineMetrics)},`,
     ` "tolerances": ${JSON.stringify(tolerances)},`,
-    ` "entries": [`,
+    ` "entries": [${entries.map((each) => `\n  ${formatEntry(each, version)}`).join(',')}`,
+    ' ]',
+    '}',
   ];
-  entries.forEach(
-    (
-      {
-        file,
-        cell,
-        variant,
-        fingerprint: hashes,
-        revision,
-        runs,
-        flows,
-        services,
-        resilience,
-        cells,
-        settings,
-        risks,
-      },
-      nth,
-    ) => {
-      const position = variant === undefined ? '' : `, "variant": ${variant}`;
-      lines.push(
-        `  { "file": ${JSON.stringify(file)}, "cell": ${JSON.stringify(cell)}${position}, "runs": [`,
-      );
-      runs.forEach((run, index) =>
-        lines.push(`   ${JSON.stringify(run)}${index + 1 < runs.length ? ',' : ''}`),
-      );
-      const rest = [
-        ...(flows === undefined ? [] : [`, "flows": ${formatFlowLines(flows)}`]),
-        ...(services === undefined ? [] : [`, "services": ${formatRows(services)}`]),
-        ...(resilience === undefined ? [] : [`,\n  "resilience": ${JSON.stringify(resilience)}`]),
-        ...(cells === undefined ? [] : [`,\n  "cells": ${formatRows(cells)}`]),
-        ...(settings === undefined
-          ? []
-          : [`,\n  "settings": ${JSON.stringify(settings, null, 1).replaceAll('\n', '\n  ')}`]),
-        ...(risks === undefined ? [] : [`, "risks": ${JSON.stringify(risks)}`]),
-        ...(revision === undefined ? [] : [`, "revision": ${revision}`]),
-        ...(hashes === undefined ? [] : [`, "fingerprint": ${JSON.stringify(hashes)} `]),
-      ].join('');
-      lines.push(`  ]${rest}}${nth + 1 < entries.length ? ',' : ''}`);
-    },
+  return `${lines.join('\n')}\n`;
+}
+
+function formatEntry(stored: BaselineEntry, versionOfFile: string): string {
+  const { version, unknown, flows, services, cells, settings } = stored;
+  const hasUnknown = unknown.figures.length + unknown.columns.length > 0;
+  const name = { file: stored.file, cell: stored.cell, variant: stored.variant };
+  const parts = {
+    version: version === versionOfFile ? undefined : JSON.stringify(version),
+    unknown: hasUnknown ? JSON.stringify(unknown) : undefined,
+    runs: formatRows(stored.runs),
+    flows: flows && formatFlowLines(flows),
+    services: services && formatRows(services),
+    resilience: JSON.stringify(stored.resilience),
+    cells: cells && formatRows(cells),
+    settings: settings && JSON.stringify(settings, null, 1).replaceAll('\n', '\n  '),
+    risks: JSON.stringify(stored.risks),
+    fingerprint: JSON.stringify(stored.fingerprint),
+  };
+  const heading = Object.entries(name).flatMap(([key, value]) =>
+    value === undefined ? [] : `"${key}": ${JSON.stringify(value)}`,
   );
-  return `${[...lines, ' ]', '}'].join('\n')}\n`;
+  const body = Object.entries(parts).flatMap(([key, json]) =>
+    json === undefined ? [] : `"${key}": ${json}`,
+  );
+  return `{ ${[heading.join(', '), ...body].join(',\n  ')} }`;
 }
 
 function formatFlowLines({ published, consumers }: NonNullable<BaselineEntry['flows']>): string {
@@ -178,14 +185,4 @@ export function entryFileExists(baseline: string, { file }: BaselineEntry): bool
 /** The reverse of `toBaselineName`. */
 export function locateEntry(baseline: string, { file }: BaselineEntry): string {
   return path.join(path.dirname(baseline), file).replaceAll(path.sep, '/');
-}
-
-/** Returns a test of whether the file of an entry is below one of the folders. */
-export function createFolderTest(
-  baseline: string,
-  folders: readonly string[],
-): (entry: BaselineEntry) => boolean {
-  const resolve = (name: string): string => path.resolve(path.dirname(baseline), name);
-  const roots = folders.map((folder) => path.join(resolve(toBaselineName(baseline, folder)), path.sep));
-  return ({ file }) => roots.some((root) => resolve(file).startsWith(root));
 }

@@ -9,7 +9,7 @@ import {
   scorecardColumns,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
-import { isSubstantial } from '../../analysis/result/substantial.ts';
+
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { isTimeMetric } from '../../scenario/results.ts';
 import type {
@@ -22,7 +22,7 @@ import type {
 } from './report.ts';
 import { formatGridMove, isRise } from './grid-moves.ts';
 import { listShortfalls } from './shortfalls.ts';
-import { listKnownColumns, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
+import { readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
 import { GRAVE_COLUMNS, listProblemCosts, OTHER_TRAFFIC_NOISE, type ProblemRuns } from './problem-changes.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem } from './stored-problems.ts';
@@ -33,8 +33,8 @@ export interface SetupComparison {
   readonly shortfalls: readonly BaselineShortfall[];
   /** Another seed can move a cell as far as an edit does, so only `shortfalls` make the grid worse. */
   readonly grid?: readonly GridMove[];
-  /** An improvement in these columns is shown, but the verdict ignores it, so it cannot offset a regression. */
-  readonly doubtfulGains?: readonly ScorecardColumn[];
+  /** The columns that the baseline did not record. */
+  readonly unknownColumns?: readonly ScorecardColumn[];
   /** If true, counts that only follow a change of traffic are noise. Set under `survives`, which checks the flows. */
   readonly allowsForRates: boolean;
   /** If true, the number of parked poison messages is noise. Set if routes already check where they go. */
@@ -46,8 +46,6 @@ export interface SetupComparison {
   readonly problems?:
     | { readonly runs: readonly ProblemRuns[]; readonly services: ServiceMatches }
     | undefined;
-  /** True if the edits only add clients, so that nothing else can have made a wait longer. */
-  readonly onlyAddsClients?: boolean;
 }
 
 /** Needs at least one pair. `isRenamed`: only names or their order differ, so the runs differ as seeds do. */
@@ -56,9 +54,8 @@ export function compareWithBaseline(
   isRenamed = false,
   setup: SetupComparison = { shortfalls: [], allowsForRates: false },
 ): BaselineComparison {
-  const known = scorecardColumns.filter((column) =>
-    pairs.every((pair) => pair.every((run) => listKnownColumns(run).includes(column))),
-  );
+  const { grid = [], unknownColumns = [] } = setup;
+  const known = scorecardColumns.filter((column) => !unknownColumns.includes(column));
   const before = pairs.map(([run]) => readScorecard(run));
   const after = pairs.map(([, run]) => readScorecard(run));
   // After a rename, differences count as noise, unless most seeds have grave damage that none had before. Names can
@@ -88,30 +85,17 @@ export function compareWithBaseline(
     if (change === 'noise' && was.text === is.text) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });
-  const { grid = [], doubtfulGains = [] } = setup;
-  const certain = columns.filter(
-    ({ column, change }) => change !== 'better' || !doubtfulGains.includes(column),
-  );
-  const shortfalls = isChance
-    ? []
-    : [
-        ...setup.shortfalls,
-        ...listShortfalls(
-          pairs,
-          certain.some(({ change }) => change === 'better'),
-          setup.allowsForRates,
-        ),
-      ];
+  const shortfalls = isChance ? [] : [...setup.shortfalls, ...listShortfalls(pairs, setup.allowsForRates)];
   const isWorse = shortfalls.length > 0 || problems.some(({ excuse }) => excuse === undefined);
   return {
-    verdict: isWorse ? 'worse' : chooseVerdict(certain, grid.some(isRise) || problems.length > 0),
+    verdict: isWorse ? 'worse' : chooseVerdict(columns, grid.some(isRise) || problems.length > 0),
     seeds: pairs.length,
     columns,
     ...(problems.length > 0 && { problems }),
     ...(grid.length > 0 && { grid }),
     ...(shortfalls.length > 0 && { shortfalls }),
     ...(isRenamed && { renamed: true }),
-    not_compared: scorecardColumns.filter((column) => !known.includes(column)),
+    not_compared: unknownColumns,
   };
 }
 
@@ -122,18 +106,10 @@ export function compareWithBaseline(
 function growsWithClients(
   column: ScorecardColumn,
   after: readonly Scorecard[],
-  { problems: compared, onlyAddsClients = false }: SetupComparison,
+  { problems: compared }: SetupComparison,
   costs: readonly ProblemCost[],
 ): boolean {
-  // An older baseline has no figures by service. A longer outage is then only excused if clients were added, and every
-  // outage ended and is too short to be substantial.
-  if (compared === undefined)
-    return (
-      onlyAddsClients &&
-      column === 'outage' &&
-      after.every(({ outage }) => outage.end === 'recovered' && !isSubstantial('outage', outage.seconds))
-    );
-  if (!compared.services.hasOtherClients || !failoverCosts.includes(column)) return false;
+  if (!compared?.services.hasOtherClients || !failoverCosts.includes(column)) return false;
   // An outage is only excused if it is negligible or the wait of some service. A client that only declares is not a
   // service, so its outage shows in the total alone.
   const isOfService = ({ outage }: Scorecard, nth: number): boolean =>
@@ -331,9 +307,10 @@ export function describeVerdict({
     worse.length + problems.length > 0
       ? undefined
       : (comparison?.shortfalls?.find((each) => each.cell) ?? grid[0])?.cell;
-  const textBesideGrid = isClear
+  const ofRuns = isClear
     ? ofColumns
     : `${ofColumns || `No column ${isWhole ? '' : 'that the baseline has '}moved.`} ${describeOtherMetrics(moved)}`;
+  const textBesideGrid = `${ofRuns} ${describeOtherModel(comparison)}`.trim();
   const ofGrid = grid.length === 0 ? '' : `Under faults: ${listFirst(grid.map(formatGridMove))}.`;
   return {
     verdict,
@@ -344,6 +321,12 @@ export function describeVerdict({
     cell,
     seed: worse[0]?.seed ?? explained[0]?.seed ?? problems[0]?.seed ?? null,
   };
+}
+
+function describeOtherModel(comparison: BaselineComparison | undefined): string {
+  if (comparison?.other_model === undefined) return '';
+  const { version } = comparison.other_model;
+  return `The model has changed since ${version === null ? 'an earlier release' : `Watership ${version}`} wrote the baseline.`;
 }
 
 function listFirst(texts: readonly string[], separator = '; '): string {

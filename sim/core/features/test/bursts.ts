@@ -11,14 +11,14 @@ type StoredBurst = SeriesPoint;
 type MeasuredRun = Pick<RunMetrics, 'seed' | 'figures' | 'bursts'>;
 
 /** The metric that the counts of each series add up to. */
-const totals = {
+export const burstTotals = {
   lost: 'confirmed_lost',
   duplicated: 'duplicated',
   redelivered: 'redelivered',
   unconfirmed: 'unconfirmed_lost',
 } as const satisfies Record<SeriesKind, MessageMetric>;
 
-const kinds = Object.keys(totals) as readonly SeriesKind[];
+const kinds = Object.keys(burstTotals) as readonly SeriesKind[];
 
 const BURSTS_MAX = 20;
 /** How far the start of a burst may shift, unless there is a tolerance for `bursts`. */
@@ -39,11 +39,6 @@ function toStoredBursts(points: readonly SeriesPoint[]): readonly StoredBurst[] 
   }));
 }
 
-/** True if a run has affected messages but no bursts, because an earlier version recorded it. */
-export function lacksBursts({ figures: metrics, bursts }: MeasuredRun): boolean {
-  return bursts === undefined && kinds.some((kind) => (metrics[totals[kind]] ?? 0) > 0);
-}
-
 /**
  * The series in which more messages moved in time than the tolerance for their total allows. Series whose total is in
  * `movedTotals` are left out, since they are reported already.
@@ -54,9 +49,8 @@ export function findMovedBursts(
   tolerances: Tolerances,
   movedTotals: readonly MovedMetric[],
 ): readonly MovedMetric[] {
-  if (lacksBursts(before) || lacksBursts(run)) return [];
   return kinds.flatMap((kind): readonly MovedMetric[] => {
-    const total = totals[kind];
+    const total = burstTotals[kind];
     if (movedTotals.some(({ figure: metric }) => metric === total)) return [];
     const was = before.bursts?.[kind] ?? [];
     const is = run.bursts?.[kind] ?? [];

@@ -73,7 +73,6 @@ import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import { checkBlame } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
-import { hashSource } from './unedited.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats, describeWorstRange, type MappedRun } from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
@@ -212,7 +211,7 @@ export class CaseTally {
     if (this.survival !== null) this.worsen(this.survival.verdict);
     // An imported file may have changed since it was loaded.
     const settings = tryIfValid(() => collectSettings(this.planned.plan.scenario));
-    const source = tryIfValid(() => hashSource(this.planned.plan.scenario));
+
     const causes = this.causes.list();
     const problemCauses = this.problemCauses.list();
     const window = describeWorstRange(this.mappedRuns);
@@ -227,10 +226,7 @@ export class CaseTally {
     return this.addAcceptingLine({
       ...this.skipped(),
       status: this.worst,
-      fingerprint: {
-        ...computeFingerprint(this.planned.plan.scenario),
-        ...(source !== null && { source }),
-      },
+      fingerprint: computeFingerprint(this.planned.plan.scenario),
       ...collectAssumed([this.planned.plan.scenario]),
       runs: this.runs,
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),

@@ -4,8 +4,9 @@
  */
 import type { ChangedSetting } from './report.ts';
 import { listChangedSettings, type StoredSettings } from './settings.ts';
-import { isOfTheCheck } from './unedited.ts';
 
+/** Matches the settings that only choose the seeds or judge the result, and so do not affect a run. */
+const OF_THE_CHECK = /^(?:expect|seeds?)(?:[.:]|$)/;
 /** Matches the path of a whole workload, or of a whole queue, exchange or binding, which a new workload may need. */
 const WHOLE_ITEM = /^(?:workloads|queues|exchanges|bindings)\.(?:[^."]+|"[^"]+")$|^bindings: /;
 /** The name of a workload, plain or quoted, and the rest of the path. */
@@ -13,19 +14,14 @@ const OF_WORKLOAD = /^workloads\.(?:([^."*]+)|"([^"]+)")(.*)$/s;
 const OF_TRAFFIC = /\.(?:count|rate|routing_keys?)(?:[.:]|$)/;
 
 export class ClientEdits {
-  /** True if workloads were added, and those of the baseline are unchanged apart from their traffic. */
-  readonly onlyAddsClients: boolean;
   private readonly added = new Set<string>();
   private readonly edited = new Set<string>();
   private affectsAll: boolean;
-  private hasRemoval = false;
 
   constructor(before: StoredSettings | undefined, after: StoredSettings | undefined) {
     this.affectsAll = before === undefined || after === undefined;
     for (const change of before && after ? listChangedSettings(before, after) : [])
-      if (!isOfTheCheck(change)) this.add(change);
-    this.onlyAddsClients =
-      this.added.size > 0 && this.edited.size === 0 && !this.affectsAll && !this.hasRemoval;
+      if (!OF_THE_CHECK.test(change.path)) this.add(change);
   }
 
   /**
@@ -44,8 +40,7 @@ export class ClientEdits {
     const [, plain, quoted, rest = ''] = OF_WORKLOAD.exec(path) ?? [];
     const workload = plain ?? quoted;
     if (WHOLE_ITEM.test(path) && (was === null || is === null)) {
-      if (is === null) this.hasRemoval = true;
-      else if (workload !== undefined) this.added.add(workload);
+      if (is !== null && workload !== undefined) this.added.add(workload);
     } else if (workload === undefined) this.affectsAll = true;
     else if (!OF_TRAFFIC.test(rest)) this.edited.add(workload);
   }

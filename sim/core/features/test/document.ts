@@ -54,7 +54,7 @@ import { describeSteps } from '../../document/steps.ts';
 import { describeAssumed } from '../../document/assumed.ts';
 import { describeMoves, describeOpening, isAmongMoves, listFurtherFindings } from './failure-opening.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
-import { listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
+import { nameObsolete } from './obsolete-entries.ts';
 
 /** The rest are only counted. */
 const FINDINGS_MAX = 12;
@@ -111,7 +111,7 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
         .filter((own) => own.findings.length > 0 || !isGood(own))
         .map((own) => describeFailure(each.file, own, isAlone, bugNotice)),
     ]),
-    listFailedObsolete(report).map((each) =>
+    (report.obsolete ?? []).map((each) =>
       section(
         { title: [tint('bad', ' OBSOLETE '), ` ${nameObsolete(each)}`] },
         paragraph(`It is in ${each.baseline}, but no longer exists. Restore it, or use --update.`),
@@ -240,10 +240,14 @@ function describeBaseline(report: CaseReport): Blocks {
   ];
 }
 
-/** A new baseline would not fix a failed expectation. */
+/** A new baseline would not fix a failed expectation, and the way out of a regression is to undo the edit behind it. */
 function isAcceptable(report: CaseReport): boolean {
-  const { verdict = report.weakenings ? 'changed' : 'worse' } = describeVerdict(report) ?? {};
-  return verdict !== 'worse' && report.findings.every(isOfBaseline);
+  const { findings, comparison, changed_settings: edits = [] } = report;
+  if (findings.length === 0 || !findings.every(isOfBaseline)) return false;
+  return (
+    describeVerdict(report)?.verdict !== 'worse' ||
+    (comparison?.other_model !== undefined && edits.length === 0)
+  );
 }
 
 /** What happened, why, and what to do.  */

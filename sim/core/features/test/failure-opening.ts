@@ -12,10 +12,8 @@ import {
 } from '../../document/blocks.ts';
 import { announceRisks, abridgeRisks, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
-import { METRICS_REVISION } from './corrections.ts';
 import type { CaseReport, TestFinding } from './report.ts';
 import { formatChangedSetting, listChangedSettings } from './settings.ts';
-import { isOfTheCheck, isUnedited } from './unedited.ts';
 
 /** More would push the damage off the first screen. */
 const CHANGES_MAX = 4;
@@ -97,7 +95,7 @@ export function formatOpeningLines({
 
 /** Adds to a failed case what differs from its entry. A risk that is new comes before those that were there. */
 export function addChangesSince(entry: BaselineEntry, report: CaseReport): CaseReport {
-  const { settings, risks: known, revision } = entry;
+  const { settings, risks: known } = entry;
   if (report.status === 'passed' || settings === undefined || report.settings === undefined) return report;
   const { leading_risks: leading = [], coverage } = report;
   const added = (coverage?.risks ?? []).flatMap(({ severity, subjects = [], text, effect, location }) =>
@@ -109,11 +107,10 @@ export function addChangesSince(entry: BaselineEntry, report: CaseReport): CaseR
     added.some((each) => each.subject === subject);
   const ranked = [...leading.filter(isAdded), ...added, ...leading];
   const risks = [...new Map(ranked.map((risk) => [risk.text, risk])).values()];
-  const changes = listChangedSettings(settings, report.settings);
-  const isCorrected = revision !== METRICS_REVISION && isUnedited(entry, report);
+
   return {
     ...report,
     ...(risks.length > 0 && { leading_risks: risks }),
-    changed_settings: isCorrected ? changes.filter(isOfTheCheck) : changes,
+    changed_settings: listChangedSettings(settings, report.settings),
   };
 }

@@ -25,7 +25,7 @@ export function findFiles(
 }
 
 /** The operands that are folders. */
-export function listRootFolders(operands: readonly string[]): readonly string[] {
+function listRootFolders(operands: readonly string[]): readonly string[] {
   return (operands.length === 0 ? [usualFolder] : operands).filter(isFolder);
 }
 

@@ -12,7 +12,6 @@ import type { Scenario } from '../../scenario/model.ts';
 import { createPolicyMatcher } from '../../scenario/queries/policies-in-force.ts';
 import { type StructureTerm, toCanonicalForm } from './canonical-form.ts';
 import type { ScenarioFingerprint } from './report.ts';
-import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 
 const NAME_KINDS = ['host', 'client', 'queue', 'exchange', 'policy'] as const;
 type RenamableKind = (typeof NAME_KINDS)[number];
@@ -47,50 +46,18 @@ const IGNORED: ReadonlySet<string> = new Set<keyof Scenario>([
 
 /** Names also occur within roles, commands and URIs, and before the number of a client. */
 const SEPARATORS = /([\s@/:"',]+|\.\d+$)/;
-export const HASH_DIGITS = 16;
-
-/**
- * Part of the structure's hash. Releases up to 2.8.0 used their own version here. It is now fixed, so that a rename is
- * still recognised against a baseline of 2.8.0.
- */
-const STRUCTURE_PREFIX = '2.8.0';
+const HASH_DIGITS = 16;
 
 export function computeFingerprint(scenario: Scenario): ScenarioFingerprint {
   const facts = listFacts(scenario);
-  // Up to 2.5.0 this setting had no effect, and left no trace in the scenario.
-  const nodes = scenario.nodes.map((node) => {
-    const { classicQueueVersion: _, ...config } = node.config;
-    return { ...node, config };
-  });
-  const hasVersion = scenario.nodes.some(({ config }) => config.classicQueueVersion !== undefined);
-  const stored = hasVersion ? listFacts({ ...scenario, nodes }) : facts;
   return {
-    structure: hashText(STRUCTURE_PREFIX + toCanonicalForm(facts)).slice(0, HASH_DIGITS),
-    // Stored baselines have the hash of this pair.
-    written: hashText(JSON.stringify([stored, []])).slice(0, HASH_DIGITS),
+    structure: hashText(toCanonicalForm(facts)).slice(0, HASH_DIGITS),
+    written: hashText(JSON.stringify(facts)).slice(0, HASH_DIGITS),
   };
 }
 
 export function isOnlyRenamed(before?: ScenarioFingerprint, after?: ScenarioFingerprint): boolean {
   return before?.structure === after?.structure && before?.written !== after?.written;
-}
-
-/** These follow from the rest of the scenario, and the fingerprints in stored baselines were made without them. */
-const DERIVED_FIELDS = new Set([
-  'deletesLocalData',
-  'skipsEviction',
-  'graceSeconds',
-  'otherMachines',
-  'returnsAtOnce',
-  'isSelected',
-  'keepsHandlers',
-]);
-
-function omitDerivedFields(action: ChaosAction): object {
-  const omit = (fields: object) =>
-    Object.fromEntries(Object.entries(fields).filter(([key]) => !DERIVED_FIELDS.has(key)));
-  if (action.verb === 'kubectl') return { ...action, task: omit(action.task) };
-  return action.verb === 'amqp' ? { ...action, call: omit(action.call) } : omit(action);
 }
 
 function listFacts(scenario: Scenario): readonly StructureTerm[] {
@@ -137,7 +104,7 @@ function listFacts(scenario: Scenario): readonly StructureTerm[] {
         action:
           action.verb === 'partition'
             ? { ...action, groups: action.groups.map((group) => new Set(group)) }
-            : omitDerivedFields(action),
+            : action,
       })),
     ),
     links: [

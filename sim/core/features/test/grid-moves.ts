@@ -1,11 +1,6 @@
 /** Compares every column of the grid of `survives` with a baseline. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import {
-  type Scorecard,
-  type ScorecardColumn,
-  scorecardColumns,
-  seriousColumns,
-} from '../../analysis/verdict/index.ts';
+import { type Scorecard, scorecardColumns, seriousColumns } from '../../analysis/verdict/index.ts';
 import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
 import type { CaseReport, GridMove, Resilience, SurvivalReport } from './report.ts';
@@ -14,11 +9,11 @@ import { formatScorecardCell, mergeScorecards, nameColumn } from '../../output/i
 
 type StoredCells = NonNullable<BaselineEntry['cells']>;
 
-/** A cell, a row or the whole grid. */
+/** A cell or a row. */
 interface ComparedPart {
   readonly name: string;
   readonly cells: SurvivalReport['cells'];
-  readonly columns: readonly ScorecardColumn[];
+
   readonly before: Scorecard;
   readonly after: Scorecard;
 }
@@ -27,20 +22,20 @@ export function storeCells({ cells }: SurvivalReport): StoredCells {
   return cells.flatMap(({ fault, node, scorecard }) => (scorecard ? { fault, node, scorecard } : []));
 }
 
-/** A cell is the worst of its seeds, so it compares only with the same seeds. */
-export function hasSameSeeds(entry: BaselineEntry, { runs }: CaseReport): boolean {
-  return entry.runs.length === runs.length && entry.runs.every(({ seed }, nth) => seed === runs[nth]!.seed);
-}
-
-export function hasSameFaults(before: Resilience, after: Resilience): boolean {
-  return Object.keys(before.waits).toSorted().join() === Object.keys(after.waits).toSorted().join();
+/** A cell is the worst of its seeds. With a seed that the baseline lacks, it can be worse although nothing changed. */
+export function coversSeeds({ seeds: was }: Resilience, { seeds: is }: Resilience): boolean {
+  return is.first >= was.first && is.first + is.count <= was.first + was.count;
 }
 
 /** Serious damage first, and then the largest moves. An outage has moved if the grid prints another figure. */
-export function listGridMoves(entry: BaselineEntry, report: CaseReport): readonly GridMove[] {
-  const { survival } = report;
-  if (survival === undefined || entry.resilience === undefined || !hasSameSeeds(entry, report)) return [];
-  const parts = entry.cells ? pairCells(entry.cells, survival) : pairTotals(entry.resilience, survival);
+export function listGridMoves(
+  { cells, resilience }: BaselineEntry,
+  { survival }: CaseReport,
+): readonly GridMove[] {
+  if (!cells || !resilience || !survival) return [];
+  if (!coversSeeds(resilience, survival.resilience) || !coversSeeds(survival.resilience, resilience))
+    return [];
+  const parts = pairCells(cells, survival);
   const isSerious = ({ column }: GridMove): number => Number(seriousColumns.includes(column));
   const measure = ({ was, is }: GridMove): number => Math.abs(toAmount(is) - toAmount(was));
   return parts.flatMap(listMoves).toSorted((a, b) => isSerious(b) - isSerious(a) || measure(b) - measure(a));
@@ -67,7 +62,7 @@ function pairCells(stored: StoredCells, survival: SurvivalReport): readonly Comp
     const pair = (node: string | null, was: StoredCells, cells: SurvivalReport['cells']): ComparedPart => ({
       name: `${addedFaultNames[kind]} ${node ?? ''}`.trimEnd(),
       cells,
-      columns: scorecardColumns,
+
       before: mergeScorecards(was.map(readScorecard)),
       after: mergeScorecards(cells.map(readScorecard)),
     });
@@ -78,31 +73,8 @@ function pairCells(stored: StoredCells, survival: SurvivalReport): readonly Comp
   });
 }
 
-/** A baseline of 2.4.0 has the worst counts of the whole grid, and the outage of each row. */
-function pairTotals(
-  before: Resilience,
-  { cells, resilience: after }: SurvivalReport,
-): readonly ComparedPart[] {
-  if (!before.outages || !before.scorecard || !after.scorecard) return [];
-  const rows = [...groupBy(cells, ({ fault }) => fault)].flatMap(([kind, row]): readonly ComparedPart[] => {
-    const [was, is] = [before, after].map(({ outages = {} }): Scorecard | null => {
-      const all = Object.values(outages).flatMap(({ seconds }) => seconds[kind] ?? []);
-      const outage = { seconds: Math.max(...all), end: 'recovered' } as const;
-      return all.length === 0 ? null : { ...readScorecard({}), outage };
-    });
-    const name = addedFaultNames[kind];
-    return was && is ? [{ name, cells: row, columns: ['outage'], before: was, after: is }] : [];
-  });
-  if (!hasSameFaults(before, after)) return rows;
-  const columns = scorecardColumns.filter((column) => column !== 'outage');
-  return [
-    { name: 'worst fault', cells, columns, before: readScorecard(before), after: readScorecard(after) },
-    ...rows,
-  ];
-}
-
-function listMoves({ name, cells, columns, before, after }: ComparedPart): readonly GridMove[] {
-  return columns.flatMap((column) => {
+function listMoves({ name, cells, before, after }: ComparedPart): readonly GridMove[] {
+  return scorecardColumns.flatMap((column) => {
     const [was, is] = [formatScorecardCell([before], column), formatScorecardCell([after], column)];
     if (was.text === is.text) return [];
     const read = (cell: (typeof cells)[number]): number =>

@@ -37,7 +37,7 @@ import {
 } from './wording.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { formatOpeningLines } from './failure-opening.ts';
-import { describeObsolete, listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
+import { describeObsolete, nameObsolete } from './obsolete-entries.ts';
 
 /** GitHub accepts 1 MiB for each step, and escaping can make a text five times as long. */
 const TABLE_CHARACTERS_MAX = 150_000;
@@ -70,22 +70,21 @@ export function describeJob(report: TestReport, details = false): Document {
   };
 }
 
-function chooseSign({ files, obsolete }: TestReport): string {
+function chooseSign({ files, obsolete = [] }: TestReport): string {
   const cases = files.flatMap((file) => file.cases);
   const ratings = cases.map(rateCase);
   const signs = SIGNS[cases.every(isGood) ? 'passed' : 'failed'];
-  if (listFailedObsolete({ obsolete }).length > 0 || files.some(isInvalid) || ratings.includes('bad'))
-    return signs.bad;
+  if (obsolete.length > 0 || files.some(isInvalid) || ratings.includes('bad')) return signs.bad;
   return ratings.includes('unsure') ? signs.unsure : signs.good;
 }
 
-function tabulateCases({ files, obsolete }: TestReport, details: boolean): Blocks {
+function tabulateCases({ files, obsolete = [] }: TestReport, details: boolean): Blocks {
   const rows = files.flatMap((file) =>
     isInvalid(file)
       ? file.problems.map((each) => [`${each.file}:${each.line}`, '', '🚫 cannot run', formatProblem(each)])
       : file.cases.flatMap((each) => listRows(file.file, each, details)),
   );
-  for (const each of listFailedObsolete({ obsolete }))
+  for (const each of obsolete)
     rows.push([each.baseline, nameObsolete(each), '❌ obsolete', describeObsolete(each)]);
   let characters = 0;
   const shown = rows

@@ -27,7 +27,7 @@ export function mergeReports(named: readonly NamedReport[]): TestReport {
     if (!areShards) before += 1 + Math.max(-1, ...report.files.map(({ nth }) => nth));
   }
   const reports = named.map(({ report }) => report);
-  const folders = [...new Set(reports.flatMap((report) => report.folders ?? []))];
+
   const obsolete = new Map(
     reports.flatMap((report) => report.obsolete ?? []).map((each) => [nameObsolete(each), each]),
   );
@@ -35,7 +35,7 @@ export function mergeReports(named: readonly NamedReport[]): TestReport {
     watership_test: 2,
     version,
     shard: null,
-    ...(folders.length > 0 && { folders }),
+
     ...(reports.some(({ filtered }) => filtered) && { filtered: true }),
     files: [...files.values()].toSorted((a, b) => a.nth - b.nth),
     notes: [...new Set(named.flatMap(({ report }) => report.notes))],

@@ -28,7 +28,13 @@ const formerSummary = z.looseObject({
     .optional(),
 });
 
+export const formerResilience = z.looseObject({ waits: z.record(z.string(), z.unknown()) });
+
+const formerSurvival = z.looseObject({ cells: z.array(z.looseObject({})), resilience: formerResilience });
+
 const formerCase = z.looseObject({
+  seeds: z.looseObject({ first: z.int(), count: z.int() }),
+  survival: formerSurvival.optional(),
   runs: z.array(formerRun),
   notes: z.array(z.string()),
   flows_note: z.int().optional(),
@@ -38,6 +44,7 @@ const formerCase = z.looseObject({
 
 const formerReport = z.looseObject({
   watership_test: z.literal(1),
+  obsolete: z.array(z.looseObject({ fails: z.boolean() })).optional(),
   files: z.array(z.looseObject({ cases: z.array(formerCase) })),
 });
 
@@ -46,10 +53,19 @@ export function migrateTestReport(stored: unknown): unknown {
   const { data: report } = formerReport.safeParse(stored);
   if (report === undefined) return stored;
   const files = report.files.map((file) => ({ ...file, cases: file.cases.map(migrateCase) }));
-  return { ...report, watership_test: 2, files };
+  const { folders: _folders, obsolete = [], ...kept } = report;
+  // The scenarios that were gone and failed nothing are among the notes.
+  const failed = obsolete.flatMap(({ fails, ...scenario }) => (fails ? scenario : []));
+  return { ...kept, watership_test: 2, files, ...(failed.length > 0 && { obsolete: failed }) };
 }
 
-function migrateCase({ headline, story, ...report }: z.infer<typeof formerCase>): object {
+function migrateCase({
+  headline,
+  story,
+  survival,
+  fingerprint: _fingerprint,
+  ...report
+}: z.infer<typeof formerCase>): object {
   const runs = report.runs.map(migrateRun);
   const flowsNote =
     report.flows_note ?? report.notes.findIndex((note) => note.startsWith('To check who gets what'));
@@ -61,10 +77,30 @@ function migrateCase({ headline, story, ...report }: z.infer<typeof formerCase>)
     story: story && migrateSummary(story, runs.find(({ seed }) => seed === story.seed)?.headline),
     ...(headline && { headline: { ...ofHeadline, sentence } }),
     ...(flowsNote >= 0 && { flows_note: flowsNote }),
+    ...(survival && { survival: migrateSurvival(survival, report.seeds) }),
   };
 }
 
-function migrateRun({ outcome, ...run }: z.infer<typeof formerRun>) {
+function migrateSurvival(
+  { cells, resilience, ...survival }: z.infer<typeof formerSurvival>,
+  seeds: object,
+): object {
+  return {
+    ...survival,
+    cells: cells.map(({ gaps: _gaps, open_risks: _openRisks, ...cell }) => cell),
+    resilience: migrateResilience(resilience, seeds),
+  };
+}
+
+/** Baselines have this part too. `waits` had a key for each kind of fault, and each cell had all seeds of its case. */
+export function migrateResilience(
+  { waits, ...resilience }: z.infer<typeof formerResilience>,
+  seeds: object,
+): object {
+  return { ...resilience, faults: Object.keys(waits), seeds };
+}
+
+function migrateRun({ outcome, corrections: _corrections, ...run }: z.infer<typeof formerRun>) {
   const counts = scoreCounters({ messages: run.figures as MessageMetrics, nodes: {} });
   return { ...run, headline: run.headline ?? outcome ?? classifyCounts(run, counts) };
 }

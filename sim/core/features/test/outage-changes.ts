@@ -8,8 +8,6 @@ import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts'
 
 /** Timing alone can add two thirds to a wait: a silent node is noticed after 0.75 to 1.25 times `net_ticktime`. */
 const GROWTH_MAX = 0.75;
-/** What the releases that stored gaps allowed. */
-const GAP_NOISE = { factor: 2, seconds: 10 };
 
 interface LongerOutage {
   readonly name: string;
@@ -47,43 +45,13 @@ function compareOutages(
   });
 }
 
-/** For a baseline of an earlier release. A gap can miss an outage, so it is only compared with a gap. */
-function compareGaps(
-  { waits, routes }: Resilience,
-  { resilience: { outages: after = {}, pods }, cells }: SurvivalReport,
-  rename: (workload: string) => string,
-): readonly LongerOutage[] {
-  const listProxies = (old: string): readonly string[] => after[rename(old)]?.proxies ?? [];
-  const comparable = cells.filter(({ fault }) => routes || !pods || !wasMilderOnPods(fault));
-  return comparable.flatMap(({ fault: kind, outages = {}, gaps = {} }) =>
-    Object.entries(waits[kind] ?? {}).flatMap(([old], _, all) => {
-      const group = all
-        .filter(
-          ([other]) => other === old || listProxies(other).some((proxy) => listProxies(old).includes(proxy)),
-        )
-        .map(([, seconds]) => seconds);
-      // Workloads with several instances, or without confirms, were stored with 0.
-      if (group.includes(0)) return [];
-      const [name, was] = [rename(old), Math.max(...group)];
-      const isLonger = (gaps[name] ?? 0) > was * GAP_NOISE.factor + GAP_NOISE.seconds;
-      return isLonger ? { name, kind, was, is: outages[name]!, isOwn: false } : [];
-    }),
-  );
-}
-
-/** In the releases whose baselines have no routes. */
-export function wasMilderOnPods(fault: AddedFaultKind): boolean {
-  return fault === 'power_off' || fault === 'rolling_restart';
-}
-
 /** Only the longest of those that grew: the clients behind a publisher wait with it, and a cell explains no other. */
 export function listLongerOutages(
   before: Resilience,
   survival: SurvivalReport,
   rename: (workload: string) => string,
 ): readonly BaselineShortfall[] {
-  const compare = before.outages === undefined ? compareGaps : compareOutages;
-  return compare(before, survival, rename)
+  return compareOutages(before, survival, rename)
     .toSorted((a, b) => b.is - a.is)
     .slice(0, 1)
     .map(({ name, kind, was, is, isOwn }) => {

@@ -1,8 +1,8 @@
-/** What fails a test under `--fail-on worse`. */
+/** What has got worse than the baseline, and so fails a test. */
 import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { BaselineComparison, GridMove, MovedMetric, ProblemCost } from './report.ts';
-import { OLDER_COUNTS, readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
-import { computeAllowedRange, type Tolerances } from './tolerance.ts';
+import { readScorecard, type BaselinePair, type StoredRun } from './stored-scorecard.ts';
+import { computeAllowedRange, type Tolerances, COLUMN_METRICS } from './tolerance.ts';
 import { formatScorecardCell } from '../../output/index.ts';
 
 /** What got worse by more than the tolerance of the metric that measures the same. */
@@ -89,5 +89,5 @@ export function isToleratedMove({ column, was, is }: GridMove, tolerances: Toler
 function listRelatedMetrics(column: ScorecardColumn): readonly string[] {
   return column === 'outage'
     ? ['longest_without_confirm', 'longest_without_delivery']
-    : [OLDER_COUNTS[column] ?? column];
+    : [COLUMN_METRICS[column] ?? column];
 }

@@ -50,23 +50,6 @@ const run = z.strictObject({
   faults: storedFaults.optional(),
   /** Absent if a limit ended the run, and in reports of 2.8.0 and earlier. */
   problems: z.array(storedProblem).optional(),
-  /** How earlier releases may have measured or performed this run differently. */
-  corrections: z
-    .strictObject({
-      outage_seconds: z.number(),
-      jobs: z.literal(true),
-      outputs: z.literal(true),
-      steps: z.literal(true),
-      model: z.literal(true),
-      nemesis: z.literal(true),
-      former_fingerprint: z.string(),
-      /** The fingerprint with the defaults of the model, which early 3.8 releases had up to 2.3.0. */
-      fingerprint_on_model: z.string(),
-      /** The fingerprint with the clients and proxies as releases up to 2.8.0 built them. */
-      fingerprint_of_clients: z.string(),
-    })
-    .partial()
-    .optional(),
 });
 
 const variedRun = z.strictObject({
@@ -85,10 +68,10 @@ const variedRun = z.strictObject({
 /** Something wrong, listed once for all seeds that show it. */
 const finding = z.strictObject({
   /**
-   * `moved`: a deviation from the baseline. `weakened`: the scenario expects less than its baseline did. `error`: the
-   * file cannot run. `defect`: a bug in Watership.
+   * `moved`: a deviation from the baseline. `weakened`: the scenario expects less than its baseline did. `uncompared`: the baseline cannot
+   * show that it is no worse. `error`: the file cannot run. `defect`: a bug in Watership.
    */
-  kind: z.enum(['expectation', 'moved', 'weakened', 'error', 'defect']),
+  kind: z.enum(['expectation', 'moved', 'weakened', 'uncompared', 'error', 'defect']),
   line: place,
   column: place,
   excerpt: z.string(),
@@ -124,8 +107,6 @@ export const fingerprint = z.strictObject({
   /** Hashes of what a scenario simulates: `structure` without its names and their order, and `written` with them. */
   structure: z.string(),
   written: z.string(),
-  /** A hash of its files, which no release changes. Absent in reports and baselines of 2.8.0 and earlier. */
-  source: z.string().optional(),
 });
 
 /** Less work was done, fewer faults met traffic, a consumer lost a flow, or the setup survives faults less well. */
@@ -142,7 +123,7 @@ const shortfall = z.strictObject({
 
 /** A figure of the grid that differs from the baseline. An outage without an end is null. */
 const gridMove = z.strictObject({
-  /** The cell, its row, or `worst fault`: the smallest part of the grid that both have. */
+  /** The cell, or its row if the nodes have other names now. */
   name: z.string(),
   column,
   was: z.number().nullable(),
@@ -170,7 +151,7 @@ const problemCost = problemName.extend({
   text: z.string(),
 });
 
-/** The scorecards of a case beside those of its baseline. Only with `--fail-on worse` does it decide on failure. */
+/** The scorecards of a case beside those of its baseline.  */
 const comparison = z.strictObject({
   /** `changed`: no column moved beyond noise, or some other than `lost` got worse and others better. */
   verdict: z.enum(['worse', 'better', 'changed']),
@@ -197,6 +178,8 @@ const comparison = z.strictObject({
   shortfalls: z.array(shortfall).optional(),
   /** Present if only names or their order have changed. */
   renamed: z.literal(true).optional(),
+  /** Present if another release wrote the baseline. `version` is null if it is not known which. */
+  other_model: z.strictObject({ version: z.string().nullable() }).optional(),
   /** The columns that the baseline lacks. */
   not_compared: z.array(column),
   /** The command for the run that shows best what got worse. */
@@ -374,8 +357,6 @@ const obsoleteScenario = z.strictObject({
   file: z.string(),
   cell: z.string(),
   baseline: z.string(),
-  /** True if it fails the tests, which it does under `--strict-baseline`. */
-  fails: z.boolean(),
 });
 
 export const testReport = z.strictObject({
@@ -385,8 +366,7 @@ export const testReport = z.strictObject({
   shard: shard.nullable(),
   /** Present if a signal ended the tests, so that the rest are skipped. */
   interrupted: z.literal(true).optional(),
-  /** The folders that were named instead of files. Absent if there are none, and in reports of earlier versions. */
-  folders: z.array(z.string()).optional(),
+
   /** Present if `--grep` may have left out cases. */
   filtered: z.literal(true).optional(),
   /** The scenarios of the baseline that are gone. Absent if there are none. Only the first shard reports them. */
@@ -442,7 +422,7 @@ export type RunSummary = ReadonlyDeep<z.infer<typeof runSummary>>;
 
 /** True for a finding that a new baseline would remove. */
 export function isOfBaseline({ kind }: TestFinding): boolean {
-  return kind === 'moved' || kind === 'weakened';
+  return kind === 'moved' || kind === 'weakened' || kind === 'uncompared';
 }
 
 /** Adds a finding. If another seed has shown it before, only the number of its seeds grows. */

@@ -3,11 +3,11 @@ import { type CountColumn, countColumns, judgeDamage } from '../../analysis/verd
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
 import { findFaultScope } from '../../scenario/results.ts';
 import { compareFailures, formatFaultId, type Safeguard, safeguardEffects } from '../survival/index.ts';
+import { coversSeeds } from './grid-moves.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 import { listRouteChanges } from './route-changes.ts';
-import { readScorecard, storeScorecard } from './stored-scorecard.ts';
-import { listLongerOutages, wasMilderOnPods } from './outage-changes.ts';
-import { mergeScorecards } from '../../output/index.ts';
+import { readScorecard } from './stored-scorecard.ts';
+import { listLongerOutages } from './outage-changes.ts';
 
 const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
@@ -20,12 +20,10 @@ export function listResilienceShortfalls(
   rename: (workload: string) => string,
 ): readonly BaselineShortfall[] {
   if (survival === undefined) return [toShortfall(1, 0, 'The scenario no longer expects "survives"')];
-  const after = omitLaterRules(
-    before,
-    before.routes === undefined ? omitChangedFaults(survival) : survival.resilience,
-  );
+  const after = omitLaterRules(before, survival.resilience);
+  const comparesCells = coversSeeds(before, after);
   return [
-    ...listNewImpacts(before, after, survival.cells),
+    ...(comparesCells ? listNewImpacts(before, after, survival.cells) : []),
     ...listNewRisks(before, after),
     ...listLostSafeguards(before, after),
     ...[
@@ -34,19 +32,12 @@ export function listResilienceShortfalls(
       ...listPodChanges(before, after),
       ...listLatentChanges(before, after),
     ].map((text) => toShortfall(1, 0, text)),
-    ...listFullQueues(before, after),
-    ...listLongerOutages(before, survival, rename),
+    ...(comparesCells
+      ? [...listFullQueues(before, after), ...listLongerOutages(before, survival, rename)]
+      : []),
     ...listSlowerConsumers(before, after, rename),
     ...listUnguardedConsumers(before, after, rename),
   ];
-}
-
-/** A baseline without routes was recorded when these faults were milder on Kubernetes, so it cannot judge them. */
-function omitChangedFaults({ cells, resilience }: SurvivalReport): Resilience {
-  if (resilience.pods === undefined) return resilience;
-  const scorecards = cells.filter(({ fault }) => !wasMilderOnPods(fault)).map(readScorecard);
-  const scorecard = scorecards.length === 0 ? undefined : storeScorecard(mergeScorecards(scorecards));
-  return { ...resilience, scorecard };
 }
 
 /** A risk that the release of the baseline could not record may have been there all along. */
@@ -59,7 +50,7 @@ function omitLaterRules({ rule_set: known = 1 }: Resilience, after: Resilience):
 }
 
 function listDroppedScopes(before: Resilience, after: Resilience): readonly string[] {
-  const [was, is] = [before, after].map(({ waits }) => new Set(Object.keys(waits).map(findFaultScope)));
+  const [was, is] = [before, after].map(({ faults }) => new Set(faults.map(findFaultScope)));
   return [...was!]
     .filter((scope) => !is!.has(scope))
     .map((scope) => `The scenario no longer expects "survives: ${scope}"`);

@@ -4,7 +4,6 @@ import type { Scorecard } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { availabilityMetrics, messageMetrics } from '../../scenario/results.ts';
 import { buildBurstsField } from './bursts.ts';
-import { buildCorrectionsField } from './corrections.ts';
 import type { RunMetrics } from './report.ts';
 import { countFaults } from './shortfalls.ts';
 import { storeScorecard } from './stored-scorecard.ts';
@@ -20,10 +19,9 @@ export function toRunMetrics(scenario: Scenario, result: RunResult, scorecard: S
     trace_hash,
     figures: pickMetrics(result),
     ...buildBurstsField(result.series),
-    scorecard: storeScorecard(scorecard, result.messages.unroutable > 0),
+    scorecard: storeScorecard(scorecard),
     faults: countFaults(scenario, result),
     ...buildProblemsField(result),
-    ...buildCorrectionsField(scenario, result),
   };
 }
 

@@ -38,7 +38,7 @@ const VALUE_CHARACTERS_MAX = 300;
 const DIGEST_DIGITS = 8;
 
 /** False for the top-level keys that only describe a scenario, or that hold values for its other keys. */
-export function isSetting(key: string): boolean {
+function isSetting(key: string): boolean {
   return !NO_SETTINGS.includes(key) && !ANCHOR_HOLDER.test(key);
 }
 

@@ -11,7 +11,6 @@ import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { BaselineShortfall } from './report.ts';
 import type { BaselinePair, StoredRun } from './stored-scorecard.ts';
-import { hasWork } from './tolerance.ts';
 
 export function countFaults({ chaos }: Scenario, { proof }: RunResult): NonNullable<StoredRun['faults']> {
   const faults = chaos.filter(disturbs);
@@ -21,16 +20,14 @@ export function countFaults({ chaos }: Scenario, { proof }: RunResult): NonNulla
   return { with_traffic: Math.max(0, faults.length - idle), idle };
 }
 
-/** `hasGain`: a column got better. `allowsForRates`: less work is fine as far as less was offered. */
+/** `allowsForRates`: less work is fine as far as less was offered. */
 export function listShortfalls(
   pairs: readonly BaselinePair[],
-  hasGain: boolean,
   allowsForRates: boolean,
 ): readonly BaselineShortfall[] {
-  return [
-    findLessWork(pairs, allowsForRates ? measureWorkKept(pairs) : 1),
-    findFewerFaults(pairs, hasGain),
-  ].filter((each) => each !== null);
+  return [findLessWork(pairs, allowsForRates ? measureWorkKept(pairs) : 1), findFewerFaults(pairs)].filter(
+    (each) => each !== null,
+  );
 }
 
 const readWork = ({ figures: metrics }: StoredRun, state: string): number => metrics[`work.${state}`] ?? 0;
@@ -90,7 +87,9 @@ function findLessWork(pairs: readonly BaselinePair[], kept: number): BaselineSho
     };
   };
   const readMetric = (metric: string) => (run: StoredRun) => run.figures[metric] ?? 0;
-  if (!pairs.flat().every(hasWork)) return findDrop(readMetric('delivered_unique'), 'delivered');
+  // `work.total` is stored even if it is 0, so without it the counts of work are unknown.
+  if (pairs.some(([run]) => !('work.total' in run.figures)))
+    return findDrop(readMetric('delivered_unique'), 'delivered');
   if (pairs.every(([run]) => countProcessed(run) === 0))
     return findDrop(readMetric('published'), 'published');
   // Timing moves messages between "processed" and a column, but it does not make them vanish from both.
@@ -98,14 +97,11 @@ function findLessWork(pairs: readonly BaselinePair[], kept: number): BaselineSho
   return findDrop(countProcessed, 'processed', hasVanished ? 0 : undefined);
 }
 
-function findFewerFaults(pairs: readonly BaselinePair[], hasGain: boolean): BaselineShortfall | null {
-  const counts = pairs.map(([before, { faults }]) => {
-    if (faults === undefined) return { was: 0, is: 0 };
-    // An older baseline has no count. If damage is gone and a fault is idle, assume that this fault caused it.
-    const was = before.faults?.with_traffic ?? faults.with_traffic + (hasGain ? faults.idle : 0);
-    return { was, is: faults.with_traffic };
-  });
-  if (counts.some(({ was, is }) => is >= was)) return null;
+function findFewerFaults(pairs: readonly BaselinePair[]): BaselineShortfall | null {
+  const counts = pairs.flatMap(([{ faults: before }, { faults: after }]) =>
+    before && after ? { was: before.with_traffic, is: after.with_traffic } : [],
+  );
+  if (counts.length === 0 || counts.some(({ was, is }) => is >= was)) return null;
   const { was, is } = counts[0]!;
   return {
     kind: 'faults',

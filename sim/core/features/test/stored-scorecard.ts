@@ -1,13 +1,6 @@
 /** The scorecard of a run, as test reports and baselines store it. */
 import * as z from 'zod';
-import {
-  badEndings,
-  type CountColumn,
-  countColumns,
-  type Scorecard,
-  type ScorecardColumn,
-  scorecardColumns,
-} from '../../analysis/verdict/index.ts';
+import { badEndings, type CountColumn, countColumns, type Scorecard } from '../../analysis/verdict/index.ts';
 
 export const storedScorecard = z.strictObject({
   /** Counts that are zero are absent. */
@@ -38,11 +31,10 @@ export interface StoredRun {
   readonly scorecard?: StoredScorecard | undefined;
 }
 
-/** `hasUnrouted`: the metric `unroutable` is above 0. The column is then stored even as 0, to show that it is known. */
-export function storeScorecard(scorecard: Scorecard, hasUnrouted = false): StoredScorecard {
+export function storeScorecard(scorecard: Scorecard): StoredScorecard {
   const { outage, ends, absentNodes, isIncomplete } = scorecard;
   const counts = countColumns
-    .filter((column) => scorecard[column] > 0 || (column === 'unroutable' && hasUnrouted))
+    .filter((column) => scorecard[column] > 0)
     .map((column) => [column, scorecard[column]]);
   return {
     messages: Object.fromEntries(counts),
@@ -59,7 +51,7 @@ export function roundSeconds(seconds: number): number {
   return Math.round(seconds * 1_000) / 1_000;
 }
 
-/** Columns that the run lacks are empty; see `listKnownColumns`. */
+/** Columns that the run lacks are empty. A baseline lists those that it did not record. */
 export function readScorecard({ scorecard }: Pick<StoredRun, 'scorecard'>): Scorecard {
   const counts = countColumns.map((column) => [column, scorecard?.messages[column] ?? 0]);
   return {
@@ -71,30 +63,4 @@ export function readScorecard({ scorecard }: Pick<StoredRun, 'scorecard'>): Scor
     ...(scorecard?.absent_nodes && { absentNodes: scorecard.absent_nodes }),
     isIncomplete: scorecard?.incomplete === true,
   };
-}
-
-/** The older count that includes each column. It counts differently, so it only tells if the column was 0. */
-export const OLDER_COUNTS: Partial<Record<ScorecardColumn, string>> = {
-  lost: 'work.gone',
-  unconfirmed: 'work.refused',
-  dropped: 'work.gone',
-  unroutable: 'unroutable',
-  stuck: 'work.unfinished',
-  parked: 'work.parked',
-  refused: 'work.refused',
-  duplicates: 'work.processed_repeatedly',
-};
-
-export function listKnownColumns({ scorecard, figures: metrics }: StoredRun): readonly ScorecardColumn[] {
-  if (scorecard !== undefined) {
-    const isLacking: Partial<Record<ScorecardColumn, boolean>> = {
-      unroutable: (metrics['unroutable'] ?? 0) > 0 && scorecard.messages.unroutable === undefined,
-      not_recovered: scorecard.not_recovered === undefined,
-    };
-    return scorecardColumns.filter((column) => isLacking[column] !== true);
-  }
-  return scorecardColumns.filter((column) => {
-    const older = OLDER_COUNTS[column];
-    return older !== undefined && 'work.total' in metrics && (metrics[older] ?? 0) === 0;
-  });
 }

@@ -80,6 +80,9 @@ const route = z.strictObject({
 
 /** What a baseline compares under `survives`. It names no node, so that moving a leader or a client changes nothing. */
 export const storedResilience = z.strictObject({
+  /** The kinds of faults that were added, and the seeds of each cell. */
+  faults: z.array(z.enum(addedFaultKinds)).readonly(),
+  seeds: z.strictObject({ first: z.int(), count: z.int().min(0) }),
   /** The worst of all cells. */
   scorecard: storedScorecard.optional(),
   /** By workload: its proxies, and its longest outage under each kind of fault. Absent from earlier versions. */
@@ -89,8 +92,7 @@ export const storedResilience = z.strictObject({
       z.strictObject({ proxies: names, seconds: z.partialRecord(z.enum(addedFaultKinds), z.number()) }),
     )
     .optional(),
-  /** The same by kind of fault, in whole seconds. Without `outages`, the gaps of single clients, or 0 if unmeasured. */
-  waits: z.partialRecord(z.enum(addedFaultKinds), seconds),
+
   /** By consumer: the median time from a publish to its delivery, in the first run as written. */
   latencies: seconds,
   /** For each service and column: the cell in which it has most such damage. Absent from 2.8.0 and earlier. */
@@ -166,8 +168,6 @@ export const storedSurvival = z.strictObject({
       scorecard: storedScorecard.optional(),
       /** The outage of each workload. Absent from earlier versions. */
       outages: seconds.optional(),
-      /** The part of each that a baseline without `outages` can be compared with. */
-      gaps: seconds.optional(),
       failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
       /** Present if the worst failure is that of a workload's limit. `size` is in messages or seconds. */
       failed_workload: z

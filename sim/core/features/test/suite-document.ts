@@ -30,7 +30,14 @@ import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../do
 import { formatFaultId } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import { describeRunSummary, listDeviations } from './document.ts';
-import type { CaseReport, FileReport, RunMetrics, TestFinding, TestReport } from './report.ts';
+import {
+  type CaseReport,
+  type FileReport,
+  type RunMetrics,
+  type TestFinding,
+  type TestReport,
+  isOfBaseline,
+} from './report.ts';
 import { describeSurvival } from './survival-report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import {
@@ -52,7 +59,7 @@ import { describeAssumed } from '../../document/assumed.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
 import { formatGridMove } from './grid-moves.ts';
-import { describeObsolete, listFailedObsolete, nameObsolete } from './obsolete-entries.ts';
+import { describeObsolete, nameObsolete } from './obsolete-entries.ts';
 import { formatScorecardCell, listShownColumns, nameColumn } from '../../output/index.ts';
 
 export interface SuiteCase {
@@ -100,7 +107,7 @@ export function describeSuite(suite: TestReport, cases: readonly SuiteCase[]): D
         others.length > 0 && tabulateCases(entries),
       ),
       suite.files.filter(isInvalid).map(describeInvalidFile),
-      listFailedObsolete(suite).map((each) =>
+      (suite.obsolete ?? []).map((each) =>
         section(
           { title: nameObsolete(each), tag: { text: 'OBSOLETE', tone: 'bad' } },
           paragraph(`${describeObsolete(each)}.`),
@@ -119,7 +126,7 @@ function describeOutcome(suite: TestReport): Blocks {
   const bad = casesTotal - cases.passed - cases.unchecked - cases.skipped;
   const formatShare = (count: number): string =>
     `${formatNumber(count)} of ${formatCounted(casesTotal, 'scenario')}`;
-  const gone = listFailedObsolete(suite).length;
+  const gone = (suite.obsolete ?? []).length;
   const invalid =
     (invalidFiles === 0 ? '' : ` ${formatCounted(invalidFiles, 'file')} cannot run.`) +
     (gone === 0
@@ -243,7 +250,7 @@ function describeLead(report: CaseReport): string {
   const first = findLeadingFinding(report);
   if (first === undefined)
     return describeVerdict(report)?.textBesideGrid || capitalise(formatCaseRemark(report));
-  if (first.kind === 'weakened') return capitalise(first.message);
+  if (isOfBaseline(first)) return capitalise(first.message);
   const isSentence = first.subject !== undefined || first.fault !== undefined;
   const isExpectation = first.kind === 'expectation' && report.status === 'failed' && !isSentence;
   return `${isExpectation ? 'Expected ' : ''}${formatFinding(first, report)}`;

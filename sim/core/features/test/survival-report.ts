@@ -35,7 +35,7 @@ export function reportSurvival(
 ): SurvivalReport {
   const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   return {
-    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages, gaps }) => ({
+    cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages }) => ({
       fault: outcome.kind,
       node: outcome.node,
       verdict: cellVerdicts[outcome.state],
@@ -47,8 +47,6 @@ export function reportSurvival(
       ...(outcome.state === 'failed' && { seeds: outcome.seeds }),
       ...(outcome.scorecard && { scorecard: storeScorecard(outcome.scorecard) }),
       outages: storeSeconds(outages),
-      gaps: storeSeconds(gaps),
-
       failed_columns: outcome.failedColumns,
       ...storeFailedService(outcome),
       ...(outcome.lacksFailover && { lacks_failover: true as const }),
@@ -58,8 +56,13 @@ export function reportSurvival(
       replay: replay(shownRun?.seed ?? plan.firstSeed, formatFaultId(outcome)),
     })),
     resilience: {
+      faults: [...new Set(cells.map(({ added }) => added.kind))],
+      seeds: {
+        first: plan.firstSeed,
+        count: Object.values(cells[0]?.counts ?? {}).reduce((a, b) => a + b, 0),
+      },
       ...(scorecards.length > 0 && { scorecard: storeScorecard(mergeScorecards(scorecards)) }),
-      ...storeOutages(cells),
+      outages: storeOutages(cells),
       ...measured,
       deduplicates: Object.fromEntries(
         plan.scenario.workloads
@@ -148,7 +151,7 @@ function storeSeconds(byWorkload: ReadonlyMap<string, number>): Record<string, n
   return Object.fromEntries([...byWorkload].map(([name, seconds]) => [name, roundSeconds(seconds)]));
 }
 
-function storeOutages(cells: readonly GridCell[]): Pick<Resilience, 'outages' | 'waits'> {
+function storeOutages(cells: readonly GridCell[]): Resilience['outages'] {
   const { workloads = [], nodes = [] } = cells[0]?.scenario ?? {};
   const kinds = [...groupBy(cells, ({ added }) => added.kind)];
   const measured = workloads.flatMap(({ name, via }) => {
@@ -159,12 +162,7 @@ function storeOutages(cells: readonly GridCell[]): Pick<Resilience, 'outages' | 
     const proxies = via.map((host) => host.name).filter((host) => nodes.every((node) => node.name !== host));
     return longest.length === 0 ? [] : [[name, { proxies, seconds: Object.fromEntries(longest) }] as const];
   });
-  const listWaits = (kind: string) =>
-    measured.flatMap(([name, { seconds }]) => (kind in seconds ? [[name, Math.ceil(seconds[kind]!)]] : []));
-  return {
-    outages: Object.fromEntries(measured),
-    waits: Object.fromEntries(kinds.map(([kind]) => [kind, Object.fromEntries(listWaits(kind))])),
-  };
+  return Object.fromEntries(measured);
 }
 
 export function readCellState({ state, verdict }: SurvivalReport['cells'][number]): CellState {

@@ -8,7 +8,7 @@ import { listAddedFaults } from '../survival/index.ts';
 import type { Shard } from './report.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { toCaseName } from './case-identity.ts';
-import type { SuiteScope } from './obsolete-entries.ts';
+import type { SuiteFiles } from './obsolete-entries.ts';
 
 export const SHARDS_MAX = 10_000;
 
@@ -65,20 +65,19 @@ export function planTests(
 }
 
 /** All cases of the files, whichever shard has them. Null under a filter, and for any shard but the first. */
-export function planSuiteScope(
+export function listSuiteFiles(
   loaded: readonly LoadedFile[],
-  folders: readonly string[],
+
   { patterns, shard }: Pick<TestSelection, 'patterns' | 'shard'>,
-): SuiteScope | null {
+): SuiteFiles | null {
   if (patterns.length > 0 || (shard?.index ?? 1) > 1) return null;
-  const files = loaded.map((each) => ({
+  return loaded.map((each) => ({
     file: each.file,
     cases: numberCases(planChecks([each], { seed: null, seeds: null })).map(({ plan, variant }) => ({
       matrix: formatCellValues(plan.scenario.matrix),
       variant,
     })),
   }));
-  return { folders, files };
 }
 
 function refuseOversized(file: PlannedFile): PlannedFile {

@@ -7,11 +7,10 @@ import { checkCount } from '../../experiments/check-count.ts';
 import { Baseline, parseFailOn } from './baseline.ts';
 import { parseTolerances } from './tolerance.ts';
 import type { Problem } from '../../scenario/problem.ts';
-import { findFiles, listRootFolders } from './find-files.ts';
+import { findFiles } from './find-files.ts';
 import { runTests } from './run-tests.ts';
-import { planSuiteScope, planTests, SHARDS_MAX } from './test-plan.ts';
+import { listSuiteFiles, planTests, SHARDS_MAX } from './test-plan.ts';
 import type { SurvivalScope } from '../../scenario/results.ts';
-import { listFailedObsolete } from './obsolete-entries.ts';
 
 export interface TestRequest extends SetOptions {
   /** Scenario files and folders; by default the folder `scenarios`. */
@@ -41,10 +40,8 @@ export interface TestRequest extends SetOptions {
     readonly tolerances?: readonly string[];
     /** Also fails if only a trace hash differs. */
     readonly exact?: boolean;
-    /** With `worse`, other differences are only notes. The default is `changed`. */
+    /** With `changed`, any metric that moves fails too. The default is `worse`. */
     readonly failOn?: 'worse' | 'changed';
-    /** Also fails if a scenario is gone or expects less, like `--strict-baseline`. */
-    readonly strict?: boolean;
   };
 }
 
@@ -60,7 +57,7 @@ export interface TestResult {
   /** Remarks that concern no single case, such as runs that are missing from the baseline. */
   readonly notes: readonly string[];
   /** The scenarios and matrix cells that the baseline has, and that are gone. Absent if there are none. */
-  readonly obsolete?: readonly { readonly file: string; readonly cell: string; readonly fails: boolean }[];
+  readonly obsolete?: readonly { readonly file: string; readonly cell: string }[];
   /** With `baseline.update`, the text to write to the baseline file; otherwise null. */
   readonly baseline: string | null;
   readonly brokenRuns: readonly BrokenRun[];
@@ -83,6 +80,8 @@ interface TestedCase {
   readonly comparison?:
     | {
         readonly verdict: 'worse' | 'better' | 'changed';
+        /** Present if another release wrote the baseline. */
+        readonly other_model?: { readonly version: string | null } | undefined;
         /** Less work was processed, fewer faults met traffic, a flow was lost, or faults do more damage. */
         readonly shortfalls?: readonly { readonly kind: string; readonly text: string }[] | undefined;
         /** The problems of single services that have appeared or grown. */
@@ -177,10 +176,10 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
   } = baseline?.close(
     files,
     shard === null && patterns.length === 0,
-    planSuiteScope(loaded, listRootFolders(request.files ?? []), { patterns, shard }),
+    listSuiteFiles(loaded, { patterns, shard }),
   ) ?? {};
   const passed =
-    listFailedObsolete({ obsolete }).length === 0 &&
+    obsolete === undefined &&
     files.every(
       ({ problems, cases }) => problems.length === 0 && cases.every(({ status }) => status === 'passed'),
     );
@@ -189,10 +188,10 @@ export async function test(request: TestRequest = {}, options?: FeatureOptions):
 
 function loadBaseline({ baseline }: TestRequest): Baseline | null {
   if (baseline === undefined) return null;
-  const { file, update = false, exact = false, tolerances = [], strict: isStrict = false } = baseline;
+  const { file, update = false, exact = false, tolerances = [] } = baseline;
   const failOn = parseFailOn(baseline.failOn ?? null, exact);
   return new Baseline(
-    { file, update, exact, failOn, isStrict, tolerances: parseTolerances(tolerances) },
+    { file, update, exact, failOn, tolerances: parseTolerances(tolerances) },
     readPackageVersion(),
   );
 }

@@ -1,4 +1,5 @@
 /** How far a metric may deviate from its baseline: a percentage such as `5%`, or an amount in its own unit. */
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { workMetrics } from '../../scenario/results.ts';
@@ -24,14 +25,17 @@ const RELATED_METRICS: Readonly<Record<string, string>> = {
   'work.gone': 'confirmed_lost',
 };
 
-/** False for a run that an earlier version recorded. `work.total` is always written, even if it is 0. */
-export function hasWork({
-  figures: metrics,
-}: {
-  readonly figures: Readonly<Record<string, unknown>>;
-}): boolean {
-  return 'work.total' in metrics;
-}
+/** The metric that includes the messages of each column, although it counts them in another way. */
+export const COLUMN_METRICS: Partial<Record<ScorecardColumn, string>> = {
+  lost: 'work.gone',
+  unconfirmed: 'work.refused',
+  dropped: 'work.gone',
+  unroutable: 'unroutable',
+  stuck: 'work.unfinished',
+  parked: 'work.parked',
+  refused: 'work.refused',
+  duplicates: 'work.processed_repeatedly',
+};
 
 /** The tolerance for the start of a burst, in seconds or as a percentage of its time. */
 export const BURSTS = 'bursts';

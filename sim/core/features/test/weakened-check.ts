@@ -110,16 +110,17 @@ export function listWeakenings(
   const allowances = is
     .listAllowances()
     .filter((each) => was.isStrict && !known.includes(each) && !known.includes(each.split(':')[0]!));
-  const [hadSeeds = '1', hasSeeds = '1'] = [before['seeds'], after['seeds']];
+
   return [
     ...edited
       .filter((path) => isWeaker(path, was, is, downtimeSeconds))
       .map((path) => ({ path: `expect.${path}`, was: was.get(path) ?? null, is: is.get(path) ?? null })),
     ...allowances.map((each) => ({ path: 'expect.allow', was: null, is: each })),
-    ...(isAtLeastAsTight([`>= ${hadSeeds}`], [hasSeeds], true)
-      ? []
-      : [{ path: 'seeds', was: hadSeeds, is: after['seeds'] ?? null }]),
   ];
+}
+
+export function listFewerSeeds(had: number, has: number): readonly ChangedSetting[] {
+  return has < had ? [{ path: 'seeds', was: String(had), is: String(has) }] : [];
 }
 
 function isWeaker(path: string, was: StoredCheck, is: StoredCheck, downtimeSeconds: number): boolean {
@@ -236,7 +237,7 @@ function listSuccessors(path: string, was: StoredCheck, is: StoredCheck): readon
 
 /** `lost: 0 was removed`, `outage was loosened from < 30s to < 60s`. */
 export function describeWeakening({ path, was, is }: ChangedSetting): string {
-  if (path === 'seeds') return `the number of seeds was lowered from ${was} to ${is ?? 1}`;
+  if (path === 'seeds') return `the number of seeds was lowered from ${was} to ${is}`;
   const name = path.replace(/^expect\./, '');
   if (was !== null && is !== null) return `the expectation ${name} was loosened from ${was} to ${is}`;
   const written = [name, was ?? is].filter(Boolean).join(': ');

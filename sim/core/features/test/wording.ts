@@ -179,9 +179,7 @@ export function summariseCase(report: CaseReport): string {
     .map((column) => formatColumn([worst], column));
   const allowed = [...accepted, ...damage].join(', ');
   return [
-    [remark, report.weakenings ? WEAKENED : report.matches_baseline && 'as in the baseline']
-      .filter(Boolean)
-      .join(', '),
+    [remark, report.matches_baseline && 'as in the baseline'].filter(Boolean).join(', '),
     hasImpact(worst, 'outage') &&
       (worst.outage.end === 'never'
         ? 'an outage does not end'
@@ -191,8 +189,6 @@ export function summariseCase(report: CaseReport): string {
     .filter(Boolean)
     .join('; ');
 }
-
-const WEAKENED = 'expects less than the baseline';
 
 const BASELINE_REMARKS = {
   worse: 'worse than the baseline',
@@ -221,9 +217,12 @@ function remarkOnSeeds(report: CaseReport): string {
   const hasOwnFindings = !report.findings.every(isOfBaseline);
   if (bad === 0 && cells.length > 0 && report.coverage?.gaps.some(({ allowed }) => !allowed))
     return 'has a risk or a gap that no run shows';
+  if (bad === 0 && report.findings.some(({ kind }) => kind === 'uncompared'))
+    return 'not compared with the baseline';
   const ofBaseline = bad === 0 && !(hasOwnFindings && cells.length > 0) ? describeVerdict(report) : null;
+  if (bad === 0 && report.weakenings && ofBaseline?.verdict !== 'worse')
+    return 'is checked less than in the baseline';
   if (ofBaseline !== null) return BASELINE_REMARKS[ofBaseline.verdict];
-  if (bad === 0 && report.findings.some(({ kind }) => kind === 'weakened')) return WEAKENED;
   if (bad > 0) return seeds.count === 1 ? '' : `${bad} of ${seeds.count} seeds ${verb}`;
   const parts = seeds.count > 1 ? [`${seeds.count} seeds`] : [];
   if (varied.length > 0) parts.push(describeVariedRuns(varied));
@@ -258,7 +257,7 @@ export const statuses = {
 export function sumReport({ files, obsolete = [] }: TestReport) {
   const cases = { passed: 0, unchecked: 0, failed: 0, unknown: 0, refused: 0, defect: 0, skipped: 0 };
   const runs = { passed: 0, unchecked: 0, total: 0 };
-  const baseline = { worse: 0, changed: 0, better: 0, weakened: 0, obsolete: obsolete.length };
+  const baseline = { worse: 0, changed: 0, better: 0, weakened: 0, uncompared: 0, obsolete: obsolete.length };
   const all = files.flatMap((file) => file.cases);
   for (const report of all) {
     cases[findShownStatus(report)] += 1;
@@ -275,6 +274,7 @@ export function sumReport({ files, obsolete = [] }: TestReport) {
     const verdict = describeVerdict(report)?.verdict;
     if (verdict !== undefined) baseline[verdict] += 1;
     if (report.weakenings) baseline.weakened += 1;
+    if (report.findings.some(({ kind }) => kind === 'uncompared')) baseline.uncompared += 1;
   }
   return { cases, casesTotal: all.length, invalidFiles: files.filter(isInvalid).length, runs, baseline };
 }

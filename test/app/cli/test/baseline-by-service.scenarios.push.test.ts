@@ -1,4 +1,4 @@
-// `--fail-on worse` judges each service, through whole runs.
+// A baseline judges each service, through whole runs.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tryJoinedEdit } from '../../../../bench/checks/baseline.ts';
@@ -32,14 +32,14 @@ async function record(text: string): Promise<void> {
 /** Rewrites the baseline as 2.8.0 would have stored it, with totals only. */
 function keepTotals(): void {
   const stored = JSON.parse(readFileSync(baseline, 'utf8'), (key, value: unknown) => {
-    if (key === 'revision') return 7;
-    return ['problems', 'services', 'source'].includes(key) ? undefined : value;
+    if (key === 'watership_baseline') return 1;
+    return ['problems', 'services'].includes(key) ? undefined : value;
   }) as object;
   writeFileSync(baseline, JSON.stringify(stored));
 }
 
 async function judge(text: string, ...options: string[]) {
-  const words = ['--baseline', baseline, '--json', '--no-remedies', '--fail-on', 'worse', ...options];
+  const words = ['--baseline', baseline, '--json', '--no-remedies', ...options];
   const { code, out } = await perform(['test', fileWith('pairs.yaml', text), ...words]);
   const { files, notes } = JSON.parse(out) as TestReport;
   const report = files[0]!.cases[0]!;
@@ -62,25 +62,22 @@ test('the wait of one consumer does not hide that of another, unless the baselin
   keepTotals();
   expect(await judge(edited)).toMatchObject({
     code: 0,
-    notes: expect.arrayContaining([expect.stringContaining('only totals')]) as unknown,
+    notes: expect.arrayContaining([expect.stringContaining('the problems of each service')]) as unknown,
   });
 });
 
-test.each(['each service', 'totals'])(
-  'against %s, new clients are a regression only if they are not sound, and excuse no edit',
-  async (stored) => {
-    const untouched = writePair('a', 'mq2');
-    await record(write(untouched));
-    if (stored === 'totals') keepTotals();
-    const [slowA, slowB] = ['a', 'b'].map((queue) => writePair(queue, '[mq1, mq2], reconnect: 3s')) as [
-      string,
-      string,
-    ];
-    expect((await judge(write(untouched, slowB))).code).toBe(0);
-    expect((await judge(write(untouched, weakB))).code).toBe(1);
-    expect((await judge(write(slowA, slowB))).code).toBe(1);
-  },
-);
+test('new clients are a regression only if they are not sound, and excuse no edit', async () => {
+  const untouched = writePair('a', 'mq2');
+  await record(write(untouched));
+
+  const [slowA, slowB] = ['a', 'b'].map((queue) => writePair(queue, '[mq1, mq2], reconnect: 3s')) as [
+    string,
+    string,
+  ];
+  expect((await judge(write(untouched, slowB))).code).toBe(0);
+  expect((await judge(write(untouched, weakB))).code).toBe(1);
+  expect((await judge(write(slowA, slowB))).code).toBe(1);
+});
 
 test('a new client that waits as long as another did passes, but is named', async () => {
   await record(write(weakA));

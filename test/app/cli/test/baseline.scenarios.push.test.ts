@@ -31,10 +31,18 @@ async function tested(
   return perform(['test', one, two, '--baseline', baseline, ...options], { runner });
 }
 
+const testedForChanges: typeof tested = (runner, ...options) =>
+  tested(runner, '--fail-on', 'changed', ...options);
+
 beforeEach(async () => {
   rmSync(baseline, { force: true });
   await tested(today, '--update');
 });
+
+function rewriteAsFormat1(omitted: RegExp): void {
+  const text = readFileSync(baseline, 'utf8').replace('"watership_baseline": 2', '"watership_baseline": 1');
+  writeFileSync(baseline, text.replaceAll(omitted, ''));
+}
 
 describe('a baseline', () => {
   test('`test --baseline` passes if no figure has changed', async () => {
@@ -44,7 +52,10 @@ describe('a baseline', () => {
   });
 
   test('`--details` lists the old and the new value of each changed figure', async () => {
-    const { code, out } = await tested(createEngine({ published: 100, duplicated: 12 }), '--details');
+    const { code, out } = await testedForChanges(
+      createEngine({ published: 100, duplicated: 12 }),
+      '--details',
+    );
     expect(code).toBe(1);
     expect(out).toContain('  seed 1  duplicated changed from 10 to 12\n');
     expect(out).toContain('  seed 2  duplicated changed from 10 to 12\n');
@@ -52,7 +63,7 @@ describe('a baseline', () => {
   });
 
   test('`test --baseline` notices figures that become zero, and figures that were zero', async () => {
-    const { out } = await tested(createEngine({ published: 100, confirmed_lost: 1 }), '--details');
+    const { out } = await testedForChanges(createEngine({ published: 100, confirmed_lost: 1 }), '--details');
     expect(out).toContain('duplicated changed from 10 to 0');
     expect(out).toContain('confirmed_lost changed from 0 to 1');
   });
@@ -65,12 +76,12 @@ describe('a baseline', () => {
     { options: ['--tolerance', '50%', '--tolerance', 'duplicated=1'], is: 12, code: 1 },
     { options: ['--tolerance', 'published=50%'], is: 11, code: 1 },
   ])('with $options, a change from 10 to $is ends with $code', async ({ options, is, code }) => {
-    const ended = await tested(createEngine({ published: 100, duplicated: is }), ...options);
+    const ended = await testedForChanges(createEngine({ published: 100, duplicated: is }), ...options);
     expect(ended.code).toBe(code);
   });
 
   test('`test --baseline` prints the range that --tolerance allows', async () => {
-    const { out } = await tested(
+    const { out } = await testedForChanges(
       createEngine({ published: 100, duplicated: 12 }),
       '--tolerance',
       '15%',
@@ -80,17 +91,15 @@ describe('a baseline', () => {
   });
 
   test('--update stores the tolerances, and keeps them later', async () => {
-    await tested(today, '--update', '--tolerance', 'duplicated=3');
-    expect((await tested(createEngine({ published: 100, duplicated: 12 }))).code).toBe(0);
-    await tested(today, '--update');
-    expect((await tested(createEngine({ published: 100, duplicated: 12 }))).code).toBe(0);
+    await testedForChanges(today, '--update', '--tolerance', 'duplicated=3');
+    expect((await testedForChanges(createEngine({ published: 100, duplicated: 12 }))).code).toBe(0);
+    await testedForChanges(today, '--update');
+    expect((await testedForChanges(createEngine({ published: 100, duplicated: 12 }))).code).toBe(0);
   });
 
-  test('a changed trace hash alone is a note, and an error with --exact', async () => {
+  test('a changed trace hash alone fails only with --exact', async () => {
     const other = createEngine({ published: 100, duplicated: 10 }, 'f'.repeat(32));
-    const { code, out } = await tested(other);
-    expect(code).toBe(0);
-    expect(out).toContain('the trace hash of 4 runs changed, but all metrics match');
+    expect((await testedForChanges(other)).code).toBe(0);
     const exact = await tested(other, '--exact', '--details');
     expect(exact.code).toBe(1);
     expect(exact.out).toMatch(/seed 1 {2}trace_hash changed from [0-9a-f]+ to f{32}/);
@@ -100,14 +109,6 @@ describe('a baseline', () => {
     const { code, out } = await tested(today, '--seeds', '5');
     expect(code).toBe(0);
     expect(out).toContain('11 runs are not in');
-  });
-
-  test('says that a moved scenario was not compared, and where it is stored', async () => {
-    const moved = fileWith('renamed.yaml', readFileSync(one, 'utf8'));
-    const { code, out } = await perform(['test', moved, '--baseline', baseline], { runner: today });
-    expect(code).toBe(0);
-    expect(out).toContain('nothing was compared for ../renamed.yaml');
-    expect(out).toContain('probably stored as ../one.yaml');
   });
 
   test('--update stores the figures of failed runs, too', async () => {
@@ -134,7 +135,7 @@ describe('a baseline', () => {
   test('--update removes cells that the matrix does not have any more', async () => {
     scenario('two.yaml', 'two', 'matrix: { net_ticktime: [8s] }\n');
     try {
-      expect((await tested(today)).out).toContain('baseline.json no longer exists');
+      expect((await tested(today)).out).toContain('OBSOLETE');
       await tested(today, '--update');
       expect(readFileSync(baseline, 'utf8')).not.toContain('12s');
     } finally {
@@ -144,9 +145,9 @@ describe('a baseline', () => {
 
   test('a baseline has one line for each run, and paths relative to its own folder', async () => {
     const text = readFileSync(baseline, 'utf8');
-    expect(text).toContain('{ "file": "../one.yaml", "cell": "", "runs": [');
+    expect(text).toContain('{ "file": "../one.yaml", "cell": "",');
     expect(text.match(/^ {3}\{"seed":/gm)).toHaveLength(4);
-    expect(JSON.parse(text)).toMatchObject({ watership_baseline: 1 });
+    expect(JSON.parse(text)).toMatchObject({ watership_baseline: 2 });
     const cwd = process.cwd();
     try {
       process.chdir(inFolder('kept'));
@@ -160,7 +161,13 @@ describe('a baseline', () => {
   });
 
   test('a file that is no baseline is refused', async () => {
-    for (const text of ['{', '[]', '{"watership_baseline":2}', '{"watership_baseline":1,"version":1}']) {
+    for (const text of [
+      '{',
+      '[]',
+      '{"watership_baseline":2}',
+      '{"watership_baseline":3}',
+      '{"watership_baseline":1,"version":1}',
+    ]) {
       const file = fileWith('none.json', text);
       const { code, err } = await perform(['test', one, '--baseline', file], { runner: today });
       expect(err).toContain(file);
@@ -197,12 +204,14 @@ describe('a baseline', () => {
 
   test('every reporter shows a changed figure', async () => {
     const moved = createEngine({ published: 100, duplicated: 12 });
-    expect((await tested(moved, '--reporter', 'junit')).out).toContain('type="moved">');
-    expect((await tested(moved, '--reporter', 'tap')).out).toMatch(/duplicated .*changed from 10 to 12/);
-    expect((await tested(moved, '--reporter', 'github', '--details')).out).toMatch(
+    expect((await testedForChanges(moved, '--reporter', 'junit')).out).toContain('type="moved">');
+    expect((await testedForChanges(moved, '--reporter', 'tap')).out).toMatch(
+      /duplicated .*changed from 10 to 12/,
+    );
+    expect((await testedForChanges(moved, '--reporter', 'github', '--details')).out).toMatch(
       /::error file=.*duplicated changed from 10 to 12 \(2 of 2 seeds/,
     );
-    const report = JSON.parse((await tested(moved, '--reporter', 'json')).out) as {
+    const report = JSON.parse((await testedForChanges(moved, '--reporter', 'json')).out) as {
       files: { cases: { moved: unknown[] }[] }[];
     };
     expect(report.files[0]!.cases[0]!.moved).toContainEqual({
@@ -238,8 +247,8 @@ describe('the verdict of a baseline', () => {
     },
     { runner: createEngine({ published: 90, duplicated: 10 }), verdict: 'worse', changes: [] },
     { runner: createEngine({ published: 110, duplicated: 10 }), verdict: 'changed', changes: [] },
-  ])('is $verdict for $changes, and the exit code is 1', async ({ runner, verdict, changes }) => {
-    const { code, report } = await readCase(runner);
+  ])('is $verdict for $changes, and fails `--fail-on changed`', async ({ runner, verdict, changes }) => {
+    const { code, report } = await readCase(runner, '--fail-on', 'changed');
     expect([code, report.comparison!.verdict]).toEqual([1, verdict]);
     expect(report.comparison!.columns.map(({ column, change }) => `${column} ${change}`)).toEqual(changes);
   });
@@ -289,13 +298,8 @@ describe('the verdict of a baseline', () => {
     { messages: { duplicated: 21 }, options: ['--tolerance', 'duplicated=10'], code: 1 },
     { messages: { published: 95 }, options: [], code: 1 },
     { messages: { published: 95 }, options: ['--tolerance', 'published=5%'], code: 0 },
-  ])('with `--fail-on worse`, $messages and $options end with $code', async ({ messages, options, code }) => {
-    const ended = await readCase(
-      createEngine({ published: 100, ...messages }),
-      '--fail-on',
-      'worse',
-      ...options,
-    );
+  ])('by default, $messages and $options end with $code', async ({ messages, options, code }) => {
+    const ended = await readCase(createEngine({ published: 100, ...messages }), ...options);
     expect([ended.code, ended.report.findings.length > 0]).toEqual([code, code === 1]);
   });
 
@@ -323,6 +327,13 @@ describe('the verdict of a baseline', () => {
     ).toBe('worse');
   });
 
+  test('an improvement passes by default', async () => {
+    const { code, out } = await perform(['test', one, '--baseline', baseline], {
+      runner: createEngine({ published: 100 }),
+    });
+    expect([code, out]).toEqual([0, expect.stringContaining('better than the baseline')]);
+  });
+
   test('offers `--update` only if no expectation failed', async () => {
     const better = createEngine({ published: 100 });
     expect((await tested(better)).out).toContain('--update accepts');
@@ -339,15 +350,16 @@ describe('the verdict of a baseline', () => {
     expect([code, report.notes]).toEqual([0, [expect.stringContaining('7 messages lost')]]);
   });
 
-  test('leaves out the columns that an older baseline cannot tell', async () => {
-    writeFileSync(baseline, readFileSync(baseline, 'utf8').replaceAll(/,"scorecard":.*?"ends":\[\]\}/g, ''));
-    expect((await readCase(today)).code).toBe(0);
-    const { notes, report } = await readCase(lost);
-    expect(report.comparison).toMatchObject({
+  test('a column that an older baseline lacks fails only if it has damage now', async () => {
+    rewriteAsFormat1(/,"scorecard":.*?"ends":\[\]\}/g);
+    const listUncompared = async (runner: typeof today) =>
+      (await readCase(runner)).report.findings.map(({ kind, message }) => `${kind}: ${message}`).join();
+    expect(await listUncompared(today)).toMatch(/^uncompared: .*10 duplicates/);
+    expect(await listUncompared(createEngine({ published: 100 }))).not.toContain('duplicates');
+    expect((await readCase(lost)).report.comparison).toMatchObject({
       verdict: 'worse',
       not_compared: ['duplicates', 'outage', 'not_recovered', 'ends'],
     });
-    expect(notes).toEqual([expect.stringContaining('duplicates, outage, not_recovered, ends')]);
   });
 });
 
@@ -359,7 +371,7 @@ describe('the bursts in a baseline', () => {
     }));
 
   test('a burst that moves fails, although the total is the same', async () => {
-    const { code, out } = await tested(duplicatesAt([10, 4], [25, 6]), '--details');
+    const { code, out } = await testedForChanges(duplicatesAt([10, 4], [25, 6]), '--details');
     expect(code).toBe(1);
     expect(out).toContain('series.duplicated changed from [10 at 10 s] to [4 at 10 s, 6 at 25 s]');
   });
@@ -387,15 +399,11 @@ describe('the bursts in a baseline', () => {
       code: 0,
     },
   ])('the exit code is $code for $what', async ({ runner, options, code }) => {
-    expect((await tested(runner, ...options)).code).toBe(code);
+    expect((await testedForChanges(runner, ...options)).code).toBe(code);
   });
 
-  test('a baseline without bursts passes, and says that their timing was not compared', async () => {
-    writeFileSync(baseline, readFileSync(baseline, 'utf8').replaceAll(/,"bursts":\{.*?\]\}/g, ''));
-    const { code, out } = await tested(duplicatesAt([25, 10]));
-    expect([code, out]).toEqual([
-      0,
-      expect.stringContaining('the timing of bursts was not compared for 4 runs'),
-    ]);
+  test('the bursts that an older baseline lacks have not moved', async () => {
+    rewriteAsFormat1(/,"bursts":\{.*?\]\}/g);
+    expect((await testedForChanges(duplicatesAt([25, 10]))).code).toBe(0);
   });
 });

@@ -1,5 +1,4 @@
 // A baseline tells edits that only change names from those that do less work, or test less.
-import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { computeFingerprint, isOnlyRenamed } from '../../../../sim/core/features/test/fingerprint.ts';
 import type { TestReport } from '../../../../sim/core/features/test/report.ts';
@@ -50,7 +49,7 @@ describe('a fingerprint', () => {
   });
 });
 
-describe('`--fail-on worse`', () => {
+describe('a baseline', () => {
   const baseline = inFolder('baseline.json');
   const run = (text: string, ...words: string[]) =>
     perform(['test', fileWith('depot.yaml', text), '--json', ...words]);
@@ -71,14 +70,6 @@ describe('`--fail-on worse`', () => {
     ['no fault', sound.replace(/chaos:[^]*/, ''), [1, 'worse', 'faults']],
   ])('judges %s in a merged result', async (_, text, expected) => {
     const shard = fileWith('shard.json', (await run(text)).out);
-    expect(
-      summarise(await perform(['merge', shard, '--json', '--baseline', baseline, '--fail-on', 'worse'])),
-    ).toEqual(expected);
-  });
-
-  test('finds a late fault with an older baseline', async () => {
-    const text = readFileSync(baseline, 'utf8').replaceAll(/, ?"(?:faults|fingerprint)": ?\{.*?\}/g, '');
-    const ended = await run(late, '--baseline', fileWith('older.json', text), '--fail-on', 'worse');
-    expect(summarise(ended)).toEqual([1, 'worse', 'faults']);
+    expect(summarise(await perform(['merge', shard, '--json', '--baseline', baseline]))).toEqual(expected);
   });
 });

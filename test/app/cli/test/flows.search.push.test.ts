@@ -78,7 +78,7 @@ describe('flows in a baseline', () => {
   const baseline = inFolder('flows.json');
   const compare = async (...changes: readonly TextEdit[]) => {
     await testOne(writeShop('flows.yaml', '{}'), '--baseline', baseline, '--update');
-    return testOne(writeShop('flows.yaml', '{}', ...changes), '--baseline', baseline, '--fail-on', 'worse');
+    return testOne(writeShop('flows.yaml', '{}', ...changes), '--baseline', baseline);
   };
 
   test.each([
@@ -108,7 +108,7 @@ describe('flows in a baseline', () => {
     writeFileSync(baseline, JSON.stringify(stored));
     const { code, out } = await perform(['test', inFolder('flows.yaml'), '--baseline', baseline]);
     expect(code).toBe(0);
-    expect(out).toContain('who gets what was not compared in 1 scenario');
+    expect(out).toContain('does not record who gets what');
   });
 });
 

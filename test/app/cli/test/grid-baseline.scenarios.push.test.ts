@@ -2,13 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { scorecardColumns } from '../../../../sim/core/analysis/verdict/index.ts';
-import { compareWithBaseline } from '../../../../sim/core/features/test/baseline-verdict.ts';
-import { OVERSTATED_COLUMNS } from '../../../../sim/core/features/test/corrections.ts';
 import type { TestReport } from '../../../../sim/core/features/test/report.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const read = (name: string): string => readFileSync(`test/app/cli/released/2.4.0/${name}`, 'utf8');
-const released = read('baseline.json');
+
 let [current, unedited, edited] = ['', '', ''];
 
 beforeAll(async () => {
@@ -18,8 +16,15 @@ beforeAll(async () => {
   current = readFileSync(inFolder('current.json'), 'utf8');
 }, 120_000);
 
-const merge = (suite: string, baseline: string, ...words: string[]) =>
-  perform(['merge', fileWith('suite.json', suite), '--baseline', fileWith('kept.json', baseline), ...words]);
+const merge = (suite: string, baseline: string, ...words: string[]) => {
+  const files = [fileWith('suite.json', suite), '--baseline', fileWith('kept.json', baseline)];
+  return perform([
+    'merge',
+    ...files,
+    ...(words.includes('--fail-on') ? [] : ['--fail-on', 'changed']),
+    ...words,
+  ]);
+};
 
 async function judge(suite: string, baseline: string, ...words: string[]) {
   const { code, out } = await merge(suite, baseline, '--json', ...words);
@@ -43,19 +48,16 @@ test.each(scorecardColumns)('a move of "%s" in one cell fails', async (column) =
   });
 });
 
-describe.each([
-  ['this release', () => current],
-  ['2.4.0', () => released],
-])('against a baseline of %s', (_, getBaseline) => {
+describe('against its baseline', () => {
   test('the unedited scenario passes', async () => {
-    expect(await judge(unedited, getBaseline())).toMatchObject({ code: 0, grid: [] });
+    expect(await judge(unedited, current)).toMatchObject({ code: 0, grid: [] });
   });
 
   test.each([
     ['changed', 1],
     ['worse', 0],
   ])('more duplicates under faults come first, and --fail-on %s ends with %i', async (failOn, expected) => {
-    const { code, grid } = await judge(edited, getBaseline(), '--fail-on', failOn);
+    const { code, grid } = await judge(edited, current, '--fail-on', failOn);
     expect([code, grid[0]]).toMatchObject([expected, { column: 'duplicates', was: 2 }]);
     expect(grid[0]!.is).toBe(
       Math.max(...grid.filter(({ column }) => column === 'duplicates').map(({ is }) => is!)),
@@ -63,7 +65,7 @@ describe.each([
   });
 
   test('a tolerance covers the grid', async () => {
-    expect((await judge(edited, getBaseline(), '--tolerance', '50')).code).toBe(0);
+    expect((await judge(edited, current, '--tolerance', '50')).code).toBe(0);
   });
 });
 
@@ -73,45 +75,27 @@ test('renamed nodes are compared by row', async () => {
   expect((await judge(edited, renamed)).grid.map(({ name }) => name)).toContain('isolate');
 });
 
-test('cells with other seeds are not compared, and a note says so', async () => {
+test('cells with seeds that the baseline lacks are not compared, and a note says so', async () => {
   const stored = JSON.parse(current);
-  stored.entries[0].runs.push({ ...stored.entries[0].runs[0], seed: 2 });
+  stored.entries[0].resilience.seeds.first = 2;
   expect(await judge(edited, JSON.stringify(stored))).toMatchObject({
     grid: [],
-    notes: expect.stringContaining('other seeds'),
+    notes: expect.stringContaining('with these seeds'),
   });
-});
-
-test('each figure that 2.4.0 measured differently gets a note, unless the scenario was edited', async () => {
-  const wrong = released
-    .replace('"messages":{}', '"messages":{"stuck":7}')
-    .replace('"duplicates":2', '"duplicates":1');
-  const { code, notes } = await judge(unedited, wrong);
-  expect([code, notes]).toEqual([0, expect.stringMatching(/stuck 7 → 0.*duplicates 1 → 2/)]);
-  expect(await judge(edited, wrong)).toMatchObject({
-    code: 1,
-    notes: expect.not.stringContaining('not judged'),
-  });
-});
-
-test('a gain that may be a correction pays for no regression', () => {
-  const store = (messages: object) => ({
-    figures: {},
-    scorecard: { messages, outage: { seconds: 0, end: 'recovered' as const }, ends: [] },
-  });
-  const pairs = [[store({ stuck: 40 }), store({ unconfirmed: 40 })] as const];
-  const setup = { shortfalls: [], allowsForRates: false };
-  expect(compareWithBaseline(pairs, false, setup).verdict).toBe('changed');
-  expect(compareWithBaseline(pairs, false, { ...setup, doubtfulGains: OVERSTATED_COLUMNS }).verdict).toBe(
-    'worse',
-  );
 });
 
 describe('in the terminal', () => {
   const addCopy = (suite: string): string => {
     const report = JSON.parse(suite) as TestReport;
-    const copy = { ...(JSON.parse(unedited) as TestReport).files[0]!, file: 'copy.yaml', nth: 1 };
+    const copy = { ...(JSON.parse(unedited) as TestReport).files[0]!, file: inFolder('copy.yaml'), nth: 1 };
     return JSON.stringify({ ...report, files: [...report.files, copy] });
+  };
+  const addEntry = (baseline: string): string => {
+    const stored = JSON.parse(baseline);
+    return JSON.stringify({
+      ...stored,
+      entries: [...stored.entries, { ...stored.entries[0], file: 'copy.yaml' }],
+    });
   };
   const GRID = /^Fault +mq1/m;
 
@@ -120,34 +104,19 @@ describe('in the terminal', () => {
   });
 
   test('of several scenarios, a pass has one line, and what was not checked is said once', async () => {
-    const { out } = await merge(addCopy(unedited), current);
+    const { out } = await merge(addCopy(unedited), addEntry(current));
     expect(out).toMatch(/labels\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s\n/);
-    expect(out).toMatch(/copy\.yaml +survives 14 faults; longest outage \d+ s\n/);
+    expect(out).toMatch(/copy\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s\n/);
     expect(out.match(/Not checked/g)).toHaveLength(1);
     expect(out).not.toMatch(GRID);
-    expect((await merge(addCopy(unedited), current, '--details')).out).toMatch(GRID);
+    expect((await merge(addCopy(unedited), addEntry(current), '--details')).out).toMatch(GRID);
   });
 
   test('a failure has the edit, the figures and the command', async () => {
-    const { out } = await merge(addCopy(edited), current);
+    const { out } = await merge(addCopy(edited), addEntry(current));
     expect(out).toMatch(
       /^Edited +workloads\.printer\.consume\.prefetch: 2 → 50\nMoved +\w+ mq\d +duplicates 2 → \d+\n(?: .*\n)*Rerun .* --fault /m,
     );
     expect(out).not.toMatch(GRID);
   });
 });
-
-test('the cells in which 2.5.0 missed the wait of one stream reader get a note', async () => {
-  const readNewer = (name: string): string => readFileSync(`test/app/cli/released/2.5.0/${name}`, 'utf8');
-  const { out } = await perform([
-    'test',
-    fileWith('grid.yaml', readNewer('grid.yaml')),
-    '--json',
-    '--no-remedies',
-  ]);
-  expect(await judge(out, readNewer('baseline.json'))).toEqual({
-    code: 0,
-    grid: [],
-    notes: expect.stringMatching(/predates a correction.*outage none → \d+ s \(power off mq3\)/),
-  });
-}, 120_000);

@@ -127,10 +127,7 @@ describe.each(Object.entries(SETUPS))('in the setup with %s', (name, setup) => {
   test.for(removals)('"%s" without "%s" is noticed by %s', async ([workload, key, notice, instead]) => {
     const weakened = removeKey(sound, workload, key, instead);
     expect(weakened).not.toBe(sound);
-    const { code, out } = await check(
-      weakened,
-      ...(notice === 'baseline' ? [...baseline, '--fail-on', 'worse'] : []),
-    );
+    const { code, out } = await check(weakened, ...(notice === 'baseline' ? [...baseline] : []));
     expect([code, out]).toEqual([1, expect.stringContaining(notice === 'baseline' ? 'WORSE' : 'FAILED')]);
   });
 });

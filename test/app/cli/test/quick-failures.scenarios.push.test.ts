@@ -83,7 +83,14 @@ test('Ctrl-C keeps the verdicts so far, which neither a baseline nor `merge` tak
 });
 
 test('the progress line counts failures against the baseline', async () => {
-  const options = ['test', ...files.slice(1), '--baseline', inFolder('progress.json')];
+  const options = [
+    'test',
+    ...files.slice(1),
+    '--baseline',
+    inFolder('progress.json'),
+    '--fail-on',
+    'changed',
+  ];
   await perform([...options, '--update'], { runner: byName });
   let clockMs = 0;
   const { err } = await perform(options, {

@@ -133,10 +133,10 @@ describe('the reporter junit', () => {
   test('the junit reporter writes no double hyphen into an XML comment', async () => {
     const file = inFolder('a---b--.json');
     await perform(['test', good, '--baseline', file, '--update'], { runner: byName });
-    const args = ['test', good, bad, '--baseline', file, '--reporter', 'junit'];
+    const args = ['test', good, '--baseline', file, '--seeds', '9', '--reporter', 'junit'];
     const { out } = await perform(args, { runner: byName });
     const [, comment = ''] = /<!--(.*)-->/.exec(out) ?? [];
-    expect(comment).toContain('a- - -b- -.json. If it is new, add it with - -update');
+    expect(comment).toContain('a- - -b- -.json yet: use - -update');
     expect(comment).not.toContain('--');
   });
 

@@ -77,31 +77,6 @@ test.each([
   expect(compare(sound.resilience, survey(PRINT_SHOP.replaceAll(from, to)))).toEqual([]);
 });
 
-test.each([
-  { press: 5, desk: 0, gap: 90, proxies: [], fails: true },
-  { press: 0, desk: 5, gap: 90, proxies: [], fails: false },
-  { press: 5, desk: 5, gap: 5, proxies: [], fails: false },
-  { press: 5, desk: 5, gap: 90, proxies: ['lb'], fails: true },
-  { press: 5, desk: 86, gap: 90, proxies: ['lb'], fails: false },
-  { press: 5, desk: 0, gap: 90, proxies: ['lb'], fails: false },
-])(
-  'a wait of an earlier version counts if it was stored correctly: %j',
-  ({ gap, proxies, fails, ...power_off }) => {
-    const stored = { outages: undefined, waits: { power_off } };
-    const after = {
-      ...sound,
-      cells: sound.cells.map((cell) => ({ ...cell, outages: { press: 90 }, gaps: { press: gap } })),
-      resilience: {
-        ...sound.resilience,
-        outages: { press: { proxies, seconds: {} }, desk: { proxies, seconds: {} } },
-      },
-    };
-    expect(compare({ ...sound.resilience, ...stored }, after)).toHaveLength(Number(fails));
-    // That version had a milder power failure of a worker node.
-    expect(compare({ ...released, ...stored }, after)).toEqual([]);
-  },
-);
-
 test('a retry copy without a confirm is named as a risk', () => {
   expect(sound.caveats).not.toContain('unconfirmed_copies');
   expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).caveats).toContain('unconfirmed_copies');

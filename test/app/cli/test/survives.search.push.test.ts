@@ -39,7 +39,7 @@ describe('the grid', () => {
       ],
     );
     const compare = (...changes: readonly TextEdit[]) =>
-      testOne(writeShop('grid.yaml', SURVIVES, ...changes), '--baseline', baseline, '--fail-on', 'worse');
+      testOne(writeShop('grid.yaml', SURVIVES, ...changes), '--baseline', baseline);
     const harmless = await compare(
       edits.moreInstances,
       edits.newSubscriber,

@@ -42,18 +42,6 @@ describe('a scenario without expectations', () => {
     await perform([...command, '--update']);
     expect((await perform(command)).out).toMatch(/Scenarios +1 passed/);
   });
-
-  test.each([
-    ['scenario', 'other.yaml'],
-    ['seed', 'new.yaml'],
-  ])('stays unchecked if the baseline only has another %s', async (what, recorded) => {
-    const baseline = ['--baseline', inFolder(`other-${what}.json`)];
-    const idle = 'name: idle\nnodes: [a]\n';
-    await perform(['test', fileWith(recorded, `${idle}seed: 7\n`), ...baseline, '--update']);
-    const { code, out } = await perform(['test', fileWith('new.yaml', idle), ...baseline]);
-    expect(code).toBe(0);
-    expect(out).toMatch(/○ [^]*Scenarios +1 unchecked/);
-  });
 });
 
 test('a passing confirmed_lost: 0 gets a note under a lasting split-brain', async () => {

@@ -5,7 +5,7 @@ import { describeWeakening, listWeakenings } from '../../../../sim/core/features
 import { loadText } from '../../../../sim/core/scenario/load.ts';
 import { expect as expectSchema } from '../../../../sim/core/scenario/schema/expect.ts';
 
-function load(limits: string, consumer = 'packer', more = '') {
+function load(limits: string, consumer = 'packer') {
   const text = `name: check
 nodes: { mq1: { zone: a }, mq2: { zone: b }, mq3: { zone: c } }
 queues: [{ name: ha.jobs }]
@@ -13,7 +13,7 @@ workloads:
   - { name: shop, publish: { routing_key: ha.jobs, rate: 1/s, stop: 60s, confirms: true } }
   - { name: ${consumer}, consume: { queue: ha.jobs } }
 expect: { ${limits} }
-${more}`;
+`;
   return collectSettings(loadText('check.yaml', text)[0]!);
 }
 
@@ -110,14 +110,6 @@ test('a limit may follow its client to a new name, but not move to another clien
   expect(listWeakenings(before, load(limit('boxer', 9), 'boxer'))).toEqual([]);
   expect(listWeakenings(before, load(limit('boxer', 10), 'boxer'))).toHaveLength(1);
   expect(listWeakenings(before, load(limit('shop', 9)))).toHaveLength(1);
-});
-
-test('fewer seeds are a weaker check', () => {
-  const [many, few] = ['seeds: 20', ''].map((seeds) => load('lost: 0', 'packer', seeds));
-  expect(listWeakenings(many!, few!).map(describeWeakening)).toEqual([
-    'the number of seeds was lowered from 20 to 1',
-  ]);
-  expect(listWeakenings(few!, many!)).toEqual([]);
 });
 
 test('the texts name the expectation', () => {

@@ -15,7 +15,7 @@ import type { MakeReporter, ReporterContext } from '../reporter.ts';
 import path from 'node:path';
 import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
 import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
-import { describeObsolete, listFailedObsolete } from '../../../../core/features/test/obsolete-entries.ts';
+import { describeObsolete } from '../../../../core/features/test/obsolete-entries.ts';
 
 export const makeGithub: MakeReporter = (context) => {
   const annotations = new Annotations(context.write);
@@ -23,7 +23,7 @@ export const makeGithub: MakeReporter = (context) => {
     fileInvalid: (file) => annotateInvalidFile(annotations, file, context),
     caseEnded: (file, report) => annotateCase(annotations, file, report, context),
     ended: (report) => {
-      for (const each of listFailedObsolete(report)) {
+      for (const each of report.obsolete ?? []) {
         const file = toRepositoryPath(each.baseline, context.environment);
         annotations.add('error', {
           ...nowhere,

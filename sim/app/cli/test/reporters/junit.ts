@@ -19,21 +19,17 @@ import {
 import type { MakeReporter } from '../reporter.ts';
 import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
 import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
-import {
-  describeObsolete,
-  listFailedObsolete,
-  nameObsolete,
-} from '../../../../core/features/test/obsolete-entries.ts';
+import { describeObsolete, nameObsolete } from '../../../../core/features/test/obsolete-entries.ts';
 
 export const makeJunit: MakeReporter = ({ write, details }) => ({
-  ended: ({ files, notes, obsolete }, durations) =>
+  ended: ({ files, notes, obsolete = [] }, durations) =>
     write(
       formatJunitXml({
         name: 'watership',
         comments: notes,
         suites: [
           ...files.map((file) => toJunitSuite(showFindings(file, details), durations)),
-          ...listFailedObsolete({ obsolete }).map(toObsoleteSuite),
+          ...obsolete.map(toObsoleteSuite),
         ],
       }),
     ),

@@ -12,25 +12,21 @@ import {
 import type { CaseReport, FileReport, TestReport } from '../../../../core/features/test/report.ts';
 import type { MakeReporter } from '../reporter.ts';
 import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
-import {
-  describeObsolete,
-  listFailedObsolete,
-  nameObsolete,
-} from '../../../../core/features/test/obsolete-entries.ts';
+import { describeObsolete, nameObsolete } from '../../../../core/features/test/obsolete-entries.ts';
 
 export const makeTap: MakeReporter = ({ write, details }) => ({
   ended: (report) =>
     write(formatTap({ ...report, files: report.files.map((file) => showFindings(file, details)) })),
 });
 
-function formatTap({ files, notes, obsolete }: TestReport): string {
+function formatTap({ files, notes, obsolete = [] }: TestReport): string {
   const points = files.flatMap((file) =>
     (isInvalid(file) ? [null] : file.cases).map((each) => ({ file, each })),
   );
   const lines = points.map(({ file, each }, index) =>
     each === null ? formatInvalidFilePoint(file, index + 1) : formatCasePoint(file.file, each, index + 1),
   );
-  for (const each of listFailedObsolete({ obsolete })) {
+  for (const each of obsolete) {
     const block = formatBlock(Object.entries({ message: describeObsolete(each), severity: 'fail' }));
     lines.push(
       [`not ok ${lines.length + 1} - ${escapeDescription(nameObsolete(each))}`, ...block].join('\n'),
