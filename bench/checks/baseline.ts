@@ -81,7 +81,9 @@ export function tryJoinedEdit(
     after: IndependentSetup,
     nth: number,
   ): string | null | undefined => {
-    const [was, is] = [before, after].map((each) => runCase(file, { ...each, ...check, seed: nth, seeds: 1 })?.report);
+    const [was, is] = [before, after].map(
+      (each) => runCase(file, { ...each, ...check, seed: nth, seeds: 1 })?.report,
+    );
     if (was === undefined || is === undefined) return undefined;
     const judged = saveBaseline(file, 'baseline.json', was)(is);
     return judged.status === 'passed' ? null : describeVerdict(judged)!.text;

@@ -59,7 +59,7 @@ function editSetup(index: number, folder: string): void {
     if (truth !== 'debatable' && counted[truth].length === count) continue;
     counted[truth].push({ kind, ...fails });
     if (truth === 'debatable' && mode === 'survives') {
- const ofSurvival = trial.trySurvival(edited);
+      const ofSurvival = trial.trySurvival(edited);
       survivals.push({ kind, outcome: ofSurvival });
       if (ofSurvival === 'none') stdout.write(`PASSES setup ${index}: ${kind} ${JSON.stringify(edited)}\n`);
     }

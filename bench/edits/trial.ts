@@ -41,7 +41,7 @@ export function prepareTrial(sound: EditedSetup, folder: string): EditTrial | nu
   // Clients do not notice a node that fails to boot. The check would fail before the edit, and say nothing about it.
   if (before.report.runs.some((run) => readScorecard(run).ends.length > 0)) return null;
   const judge = saveBaseline(file, 'baseline.json', before.report);
-  
+
   const tryEdit: EditTrial['tryEdit'] = (edited) => {
     const after = runCase(file, { ...edited, expect });
     if (after === null) return null;
@@ -106,7 +106,6 @@ export function saveBaseline(
   // The baseline has to fail by itself.
   return (after) => open(false).judge(file, { ...after, status: 'passed', findings: [] }, null);
 }
-
 
 /** What `watership test` does, without its search for fixes. */
 export function runCase(

@@ -1,5 +1,6 @@
 // The scenario language for proxies, tested through whole scenarios.
 import { describe, expect, test } from 'vitest';
+import { loadText } from '../../sim/core/scenario/load.ts';
 import { complaintsAbout, selectEvents, simulateResult, threeNodes, listTimes } from './one-run.ts';
 
 const shop =
@@ -73,13 +74,11 @@ settle: 1s
 });
 
 test('lines about logging change nothing', () => {
-  const hash = (options: string): string =>
-    simulateResult(`${threeNodes}proxies: [{ name: lb, options: [${options}] }]
-${shop}chaos: [{ at: 2s, kill: rabbit1 }]
-settle: 1s
-`).trace_hash;
-  expect(hash('mode tcp, log global, option tcplog')).toBe(hash(''));
-  expect(hash('option redispatch')).not.toBe(hash(''));
+  const read = (options: string) =>
+    loadText('proxy.yaml', `name: lb\n${threeNodes}proxies: [{ name: lb, options: [${options}] }]\n`)[0]!
+      .proxies;
+  expect(read('mode tcp, log global, option tcplog')).toEqual(read(''));
+  expect(read('option redispatch')).not.toEqual(read(''));
 });
 
 test('mistakes in a proxy get an error at their line', () => {

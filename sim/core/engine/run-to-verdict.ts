@@ -212,7 +212,7 @@ export class OpenRun {
       scenario,
       seed,
       journal,
-      traceHash: computeTraceHash(scenario, seed, journal.hash()),
+      traceHash: computeTraceHash(seed, journal.hash()),
       resources: experiment.resources.summarise(),
       resourceSeries: experiment.resources.series(),
       fastForward: experiment.fastForward?.summarise(),

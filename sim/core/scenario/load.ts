@@ -45,7 +45,7 @@ export function loadFile(file: string, options: TextLoadOptions = {}): readonly 
   const readHandler: ReadHandler = (written, place) => {
     if (!/\.[cm]?[jt]s$/.test(written)) refuseAt(place, 'expected a .ts or .js file');
     const module = readFileBeside(file, written, place, 'handler', handlerBytesLimit);
-    // The code is part of the trace hash, and Git may have converted its line ends.
+    // Git may have converted the line ends, which must not change the scenario.
     return compileHandler(module.file, module.text.replaceAll('\r\n', '\n'));
   };
   return loadScenarios(file, readText(file), {

@@ -55,11 +55,6 @@ describe('directions', () => {
     expect(measureWait('from: b, to: a')).toBeGreaterThanOrEqual(2);
     expect(measureWait('from: a, to: b')).toBe(0);
   });
-
-  test('a step without a direction has no field for one, which would change its trace hash', () => {
-    const [row] = loadSteps('at: 1s, drop: { between: [a, b], loss: 5% }').chaos;
-    expect(JSON.stringify(row!.action)).toBe('{"verb":"drop","between":["a","b"],"loss":0.05}');
-  });
 });
 
 describe('repeats', () => {

@@ -295,7 +295,7 @@ function describeDivergence({
       parting && section(`The runs diverge at journal record ${parting.record}`, code(listRecords(parting))),
       isUnexplained &&
         paragraph(
-          'The metrics and timelines match, but the trace hashes differ. This happens with a different Watership version, an edited scenario file, or a difference that only the journal shows.',
+          'The metrics and timelines match, but the trace hashes differ. This happens with a different Watership version, or a difference that only the journal shows.',
         ),
     ),
   );

@@ -15,7 +15,7 @@ const RETRY_DELAY_US = 1_000_000;
 /** The value of `finish_after_disconnect` for what a library does with running handlers. */
 const FINISHES_AFTER_DISCONNECT = { finishes: undefined, finishes_first: true, cancelled: false };
 
-/** Leaves out what is not set, because the trace hash covers the scenario as JSON. */
+/** Leaves out what is not set. */
 export function omitUnset<Fields extends object>(fields: Optional<Fields>): Partial<Fields> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),

@@ -105,7 +105,6 @@ export function buildTopology(checker: Checker, written: Written, nodes: readonl
   }
 
   const objectsIn = indexObjectsByVhost(exchanges, queues);
-  // Some lists are absent if they are empty, because the trace hash covers the scenario as JSON.
   return {
     vhosts: vhosts.map(({ row, at }) => ({ ...toCamelCase(row), line: at.line })),
     users: users.map(buildUser),

@@ -207,10 +207,7 @@ export class Checker {
     this.key.problem(message, formatSuggestion(meant), { kind: 'unknown_key', path: this.#original, meant });
   }
 
-  /**
-   * Picks the text for this place. The reason for skipping part of an imported definitions file is stored in the
-   * scenario and counts towards its trace hash, so the wording of `imported` is fixed.
-   */
+  /** Picks the text for this place: `imported` within an imported definitions file. */
   wording(text: string, imported: string): string {
     return this.isImported ? imported : text;
   }

@@ -1,6 +1,6 @@
 /**
  * Collects the parts of an imported definitions file that are not modelled. The smallest possible part is skipped and
- * reported. The reports count towards the trace hash, so their wording is fixed (see `Checker.wording`).
+ * reported.
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
 import { DELAYS_ARE_UNKNOWN } from '../../../model/catalog/versions/plugins.ts';

@@ -72,7 +72,6 @@ export function readStepImport(file: DefinitionsFile, rabbitmq: string, leftOut:
   return buildDefinitions(parsed.data, leftOut);
 }
 
-/** Builds the definitions. Renamed fields come last, because the order of fields counts for the trace hash. */
 function buildDefinitions(written: z.output<typeof schema>, leftOut: LeftOut): Definitions {
   const toPolicy = ({ 'apply-to': applyTo, ...policy }: (typeof written.policies)[number]) => ({
     ...policy,

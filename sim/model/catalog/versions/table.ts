@@ -9,7 +9,6 @@ import { readBehaviours, type Behaviours } from './behaviours.ts';
 import { settings } from './behaviours/settings.ts';
 import type { BrokerDefaults } from './defaults.ts';
 import { footprints } from './footprint.ts';
-import { HASHED_IN_3, HASHED_IN_40, HASHED_IN_42, toHashedDefaults } from './hashed-defaults.ts';
 import { metricsOf } from './metrics-features.ts';
 import { names, type BrokerVersion, OLD_SERIES } from './names.ts';
 import {
@@ -28,7 +27,6 @@ interface VersionRow extends Omit<Version, 'name' | 'defaults' | 'onMnesia' | ke
     BrokerDefaults,
     'queueOptions' | 'deniedFeatures' | 'membershipReconciliation' | 'discovery'
   >;
-  readonly hashed: string;
   readonly onMnesia?: Pick<Version, 'timings' | 'distributionShare'> & Pick<BrokerDefaults, 'deniedFeatures'>;
 }
 
@@ -147,7 +145,6 @@ const rowOf43: VersionRow = {
     membershipReconciliation,
     discovery,
   },
-  hashed: HASHED_IN_42,
   metrics: metricsOf.of43,
   footprint: footprints.of43,
   timings: timingsOf43,
@@ -168,7 +165,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     toolWords: 3,
     answerTimeoutUs: 15_000_000,
     defaults: { queueOptions: optionsOf310 },
-    hashed: HASHED_IN_3,
     metrics: metricsOf.of310,
     footprint: footprints.of310,
     timings: timingsOf310,
@@ -186,7 +182,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     // From here on, the declaration of a queue whose node is away can take a minute and more.
     answerTimeoutUs: 300_000_000,
     defaults: { queueOptions: optionsOf310 },
-    hashed: HASHED_IN_3,
     metrics: metricsOf.of310,
     footprint: footprints.of311,
     timings: timingsOf310,
@@ -203,7 +198,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     toolWords: 3,
     answerTimeoutUs: 300_000_000,
     defaults: { queueOptions: optionsOf312 },
-    hashed: HASHED_IN_3,
     metrics: metricsOf.of312,
     footprint: footprints.of312,
     timings: { ...timingsOf313, appBoot: timingsOf310.appBoot },
@@ -220,7 +214,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
     toolWords: 3,
     answerTimeoutUs: 300_000_000,
     defaults: { queueOptions: optionsOf312 },
-    hashed: HASHED_IN_3,
     metrics: metricsOf.of313,
     footprint: footprints.of312,
     timings: timingsOf313,
@@ -241,7 +234,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
       deniedFeatures: ['classic_queue_mirroring'],
       membershipReconciliation,
     },
-    hashed: HASHED_IN_40,
     metrics: metricsOf.of40,
     footprint: footprints.of40,
     timings: timingsOf40,
@@ -262,7 +254,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
       deniedFeatures: ['classic_queue_mirroring'],
       membershipReconciliation,
     },
-    hashed: HASHED_IN_40,
     metrics: metricsOf.of41,
     footprint: footprints.of41,
     timings: timingsOf40,
@@ -284,7 +275,6 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
       membershipReconciliation,
       discovery,
     },
-    hashed: HASHED_IN_42,
     metrics: metricsOf.of42,
     footprint: footprints.of42,
     timings: timingsOf42,
@@ -303,7 +293,7 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
 };
 
 function buildVersion(name: BrokerVersion): Version {
-  const { defaults: own, hashed, onMnesia, ...row } = rows[name];
+  const { defaults: own, onMnesia, ...row } = rows[name];
   const defaults: BrokerDefaults = {
     ...readSettingDefaults(name),
     unmodelled: {},
@@ -312,16 +302,26 @@ function buildVersion(name: BrokerVersion): Version {
     defaultQueueType: settings.defaultQueueType.in[name].value ?? undefined,
   };
   const behaviours = readBehaviours(name);
-  const version = { name, ...row, ...behaviours, defaults: toHashedDefaults(hashed, defaults, behaviours) };
+  const version = { name, ...row, ...behaviours, defaults: completeDefaults(defaults, behaviours) };
   if (onMnesia === undefined) return version;
   const { deniedFeatures, ...timed } = onMnesia;
   const ofMnesia = readBehaviours(name, true);
-  // Peer discovery is only modelled with Khepri. Its key keeps its place in the hash, because pods set it.
-  const mnesiaDefaults = {
-    ...toHashedDefaults(hashed, { ...defaults, deniedFeatures }, ofMnesia),
-    discovery: undefined,
-  };
+  // Peer discovery is only modelled with Khepri.
+  const mnesiaDefaults = completeDefaults({ ...defaults, deniedFeatures, discovery: undefined }, ofMnesia);
   return { ...version, onMnesia: { ...timed, ...ofMnesia, defaults: mnesiaDefaults } };
+}
+
+/** Adds the behaviours that a configuration carries, and leaves out the settings that the version lacks. */
+function completeDefaults(
+  settings: BrokerDefaults,
+  { ignoresPartitions, queuesTimeConsumers }: Behaviours,
+): BrokerDefaults {
+  const present = Object.entries(settings).filter(([, value]) => value !== undefined);
+  return {
+    ...(Object.fromEntries(present) as BrokerDefaults),
+    ...(ignoresPartitions && { ignoresPartitions }),
+    ...(queuesTimeConsumers && { queuesTimeConsumers }),
+  };
 }
 
 /** All versions, oldest first. */

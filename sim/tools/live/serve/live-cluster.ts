@@ -29,7 +29,7 @@ import { FrameReader } from './protocol/frames.ts';
 const UNSEEN_MESSAGES = 'Watership cannot see messages that a real client dropped before sending them.';
 
 export interface LiveOptions {
-  /** The version of the package. It is part of the trace hash. */
+  /** The version of the package. */
   readonly version: string;
   readonly seed: number;
   /** Speed of the virtual clock, as a multiple of the real clock. */

@@ -13,7 +13,7 @@ import { describeBeginning, SessionRecording, createTemporaryRecording } from '.
 import { createReplayer } from './replay.ts';
 
 export interface ServeOptions {
-  /** The version of the package. It is part of the trace hash. */
+  /** The version of the package. */
   readonly version: string;
   /** The seed. If absent, the scenario's own seed counts. */
   readonly seed?: number;

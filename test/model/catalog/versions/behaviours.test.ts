@@ -5,8 +5,6 @@ import { getRule } from '../../../../sim/model/catalog/rules/registry.ts';
 import { allRows } from '../../../../sim/model/catalog/versions/behaviours.ts';
 import { INHERITED, names, type BrokerVersion } from '../../../../sim/model/catalog/versions/names.ts';
 import { findPatchBehaviours } from '../../../../sim/model/catalog/versions/patches.ts';
-import { getVersion } from '../../../../sim/model/catalog/versions/versions.ts';
-import { hashText } from '../../../../sim/model/kernel/digest.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 /** From `rabbitmq-components.mk` of each release that was read. */
@@ -58,13 +56,6 @@ test('a patch release differs from its series only beyond a boundary', () => {
   expect(findPatchBehaviours('4.0', '4.0.5')).toEqual({});
   expect(findPatchBehaviours('4.0', '4.0.6')).toEqual({ resendsOnNewLeadersAnswer: true });
   expect(findPatchBehaviours('4.1', '4.0.4')).toEqual({});
-});
-
-test('the defaults keep the form that stored trace hashes include', () => {
-  const released = names.slice(0, names.indexOf('4.3') + 1);
-  expect(hashText(JSON.stringify(released.map((name) => getVersion(name).defaults)))).toMatchInlineSnapshot(
-    `"b3df454b5927008b3be04ad3c234f2dc"`,
-  );
 });
 
 test('an answer says so if its cause rests on an assumed cell', () => {

@@ -572,7 +572,7 @@ export interface RunReport {
   readonly events: EventRows;
   readonly flow: MessageFlow;
   readonly replayCommand: string;
-  /** The version of Watership, as in the trace hash. */
+  /** The version of Watership. */
   readonly version: string;
 }
 

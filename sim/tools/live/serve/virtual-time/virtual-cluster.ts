@@ -20,7 +20,7 @@ import { type NodeTimer, VirtualTimers } from './timers.ts';
 import { findCallingProcess, type VirtualProcess } from './virtual-process.ts';
 
 export interface VirtualOptions {
-  /** The version of the package. It is part of the trace hash. */
+  /** The version of the package. */
   readonly version: string;
   readonly seed: number;
   /** The virtual time after which an application that has not ended is given up. */
