@@ -7,6 +7,7 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { build, type Plugin } from 'rolldown';
 import { compiled, listBundledFiles, root, withDirectImports } from './bundling.ts';
+import { makeExportsPlain } from './plain-exports.ts';
 
 const target = path.join(compiled, 'program');
 
@@ -34,7 +35,13 @@ export async function writeProgram(): Promise<readonly string[]> {
         'jsonc-parser': path.join(root, 'node_modules/jsonc-parser/lib/esm/main.js'),
       },
     },
-    plugins: [withNodeStreams, withoutInventedSeeds, withBuiltinsRequired, withDirectImports],
+    plugins: [
+      withNodeStreams,
+      withoutInventedSeeds,
+      withBuiltinsRequired,
+      withDirectImports,
+      withPlainExports,
+    ],
     // Yargs needs `import.meta.resolve` only for configuration files, which Watership does not use.
     transform: { target: 'node20.19', define: { 'import.meta.resolve': 'undefined' } },
     optimization: { inlineConst: { mode: 'all', pass: 3 } },
@@ -65,6 +72,8 @@ export async function writeProgram(): Promise<readonly string[]> {
   chmodSync(path.join(target, 'main.cjs'), 0o755);
   return listBundledFiles(chunks);
 }
+
+const withPlainExports: Plugin = { name: 'with plain exports', renderChunk: makeExportsPlain };
 
 /** `mqtt-packet` would bring a copy of Node's streams. */
 const withNodeStreams: Plugin = {
