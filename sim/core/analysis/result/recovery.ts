@@ -48,7 +48,7 @@ export interface RecoveryPlan extends RehearsedPlan {
   readonly steps: readonly RecoveryStep[];
   /** What the runs showed, as text. */
   readonly outcome: string;
-  /** The number of runs, each with other pauses between the steps. */
+  /** The number of runs, each with other pauses between the steps. 1 if pauses cannot matter. */
   readonly timings: number;
   /** What a node had before the plan, and none has after it, in any of the runs. */
   readonly discards?: readonly DiscardedDefinition[];

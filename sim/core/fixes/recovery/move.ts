@@ -66,6 +66,8 @@ export interface RecoveryMove {
   /** What to know before typing its commands, as sentences. */
   readonly notes?: readonly string[];
   readonly isIrreversible?: true;
+  /** True if it only does what a client could, so that no node, link or replica changes its state. */
+  readonly sparesNodes?: true;
   readonly restartedClients?: readonly string[];
 }
 

@@ -2,6 +2,7 @@
  * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
  * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
  */
+import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
 import { needsRecovery } from './end-state.ts';
@@ -155,11 +156,12 @@ export class RecoverySearch {
     return this.best === null || isBetter(plan, this.best.worst);
   }
 
-  /** Adopts the plan if it wins with every timing that the budget allows. Returns the run in which it fails. */
+  /** Adopts the plan if it wins with every timing that it needs and can afford. Returns the run in which it fails. */
   private *confirm(first: PlanRun, path: readonly PlanRun[]): Steps<PlanRun | null> {
     const runs = [first];
     let worst = first;
-    for (let timing = 0; timing < TIMINGS && this.mayWin(worst); timing += 1) {
+    const timings = dependsOnTiming(first.moves, this.rehearsals.start) ? TIMINGS : 0;
+    for (let timing = 0; timing < timings && this.mayWin(worst); timing += 1) {
       if (timing === first.timing || this.rehearsals.trials.countRunsLeft() === 0) continue;
       const run = yield* this.rehearsals.run(first.moves, timing);
       if (run === null || !hasRecovered(run)) return run;
@@ -169,6 +171,16 @@ export class RecoverySearch {
     if (this.mayWin(worst)) this.best = { worst, runs, path };
     return null;
   }
+}
+
+/**
+ * False if the operator's pauses cannot matter: the run has come to rest, no node changes its state, and no publisher
+ * has anything left to send. Even one command has a race otherwise, with the clients that keep trying.
+ */
+function dependsOnTiming(moves: readonly RecoveryMove[], { result, clients }: PlanRun): boolean {
+  const mayPublish =
+    clients.live.some(isOriginator) || result.work.groups.some(({ state }) => state === 'refused');
+  return Boolean(result.unsettled) || mayPublish || moves.some(({ sparesNodes }) => !sparesNodes);
 }
 
 function isDone({ progress, hasFailedStep }: PlanRun): boolean {

@@ -164,6 +164,23 @@ chaos: [{ at: 2s, kill_client: depot }, { at: 4s, partition: [n1], for: 26s }]\n
   expect(listMoves(recover(text).plan)).toEqual(moves);
 });
 
+/** The consumer gives up when its node restarts. */
+const abandoned = (publisher: string, queue = '') => `nodes: [n1]\nqueues: [{ name: q, ${queue} }]
+workloads: [${publish('shop', 'n1', `buffer: outbox, ${publisher}`)}, ${consume('n1', 'reconnect: never')}]
+chaos: [{ at: 3s, kill: n1, for: 5s }]`;
+
+test.each([
+  [['restart_client'], 1, abandoned('stop: 40s')],
+  [['declare', 'restart_client'], 1, abandoned('stop: 40s', 'durable: false')],
+  [['restart_client'], 4, abandoned('')],
+  [['restart_client'], 4, abandoned('stop: 40s, reconnect: never')],
+  [['resume'], 4, single('freeze: n1')],
+])('pauses are only varied where they can matter: %j gets %i', (moves, timings, text) => {
+  const { plan } = recover(text);
+  expect([listMoves(plan), plan.timings]).toEqual([moves, timings]);
+  expect(plan.outcome).toMatch(timings === 1 ? /^Tested once/ : /^Tested with 4 timings/);
+});
+
 test('a node that was reset joins again, which cannot be undone', () => {
   const { scenario, plan } = recover(`nodes: [n1, n2, n3]
 queues: [{ name: q, type: quorum, declare_on: n2 }]

@@ -31,6 +31,7 @@ export function restartClients(state: EndState): readonly RecoveryOffer[] {
     acts: [addStep({ restart_client: clients })],
     doneWhen: { kind: 'connected', node, clients, forSeconds: 10 },
     restartedClients: clients,
+    sparesNodes: true,
   });
 }
 
@@ -138,6 +139,7 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
       ],
     },
     notes: explainDefinitionsTool(state),
+    sparesNodes: true,
   };
 }
 
