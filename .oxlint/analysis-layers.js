@@ -1,4 +1,4 @@
-// The four stages of the analysis, and the order of their folders. Imports of types count, too.
+// The three stages of the analysis, and the order of their folders. Imports of types count, too.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -20,7 +20,7 @@ const LAYERS = [
   'facts/gather-facts.ts',
 
   // What caused it?
-  'why/evidence', // the shape of an explanation, and the search for its records
+  'why/evidence', // the shape of an explanation, what each record means, and the search for records
 
   'why/message-fates', // why messages were lost, duplicated, reordered or stuck
   'why/stalls/obstacles', // what a client waited for
@@ -33,9 +33,10 @@ const LAYERS = [
   'why/settle-facts.ts',
 
   // How bad is it, and does it pass?
-  'verdict/scorecard', // a run as one row of figures, and the comparison of such rows
+  'verdict/scorecard', // a run as one row of figures, and the comparison of two runs
+  'verdict/notes', // the kinds of notes and gaps, and what each is about
   'verdict/expectations', // `expect` and strict checks
-  'verdict/problems', // the one list of what went wrong, which answers and features read, and its comparison
+  'verdict/problems', // the one list of what went wrong, which answers and features read
   'verdict/sweep', // statistics of many runs
   'verdict/setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
   'verdict/reach-verdict.ts',
@@ -43,9 +44,6 @@ const LAYERS = [
   // Only for code outside the analysis, so that they cause no cycle within it
   ...STAGES.map((stage) => `${stage}/index.ts`),
 ];
-
-/** These layers return data, which the output words. */
-const WORDLESS = /^(?:facts\/|why\/evidence|why\/stalls)/;
 
 /** The module of exports through which the file `from` has to reach the file `to`; undefined if it needs none. */
 export function findStageIndex(from, to) {
@@ -65,8 +63,6 @@ export function findOrigin(index, name) {
 
 /** Why one file of the analysis may not import another, which are paths below sim/; undefined if it may. */
 export function analysisLayerError(userPath, usedPath) {
-  if (usedPath.startsWith('core/output/'))
-    return WORDLESS.test(findLayer(userPath)) ? 'return data, and word it later' : undefined;
   const [user, used] = [userPath, usedPath].map(findLayer);
   if (user === undefined || used === undefined)
     return 'each file of the analysis belongs in one of the folders that .oxlint/analysis-layers.js lists';

@@ -146,20 +146,15 @@ const PARTS = {
   },
 };
 
-/** The code of the analysis that pages may run, and not only take types from. */
+/** The folders of the analysis and the output that need no journal. Pages may run them, and not only take types. */
 const RUN_BY_PAGES = [
-  'sim/core/output/report-data/format/',
-  'sim/core/output/report-data/key-events/fate-events.ts',
-  'sim/core/analysis/verdict/sweep/measures.ts',
-  'sim/core/output/report-data/result-lanes.ts',
-  'sim/core/output/sweep/',
-  'sim/core/output/scorecard/',
-  'sim/core/analysis/result/',
-  'sim/core/output/words/',
-  'sim/core/analysis/verdict/scorecard/',
-  'sim/core/analysis/verdict/problems/main-cause.ts',
-  'sim/core/analysis/verdict/problems/compare-problems.ts',
-  'sim/core/analysis/verdict/problems/problem-column.ts',
+  'core/analysis/result',
+  'core/analysis/verdict/scorecard',
+  'core/analysis/verdict/sweep',
+  'core/output/words',
+  'core/output/scorecard',
+  'core/output/sweep',
+  'core/output/report-data/format',
 ];
 
 /**
@@ -197,7 +192,8 @@ export function importError(from, to, typeOnly) {
   const crossing = boundaryError(user, used);
   if (crossing !== undefined) return crossing;
   if (EVERYWHERE.includes(used.module)) return undefined;
-  if (user.module === 'core/analysis' && isOfAccount(used)) return analysisLayerError(user.path, used.path);
+  if (user.module === 'core/analysis' && isIn(used.path, 'core/analysis'))
+    return analysisLayerError(user.path, used.path);
   if (used.module === user.module) return partError(user, used);
   const only = ONLY[user.module];
   if (only !== undefined && !only.some((each) => isIn(used.path, each)))
@@ -205,8 +201,8 @@ export function importError(from, to, typeOnly) {
   if (MODULES.indexOf(used.module) > MODULES.indexOf(user.module))
     return `'${user.module}' may not import '${used.module}', which is a higher layer`;
   const isRunByPage = user.module === 'reports' && isOfAccount(used) && !typeOnly;
-  if (isRunByPage && !RUN_BY_PAGES.some((path) => to.startsWith(path)))
-    return `'reports' may import types of 'core/analysis', and values of ${RUN_BY_PAGES.join(', ')} only`;
+  if (isRunByPage && !RUN_BY_PAGES.some((folder) => isIn(used.path, folder)))
+    return `'reports' may import types of the analysis and the output, and values of ${RUN_BY_PAGES.join(', ')} only`;
   return undefined;
 }
 

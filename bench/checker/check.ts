@@ -2,10 +2,7 @@
 import type { Answer } from '../../sim/core/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { listDoubts } from '../../sim/core/analysis/result/services.ts';
-import {
-  describeSameWorkDoubt,
-  isSameWorkDoubt,
-} from '../../sim/core/analysis/verdict/expectations/doubts.ts';
+import { isSameWorkDoubt } from '../../sim/core/analysis/verdict/expectations/doubts.ts';
 import { checkAcceptance } from './check-acceptance.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
@@ -30,6 +27,7 @@ import type { Violation } from './violation.ts';
 import { checkChain, checkPlaces, checkShare, isRecorded } from './check-chain.ts';
 import { checkReach, omitReach } from './check-reach.ts';
 import { checkSteps } from './check-steps.ts';
+import { describeSameWorkDoubt } from '../../sim/core/output/checks/describe-doubt.ts';
 
 /** The checks that need further runs. */
 export interface Depth {

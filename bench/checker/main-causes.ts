@@ -1,9 +1,9 @@
-import { findMainCause } from '../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../sim/core/output/words/main-cause.ts';
 import type { ProblemCause } from '../../sim/core/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { scorecardColumns, type ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { hasImpact } from '../../sim/core/output/scorecard/scorecard-table.ts';
 import { isNoticeable } from '../../sim/core/analysis/result/key-metrics.ts';
+import { hasImpact } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 
 /** The main cause of each column of a run's scorecard that is not zero. */
 

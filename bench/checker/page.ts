@@ -10,8 +10,9 @@ import { getPeriod } from '../../sim/core/analysis/result/stall.ts';
 import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
 import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { groupByCause, toTimelineKind } from '../../sim/core/output/index.ts';
+import { toTimelineKind } from '../../sim/core/output/index.ts';
 import { countRows, NO_FILTER } from '../../reports/outcomes/select.ts';
+import { groupByCause } from '../../sim/core/output/words/fate-events.ts';
 
 const ROWS_MAX = 25;
 const ORIGINS: readonly string[] = ['published', 'bulk_published', 'followed', 'republished'];

@@ -2,9 +2,10 @@
 import type { ChartFilter, CountedKind } from './select.ts';
 import { type CountedMessages, type RowGroup, hasLane, nameLane } from '../../sim/core/output/index.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
-import { type StoredVocabulary, readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { quote, quoteFew } from '../../sim/core/output/words/phrases.ts';
 import type { TimeRange } from './time-range.ts';
+import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
 
 const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {
   queued: 'still queued',

@@ -5,7 +5,7 @@
 import type { ClientLane, ClientWaitSpan, NodeSpan, TimelineKind } from '../../sim/core/output/index.ts';
 import type { NodeState } from '../../sim/core/analysis/result/result.ts';
 import type { NodeCondition } from './node-conditions.ts';
-import type { StoredVocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
 
 export interface ReplaySpan {
   readonly fromUs: number;

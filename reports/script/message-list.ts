@@ -10,10 +10,8 @@ import {
   LISTED_RANGES_MAX,
   type ListedRange,
   type TimelineCell,
-  groupByCause,
   hasLane,
   roundToUs,
-  spanCells,
 } from '../../sim/core/output/index.ts';
 import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
@@ -31,6 +29,7 @@ import { renderExportCommand, renderRangeTable, renderSaveButton } from './list-
 import { openDamageList } from './damage-list.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 import { isServiceDamage, listUnprocessed } from '../../sim/core/analysis/result/services.ts';
+import { groupByCause, spanCells } from '../../sim/core/output/words/fate-events.ts';
 
 const SUBSCRIBERS_MAX = 8;
 

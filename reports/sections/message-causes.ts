@@ -1,5 +1,5 @@
 /** Lists affected messages by outcome and cause, on the Messages tab and on the card of a count. */
-import { type CausedCells, type TimelineCell, groupByCause, spanCells } from '../../sim/core/output/index.ts';
+import type { TimelineCell } from '../../sim/core/output/index.ts';
 import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, countRows, filterTimelines, isFiltering } from '../outcomes/select.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -11,6 +11,7 @@ import { formatPeriod } from '../views/bursts.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { selectGroups } from '../outcomes/ranges.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { type CausedCells, groupByCause, spanCells } from '../../sim/core/output/words/fate-events.ts';
 
 const CAUSES_MAX = 40;
 

@@ -1,16 +1,15 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
 import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
 import { hasInherited, listSourceQueues } from '../../sim/core/analysis/result/services.ts';
-import {
-  type DepthSeries,
-  type MessageTimelines,
-  type NodeLaneSpan,
-  type QueueLane,
-  type RunReport,
-  type TimelineLine,
-  type CountedMessages,
-  type TimelineStep,
-  describeFates,
+import type {
+  DepthSeries,
+  MessageTimelines,
+  NodeLaneSpan,
+  QueueLane,
+  RunReport,
+  TimelineLine,
+  CountedMessages,
+  TimelineStep,
 } from '../../sim/core/output/index.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
@@ -22,11 +21,12 @@ import { type ChartedUsage, chartUsage } from './usage-data.ts';
 import {
   findPublisherWords,
   storeVocabulary,
-  type StoredVocabulary,
   readVocabulary,
 } from '../../sim/core/output/words/vocabulary.ts';
 import { listDatedLinks } from '../../sim/core/output/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
+import { describeFates } from '../../sim/core/output/words/fate-events.ts';
+import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
 
 /** A time in which clients, queues or nodes could not work. */
 export interface ChartedStall extends TimeRange {

@@ -1,9 +1,9 @@
 // Promise: the bundled scenarios meet their expectations with every seed, including expectations about several seeds
 // together. A hazard shows in the cells that its scenario names, and in no other cell.
 import { expect, test } from 'vitest';
-import { judgeSeeds } from '../../sim/core/analysis/verdict/expectations/judge-seeds.ts';
 import { listHazardScenarioPaths, isAboutHazard } from '../../sim/core/features/gallery/hazard-demos.ts';
 import { runHazardDemo } from '../../sim/core/features/gallery/run-hazard-demo.ts';
+import { describeSeedChecks } from '../../sim/core/output/checks/describe-check.ts';
 import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { isWhole, share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
@@ -60,7 +60,7 @@ function listFailures(file: BundledFile, scenario: Scenario): readonly string[] 
         `${cell.join('')}seed ${result.seed}, line ${line}: ${expected}, observed ${String(observed)}`,
     ),
   );
-  const ofTheSet = judgeSeeds(
+  const ofTheSet = describeSeedChecks(
     scenario.expect,
     runs.map(({ judgement }) => judgement),
   ).filter(({ held, judged }) => judged && !held);

@@ -1,8 +1,8 @@
 // Expectations about other things than metrics: the moment before the drain, results that depend on chance, and
 // queues that brokers declare for themselves.
 import { expect, test } from 'vitest';
-import { judgeSeeds } from '../../sim/core/analysis/verdict/expectations/judge-seeds.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
+import { describeSeedChecks } from '../../sim/core/output/checks/describe-check.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
@@ -41,7 +41,7 @@ expect:
   );
   const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
   const judgements = seeds.map((seed) => simulate(scenario!, { seed }).judgement);
-  const about = judgeSeeds(scenario!.expect, judgements);
+  const about = describeSeedChecks(scenario!.expect, judgements);
   expect(about.map(({ line, held }) => [line, held])).toEqual([
     [8, true],
     [9, true],

@@ -4,7 +4,6 @@
 import { expect, test } from 'vitest';
 import { countRedeliveries, selectCells, selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
-import { groupByCause } from '../../sim/core/output/index.ts';
 import {
   REPEATED_REDELIVERIES_MAX,
   RowListings,
@@ -14,6 +13,7 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import { SECOND_US } from '../../sim/model/time.ts';
 import { delivered } from '../../sim/model/world/records/messages.ts';
 import { REDELIVERIES } from './services.ts';
+import { groupByCause } from '../../sim/core/output/words/fate-events.ts';
 
 const recorded: { timeUs: number; sequence: number; queue: string }[] = [];
 const report = simulate(loadText('redeliveries.yaml', REDELIVERIES)[0]!, {

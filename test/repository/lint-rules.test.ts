@@ -52,13 +52,13 @@ const imports: readonly Fixture[] = [
   importing(`${ANALYSIS}/why/chain`, `${ANALYSIS}/facts/cluster`),
   importing(`${ANALYSIS}/verdict/problems`, `${ANALYSIS}/why/chain`),
   importing('sim/core/output/single-run', `${ANALYSIS}/verdict/problems`),
-  importing('sim/core/output/words', `${ANALYSIS}/facts/cluster`, 'higher layer of the analysis'),
+  importing(`${ANALYSIS}/result`, `${ANALYSIS}/facts/cluster`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/facts/cluster`, `${ANALYSIS}/why/message-fates`, 'nothing else'),
   importing(`${ANALYSIS}/why/chain`, `${ANALYSIS}/verdict/scorecard`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/verdict/sweep`, `${ANALYSIS}/verdict/setup-notes`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls`, `${ANALYSIS}/why/message-fates`),
-  ...['facts/jobs', 'why/evidence', 'why/stalls'].map((folder) =>
-    importing(`${ANALYSIS}/${folder}`, 'sim/core/output/words', 'word it later'),
+  ...['result', 'facts/jobs', 'why/message-fates', 'why/chain', 'verdict/expectations'].map((folder) =>
+    importing(`${ANALYSIS}/${folder}`, 'sim/core/output/words', 'nothing else'),
   ),
   importing(`${ANALYSIS}/why/message-fates`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),
   importing(`${ANALYSIS}/why/stalls/obstacles`, `${ANALYSIS}/why/stalls`, 'higher layer of the analysis'),

@@ -7,7 +7,7 @@ import { formatAssumed } from '../output/words/assumed.ts';
 import { describeCaveats } from './caveats.ts';
 import { describeWhy } from './why.ts';
 import { listHitLines } from '../output/words/hit-lines.ts';
-import { getHeading } from '../analysis/result/create-answer.ts';
+import { getHeading } from '../output/words/create-answer.ts';
 
 interface AnswerLayout {
   readonly tone?: Tone | undefined;

@@ -1,11 +1,11 @@
 /** The lines of a first screen that follow a search: a worse variation, and what to do next. */
 import type { Advice, Answer } from '../analysis/result/answer.ts';
-import { findWorseClaim } from '../analysis/verdict/index.ts';
 import { list } from '../output/words/phrases.ts';
 import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { type Blocks, code, command, only, prose, TERMINAL, topic } from './blocks.ts';
 import { describeVariations } from './run-answer.ts';
 import { describeWorseProblems } from './why.ts';
+import { findWorseClaim } from '../output/index.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
 

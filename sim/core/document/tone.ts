@@ -1,10 +1,11 @@
 /** The colours of outcomes. */
-import { getRating, getHeadlineLabel } from '../analysis/result/headlines.ts';
+import { getRating } from '../analysis/result/headlines.ts';
 import type { HeadlineKind } from '../analysis/result/result.ts';
 import type { TimelineKind } from '../output/index.ts';
 import { isRefusal, type RefusalOutcome } from '../analysis/result/job-outcomes.ts';
 import type { ScorecardColumn } from '../analysis/verdict/index.ts';
 import type { TextSpan, Tone } from './document.ts';
+import { getHeadlineLabel } from '../output/words/headline-labels.ts';
 
 const TONES: Readonly<Partial<Record<HeadlineKind, Tone>>> = {
   confirmed_lost: 'lost',

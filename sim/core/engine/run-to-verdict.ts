@@ -14,7 +14,7 @@ import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
 import { listSubscriberWaits, writeSubscriberWait, settleFacts } from '../analysis/why/index.ts';
 import { reachVerdict } from '../analysis/verdict/index.ts';
-import { answerRun } from '../output/index.ts';
+import { answerRun, describeVerdict } from '../output/index.ts';
 
 /** Runs a scenario like `simulate`. `version` is the version of the package, which reports show. */
 export function runToVerdict(version: string, scenario: Scenario, options: RunOptions = {}): RunWithHistory {
@@ -177,7 +177,7 @@ export class OpenRun {
     yield;
     const facts = settleFacts(recorded, listeners);
     yield;
-    const verdict = reachVerdict(facts, listeners);
+    const verdict = describeVerdict(reachVerdict(facts, listeners));
     const answer = yield* answerRun(facts, verdict, listeners, {
       version: this.version,
       isChanged: this.options.isChanged === true,

@@ -1,10 +1,10 @@
 /** The warnings about a scenario file that need no run. */
-import { collectWarnings } from '../analysis/verdict/index.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { Warning } from '../scenario/problem.ts';
 import { listLimitWarnings } from './size-warnings.ts';
 import { listHeapWarnings } from './heap-check.ts';
 import { listValidationWarnings } from '../scenario/warnings/list-warnings.ts';
+import { collectWarnings } from '../output/index.ts';
 
 /** Likely mistakes in the scenarios of one file, and then the limits that their runs will reach. */
 export function listScenarioWarnings(scenarios: readonly Scenario[]): readonly Warning[] {

@@ -12,7 +12,6 @@ import type { ProblemCause } from '../analysis/result/problems.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
 import { getPeriod } from '../analysis/result/stall.ts';
-import { findMainCause } from '../analysis/verdict/index.ts';
 import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/why/index.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
@@ -20,7 +19,9 @@ import type { ScenarioRun } from './engine-types.ts';
 import { Reruns, type VariantPair } from './reruns.ts';
 import type { Rounds } from './rounds.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
-import { hasImpact, assignBlame } from '../output/index.ts';
+import { assignBlame } from '../output/index.ts';
+import { hasImpact } from '../analysis/verdict/index.ts';
+import { findMainCause } from '../output/words/main-cause.ts';
 
 /** Returns the run with the faults that its impacts needed. A run that is too long for reruns is returned as it is. */
 export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {

@@ -25,14 +25,14 @@ import { describeUnsent } from './words/early-end.ts';
 import { invariant } from '../../model/kernel/invariant.ts';
 import type { Journal } from '../../model/kernel/journal.ts';
 import { NOTHING_SEEN, type RunFacts } from '../analysis/facts/gather-facts.ts';
-import type { RunVerdict } from '../analysis/verdict/reach-verdict.ts';
 import type { ChainLink } from '../analysis/result/chain.ts';
-import { describeFates, type FateEvent } from './report-data/key-events/fate-events.ts';
+import { describeFates, type FateEvent } from './words/fate-events.ts';
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
 import { findPublisherWords } from './words/vocabulary.ts';
 import { describeCause } from './causes/describe-causes.ts';
 import { describeFoundStall } from './clauses/describe-found-stall.ts';
 import { describeLink } from './clauses/describe-chain.ts';
+import type { DescribedVerdict } from './checks/describe-verdict.ts';
 
 /** The listeners to the journal that an answer reads. The last two are null unless a report was asked for. */
 interface AnswerListeners {
@@ -72,7 +72,7 @@ const livesOfGroup = 200;
 /** Pauses once, because both the result and the key events are slow for a large cluster. */
 export function* answerRun(
   facts: SettledFacts,
-  verdict: RunVerdict,
+  verdict: DescribedVerdict,
   listeners: AnswerListeners,
   { version, isChanged, rerun }: RunAnswerOptions,
 ): Generator<void, AnsweredRun> {
@@ -124,7 +124,7 @@ export function* answerRun(
 
 function collectResultParts(
   facts: SettledFacts,
-  verdict: RunVerdict,
+  verdict: DescribedVerdict,
   { timeline, handlerLog }: AnswerListeners,
   isChanged: boolean,
 ): ResultParts {

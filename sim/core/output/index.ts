@@ -68,7 +68,7 @@ export {
   nameLane,
   type ResultLane,
   toTimelineKind,
-} from './report-data/result-lanes.ts';
+} from './report-data/format/result-lanes.ts';
 export { RunReportBuilder } from './report-data/run-report-builder.ts';
 export { logBeginnings, logSteps } from './report-data/steps/lives.ts';
 export { StepLog } from './report-data/steps/step-log.ts';
@@ -79,12 +79,6 @@ export {
   readListing,
   roundToUs,
 } from './report-data/format/row-listings.ts';
-export {
-  type CausedCells,
-  describeFates,
-  groupByCause,
-  spanCells,
-} from './report-data/key-events/fate-events.ts';
 export { countJobs } from './single-run/message-sentences.ts';
 export { describeJobs } from './single-run/message-sentences.ts';
 export { joinSentence } from './single-run/problem-sentences.ts';
@@ -101,7 +95,6 @@ export {
 } from './scorecard/scorecard-words.ts';
 export {
   columnHeadings,
-  hasImpact,
   formatScorecardCell,
   listShownColumns,
   buildScorecardTable,
@@ -109,7 +102,6 @@ export {
   formatBadEndings,
   nameColumn,
   nameTableColumns,
-  mergeScorecards,
   nameAmount,
 } from './scorecard/scorecard-table.ts';
 export {
@@ -164,3 +156,20 @@ export {
 export { tabulateOtherRuns } from './scorecard/other-runs-table.ts';
 export { assignBlame } from './single-run/assign-blame.ts';
 export { summariseNote } from './notes/note-texts.ts';
+
+export { describeCheck, describeSeedChecks, NOT_JUDGED } from './checks/describe-check.ts';
+export { describeVerdict } from './checks/describe-verdict.ts';
+export { findWorseClaim } from './scorecard/worse-claim.ts';
+export { collectWarnings } from './notes/file-warnings.ts';
+export {
+  type StrictRun,
+  toStrictRun,
+  acceptServices,
+  chooseLimit,
+  type ExpectChange,
+  formatAcceptingLine,
+  formatExpectEntry,
+} from './checks/accepting-line.ts';
+export { describeBlindSpots } from './notes/blind-spot-caveats.ts';
+export { Overlooked } from './checks/overlooked.ts';
+export { StepRemarks } from './notes/step-remarks.ts';

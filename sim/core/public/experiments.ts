@@ -43,7 +43,6 @@ export {
   type WeaknessKind,
 } from '../features/find/index.ts';
 export { predictFlows } from '../features/survival/predict-flows.ts';
-export { adviseOnHazard } from '../analysis/verdict/index.ts';
 
 // The grid of `survives`, as an audit runs it
 export { AuditGrid } from '../adapters/audit/audit-grid.ts';
@@ -70,3 +69,4 @@ export {
   zoneUnreachable,
 } from '../faults/selections/audit.ts';
 export { selectSearchFaults } from '../faults/selections/search.ts';
+export { adviseOnHazard } from '../output/words/unavoidable-hazards.ts';

@@ -61,7 +61,7 @@ export type {
   AnswerRow,
   AnswerTable,
 } from '../analysis/result/answer.ts';
-export { createAnswer } from '../analysis/result/create-answer.ts';
+export { createAnswer } from '../output/words/create-answer.ts';
 
 // Findings
 export {

@@ -21,7 +21,7 @@ export {
 } from '../output/words/phrases.ts';
 
 // Sentences about runs and versions
-export { getHeading, NOT_TESTED } from '../analysis/result/create-answer.ts';
+export { getHeading, NOT_TESTED } from '../output/words/create-answer.ts';
 export { chooseVocabulary, type Vocabulary } from '../output/words/vocabulary.ts';
 export { describeKnownBugs } from '../output/words/known-bugs.ts';
 

@@ -14,14 +14,11 @@ test('names from a public module are imported from the files that declare them',
   ]);
 });
 
-test.each(['output/index.ts', 'public/figures.ts'])(
-  'the exports of a stage are skipped in %s',
-  (module) => {
-    expect(makeImportsDirect(`import { LANE_TITLES } from '../../core/${module}';`, file)).toBe(
-      `import { LANE_TITLES } from ${locate('sim/core/output/report-data/result-lanes.ts')};`,
-    );
-  },
-);
+test.each(['output/index.ts', 'public/figures.ts'])('the exports of a stage are skipped in %s', (module) => {
+  expect(makeImportsDirect(`import { LANE_TITLES } from '../../core/${module}';`, file)).toBe(
+    `import { LANE_TITLES } from ${locate('sim/core/output/report-data/format/result-lanes.ts')};`,
+  );
+});
 
 test('other imports stay as they are', () => {
   const source = "import { a } from './b.ts';\nimport * as records from '../../core/public/results.ts';";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
-import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
+import { createAnswer } from '../../../sim/core/output/words/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/core/output/scorecard/scorecard-table.ts';
 import { describeTable } from '../../../sim/core/document/tried-changes.ts';

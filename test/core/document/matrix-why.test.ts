@@ -1,7 +1,7 @@
 // A matrix explains each configuration that it draws, and says what only its other seeds have.
 import { expect, test } from 'vitest';
 
-import { createAnswer } from '../../../sim/core/analysis/result/create-answer.ts';
+import { createAnswer } from '../../../sim/core/output/words/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
 import { describeSweep } from '../../../sim/core/features/run/documents/sweep.ts';

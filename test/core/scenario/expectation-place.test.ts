@@ -1,8 +1,8 @@
 // An annotation points at the failed expectation, even if a line has several expectations.
 import { describe, expect, test } from 'vitest';
+import { describeSeedChecks, describeCheck } from '../../../sim/core/output/checks/describe-check.ts';
 import { createRuns } from '../analysis/verdict/scorecard/create-runs.ts';
 import { judge } from '../../../sim/core/analysis/verdict/expectations/expectations.ts';
-import { judgeSeeds } from '../../../sim/core/analysis/verdict/expectations/judge-seeds.ts';
 import { ExpectationPlaces } from '../../../sim/core/scenario/queries/expectation-place.ts';
 import type { ObservedQueue } from '../../../sim/model/world/records/observation.ts';
 import { loadText } from '../../../sim/core/scenario/load.ts';
@@ -58,7 +58,10 @@ function quiet(): ObservedQueue {
 
 /** The columns that are given for the checks with these words. */
 function findColumns(expected: string): readonly number[] {
-  return [...judgement.checked, ...judgeSeeds(scenario!.expect, [judgement, judgement])]
+  return [
+    ...judgement.checked.map(describeCheck),
+    ...describeSeedChecks(scenario!.expect, [judgement, judgement]),
+  ]
     .filter((check) => check.expected === expected)
     .map(({ line, path }) => places.findColumn(line, path));
 }

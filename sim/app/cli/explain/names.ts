@@ -1,9 +1,9 @@
 /** `watership explain NAME`, for the names of hazards, weaknesses and risks that other commands print. */
-import { describeWayOut, unavoidableHazards } from '../../../core/analysis/verdict/index.ts';
 import { type Blocks, field, section } from '../../../core/document/blocks.ts';
 import { unavoidableHazardNames } from '../../../core/scenario/results.ts';
 import { impactWords } from '../../../core/features/find/wording.ts';
 import { loadRiskExplainer } from '../../shared/rules-hook.ts';
+import { describeWayOut, unavoidableHazardWords } from '../../../core/output/words/unavoidable-hazards.ts';
 
 interface NameEntry {
   readonly name: string;
@@ -22,7 +22,7 @@ export async function findNameEntries(name: string): Promise<readonly NameEntry[
       .filter((each) => each === name)
       .map((each) => ({
         name,
-        summary: unavoidableHazards[each].description,
+        summary: unavoidableHazardWords[each].description,
         kind: `a hazard that RabbitMQ cannot avoid. To allow it, add "accept: [${name}]" beside "survives"`,
         fix: describeWayOut(each, undefined),
         page: 'reference/scenario-expectations.md#accept-a-hazard',

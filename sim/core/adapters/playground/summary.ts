@@ -9,12 +9,13 @@ import {
   type RankedRun,
   rankRun,
   toContender,
+  hasImpact,
 } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
 import { findPublisherWords, nameOutcome } from '../../output/words/vocabulary.ts';
 import { hasOpenWait } from '../../analysis/result/waits.ts';
-import { formatColumn, hasImpact, summariseStalls } from '../../output/index.ts';
+import { formatColumn, summariseStalls } from '../../output/index.ts';
 
 /** The outcome of a run in a few words and numbers. */
 export interface PlaySummary {

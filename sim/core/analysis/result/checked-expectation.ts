@@ -38,11 +38,16 @@ export interface MeasuredService extends Pick<ServiceExpectation, 'workload' | '
 }
 
 /** The columns of the scorecard that have the damage which a check is about. */
-export function listCheckedColumns({ column, service }: CheckedExpectation): MeasuredService['columns'] {
+export function listCheckedColumns({
+  column,
+  service,
+}: Pick<CheckedExpectation, 'column' | 'service'>): MeasuredService['columns'] {
   return column === undefined ? (service?.columns ?? []) : [column];
 }
 
-export function listFailedServices(checked: readonly CheckedExpectation[]): readonly MeasuredService[] {
+export function listFailedServices(
+  checked: readonly Pick<CheckedExpectation, 'held' | 'service'>[],
+): readonly MeasuredService[] {
   return checked.flatMap(({ held, service }) => (held ? [] : (service ?? [])));
 }
 
@@ -54,9 +59,4 @@ export interface ImpactExpected {
   readonly queue: string | null;
   /** The expectation holds only if there is such an impact. If false, the expectation limits the impact. */
   readonly wanted: boolean;
-}
-
-/** Puts `path` in front of the paths of expectations. */
-export function prefixPaths(path: Path, checks: readonly CheckedExpectation[]): CheckedExpectation[] {
-  return checks.map((check) => ({ ...check, path: [...path, ...check.path] }));
 }

@@ -2,9 +2,9 @@
  * Defines the outcomes of a job, which is one message for one of its subscribers. Headlines, scorecards, lanes, time
  * windows and exports all count by these definitions.
  */
+import type { JobGroup, JobReasons } from './work.ts';
 import { sortByProblem } from './problem-order.ts';
 import type { RunResult, SeriesPoint } from './result.ts';
-import type { JobGroup, JobReasons } from './work.ts';
 
 /** A publisher handles each kind of refusal differently, so each is an outcome of its own. */
 export const REFUSALS = {
@@ -118,4 +118,8 @@ export function countMessages(
     .filter((group) => classifyGroup(group, messages) === outcome)
     .filter((group) => confirmed === undefined || group.confirmed === confirmed)
     .reduce((sum, group) => sum + group.messages, 0);
+}
+
+export function findMostProcessed(groups: readonly JobGroup[]): number {
+  return groups.reduce((most, group) => Math.max(most, group.processed_max ?? 0), 0);
 }

@@ -1,34 +1,22 @@
 /** How bad is it, and does it pass? All that code outside the analysis may use of this stage. */
-export {
-  acceptServices,
-  chooseLimit,
-  type ExpectChange,
-  formatAcceptingLine,
-  formatExpectEntry,
-  type StrictRun,
-  toStrictRun,
-} from './expectations/accepting-line.ts';
 export { satisfies } from './expectations/expect-metrics.ts';
 export { checkColumns, isUpperLimit } from './expectations/expect-columns.ts';
 export { createFlowMatcher } from './expectations/expect-flows.ts';
 export { listWindowEdgesUs } from './expectations/expect-series.ts';
 export type { Judgement } from './expectations/expectations.ts';
 export { type AllowedDamage, failoverCosts, judgeDamage } from './expectations/judge-damage.ts';
-export { judgeSeeds, keepForSeeds, NOT_JUDGED, type SeedsExpectation } from './expectations/judge-seeds.ts';
-export { Overlooked } from './expectations/overlooked.ts';
+export { judgeSeeds, keepForSeeds, type SeedsExpectation } from './expectations/judge-seeds.ts';
 export { keepStrictLimits, listForbiddenGaps } from './expectations/strict.ts';
 export { listStandingAlarms, Timeline } from './expectations/timeline.ts';
 export { listCauses, type RecordedProblem, selectAdverse, selectColumn } from './problems/problem.ts';
 export {
-  adviseOnHazard,
-  describeWayOut,
   findColumnHazards,
   findHazardsOfColumns,
   unavoidableHazards,
 } from './problems/unavoidable-hazards.ts';
 export { findUnawarePublishers } from './problems/unaware-publishers.ts';
 export { reachVerdict } from './reach-verdict.ts';
-export { createClaim, findWorseClaim, findWorseKind, readMeasure } from './scorecard/claims.ts';
+export { createClaim, findWorseKind, readMeasure } from './scorecard/claims.ts';
 export { compareScorecards } from './scorecard/compare-scorecards.ts';
 export { compareSeverity, findDecisiveColumn, isSerious, seriousColumns } from './scorecard/run-order.ts';
 export {
@@ -43,16 +31,15 @@ export {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  hasImpact,
+  mergeScorecards,
 } from './scorecard/scorecard.ts';
-export { compareProblems, listRemainingProblems } from './problems/compare-problems.ts';
-export { findProblemColumn } from './problems/problem-column.ts';
-export { describeBlindSpots } from './setup-notes/blind-spots.ts';
+export { compareProblems, listRemainingProblems } from './scorecard/compare-problems.ts';
 export { findLostDeadLetters } from './setup-notes/dead-letters.ts';
 export { listUnusedBindings, nameBinding } from './setup-notes/setup-coverage.ts';
 export { NoteMoments } from './setup-notes/moments.ts';
 export { isEvident } from './setup-notes/no-effect.ts';
-export { collectWarnings, disturbs, listFileNotes } from './setup-notes/of-file.ts';
-export { StepRemarks } from './setup-notes/step-outcomes.ts';
+export { disturbs, listFileNotes } from './setup-notes/of-file.ts';
 export {
   computeQuantile,
   computeQuantileInterval,
@@ -87,5 +74,5 @@ export type {
   WrittenFault,
 } from './sweep/sweep.ts';
 export { findGroupColumn } from './scorecard/scorecard.ts';
-export { findMainCause, formatMainCause } from './problems/main-cause.ts';
+
 export { selectUpperLimits } from './expectations/upper-limits.ts';

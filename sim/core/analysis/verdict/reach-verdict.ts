@@ -1,36 +1,34 @@
 /** The third stage of the analysis: decides whether a run passes, and what it proves. */
 import type { SettledFacts } from '../why/settle-facts.ts';
 import { collectEvidence } from './expectations/evidence.ts';
-import { measureCoverage } from './setup-notes/setup-coverage.ts';
+import { measureCoverage, type MeasuredCoverage } from './setup-notes/setup-coverage.ts';
 import { measureProof } from './setup-notes/proof.ts';
-import { judge, type Judgement } from './expectations/expectations.ts';
+import { judge, type JudgedRun } from './expectations/expectations.ts';
 import { noteOmissions } from './expectations/omissions.ts';
 import type { NoteMoments } from './setup-notes/moments.ts';
 import { isRepair, listRunNotes, noteWaitingSteps } from './setup-notes/of-run.ts';
-import type { Note } from './setup-notes/note.ts';
-import { formatMoment } from '../../output/words/phrases.ts';
-import type { Failure } from '../result/result.ts';
+import type { Note } from './notes/note.ts';
 import type { Timeline } from './expectations/timeline.ts';
-import { toLimitFailure } from '../../output/words/early-end.ts';
-import type { ChaosTime } from '../../scenario/chaos/row-model.ts';
-import { formatFlowValue } from '../../scenario/text/flow-text.ts';
-import { describeStep } from '../../scenario/chaos/step-text.ts';
 import { listExercisedRules, NOTHING_SEEN, type RunFacts } from '../facts/gather-facts.ts';
-import type { RunProof } from '../result/proof.ts';
-import type { SetupCoverage } from '../result/flows.ts';
 import { listFailovers } from './setup-notes/failovers.ts';
-import type { StepOutcome } from '../result/step-outcome.ts';
-import { toStepOutcome } from './setup-notes/step-outcomes.ts';
+import type { BrokenOff } from '../result/broken-off.ts';
+import type { ChaosRow } from '../../scenario/chaos/row-model.ts';
+import { type JudgedStep, judgeStep } from './setup-notes/step-outcomes.ts';
+
+/** A failure that is no expectation: the limit that stopped the run, or a fault in `chaos` that did not happen. */
+export type OtherFailure =
+  | { readonly kind: 'limit'; readonly brokenOff: BrokenOff; readonly line: number }
+  | { readonly kind: 'never_started'; readonly row: ChaosRow }
+  | { readonly kind: 'skipped'; readonly step: RunFacts['skippedSteps'][number] };
 
 export interface RunVerdict {
-  readonly judgement: Judgement;
-  /** Failures that are not expectations. */
-  readonly moreFailures: readonly Failure[];
-  readonly proof: RunProof;
-  readonly stepOutcomes: readonly StepOutcome[];
+  readonly judgement: JudgedRun;
+  readonly moreFailures: readonly OtherFailure[];
+  readonly proof: ReturnType<typeof measureProof>;
+  readonly stepOutcomes: readonly JudgedStep[];
   readonly notes: readonly Note[];
   /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */
-  readonly coverage?: SetupCoverage;
+  readonly coverage?: MeasuredCoverage;
 }
 
 export function reachVerdict(
@@ -57,7 +55,7 @@ export function reachVerdict(
     judgement,
     moreFailures: listOtherFailures(facts),
     proof,
-    stepOutcomes: facts.steps.map((step) => toStepOutcome(step, scenario)),
+    stepOutcomes: facts.steps.map((step) => judgeStep(step, scenario)),
     notes: [...notes, ...noteMissedSteps(facts), ...omissions],
     ...(hasCoverage && {
       coverage: {
@@ -68,36 +66,20 @@ export function reachVerdict(
   };
 }
 
-/**
- * Failures other than expectations: the limit that stopped the run, or else faults in `chaos` that did not happen.
- */
 function listOtherFailures({
   scenario: { source },
   unmetRows,
   skippedSteps,
   brokenOff,
-}: RunFacts): readonly Failure[] {
+}: RunFacts): readonly OtherFailure[] {
   if (brokenOff === null)
     return [
-      ...unmetRows
-        .filter((row) => !isRepair(row))
-        .map(({ line, when, action, forUs }) => ({
-          line,
-          expected: `${describeTrigger(when)} to start the step "${describeStep(action, forUs).shown.began}"`,
-          observed: 'never',
-        })),
-      ...skippedSteps
-        .filter(({ row }) => !isRepair(row))
-        .map(({ row, needed, found, timeUs }) => ({
-          line: row.line,
-          expected: `${needed} for the ${row.action.verb} step`,
-          observed: `${found} at ${formatMoment(timeUs / 1_000_000)}`,
-          step_skipped: true as const,
-        })),
+      ...unmetRows.filter((row) => !isRepair(row)).map((row) => ({ kind: 'never_started', row }) as const),
+      ...skippedSteps.filter(({ row }) => !isRepair(row)).map((step) => ({ kind: 'skipped', step }) as const),
     ];
   // A file without `limits:` has no better line to point at than the first.
   const line = source.text.split('\n').findIndex((text) => text.startsWith('limits:'));
-  return [toLimitFailure(brokenOff, Math.max(line, 0) + 1)];
+  return [{ kind: 'limit', brokenOff, line: Math.max(line, 0) + 1 }];
 }
 
 /** Notes on the steps whose event never came, and on the first one that found no target. */
@@ -106,10 +88,6 @@ function noteMissedSteps({ unmetRows, skippedSteps, brokenOff, history }: RunFac
   const skipped = skippedSteps.find(({ row }) => !isRepair(row));
   if (skipped === undefined) return waiting;
   const { row, needed, found, timeUs } = skipped;
-  const step = describeStep(row.action, row.forUs).shown.began;
-  return [...waiting, { kind: 'step_skipped', line: row.line, step, needed, found, timeUs }];
-}
 
-function describeTrigger(when: ChaosTime): string {
-  return when.kind === 'at' ? 'the run' : formatFlowValue({ event: when.event.event, ...when.event.fields });
+  return [...waiting, { kind: 'step_skipped', line: row.line, step: row, needed, found, timeUs }];
 }

@@ -7,7 +7,7 @@ import {
   type PairTraits,
   toDrawnRun,
 } from '../../output/index.ts';
-import { createAnswer } from '../../analysis/result/create-answer.ts';
+import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { type DrawnRun, type RankedRun, rankRun } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,7 +1,7 @@
 /** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
 import { SECOND_US } from '../../../model/time.ts';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
-import { getHeadlineLabel, getHeadlinePredicate, getRating } from '../../analysis/result/headlines.ts';
+import { getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
 import type { HeadlineKind, RunResult, TimelineEvent, StallKind } from '../../analysis/result/result.ts';
@@ -17,6 +17,7 @@ import {
   writeSeries,
 } from '../../document/json/write-result.ts';
 import type { SavedResult } from './saved-result.ts';
+import { getHeadlineLabel, getHeadlinePredicate } from '../../output/words/headline-labels.ts';
 
 type FirstField =
   | 'scenario'

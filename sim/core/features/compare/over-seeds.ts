@@ -19,7 +19,7 @@ import { readTraits } from '../../experiments/read-traits.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
 import type { DrawnConfiguration } from '../../document/stacked-runs.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
-import { getHeading } from '../../analysis/result/create-answer.ts';
+import { getHeading } from '../../output/words/create-answer.ts';
 
 export interface SeedsVerdict {
   readonly answer: Answer;

@@ -1,6 +1,6 @@
 /** A result as `compare` reads it from a file, and its place among other runs. */
 import { scoreCounters } from '../../analysis/result/counter-scorecard.ts';
-import { createAnswer } from '../../analysis/result/create-answer.ts';
+import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findRunHits } from '../../analysis/result/hit-services.ts';
 import { type JobOutcomeCounts, jobOutcomes } from '../../analysis/result/job-outcomes.ts';

@@ -3,7 +3,7 @@ import type { BestRemedy, ClusterRemedy } from './cluster-remedies.ts';
 import { losses } from './impact-judge.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
-import { createAnswer } from '../../analysis/result/create-answer.ts';
+import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import { formatCounted, formatShortList, list, quote } from '../../output/words/phrases.ts';
 import {

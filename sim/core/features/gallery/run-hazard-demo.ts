@@ -1,6 +1,5 @@
 /** Runs one scenario of the gallery, cell by cell and seed by seed, and records where its hazard showed. */
-import { judgeSeeds } from '../../analysis/verdict/index.ts';
-import type { ExhibitCell, HazardDemo } from '../../output/index.ts';
+import { type ExhibitCell, type HazardDemo, describeSeedChecks } from '../../output/index.ts';
 import { getHazard, toCauseHazardId } from '../../../model/catalog/rules/registry.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -57,7 +56,7 @@ function buildCell(file: string, scenario: HazardScenario, runs: readonly Scenar
   const used = new Set(causes.flat().map(({ rule }) => rule));
   const bad = runs.map(({ result }) => result).filter(({ verdict }) => verdict !== 'passed');
   const judgements = runs.map(({ judgement }) => judgement);
-  const ofTheSet = judgeSeeds(expect, judgements).filter(({ judged, held }) => judged && !held);
+  const ofTheSet = describeSeedChecks(expect, judgements).filter(({ judged, held }) => judged && !held);
   const ofSeeds = bad.flatMap(({ failures }) => failures).slice(0, FAILURES_KEPT);
   const rerun = { file, seed: bad[0]?.seed ?? seed, matrix, overrides: [], allowUnmodelled: false };
   return {

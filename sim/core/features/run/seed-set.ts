@@ -3,13 +3,10 @@ import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
   type Judgement,
-  judgeSeeds,
   keepForSeeds,
   type RankedRun,
   rankRun,
   type SeedsExpectation,
-  type StrictRun,
-  toStrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findWorstKind } from '../../analysis/result/headlines.ts';
@@ -18,7 +15,13 @@ import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../s
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { PlannedSet } from '../../experiments/plan.ts';
 import { type SetupEvidence, type SurvivalCheck, toSetupEvidence } from '../survival/index.ts';
-import { DrawableRuns, toDrawnRun } from '../../output/index.ts';
+import {
+  DrawableRuns,
+  toDrawnRun,
+  describeSeedChecks,
+  type StrictRun,
+  toStrictRun,
+} from '../../output/index.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;
@@ -167,7 +170,7 @@ export class SeedSet {
   }
 
   private aboutTheSet(matches: (each: SeedsExpectation) => boolean): readonly Failure[] {
-    return judgeSeeds(this.plan.scenario.expect, this.judgements)
+    return describeSeedChecks(this.plan.scenario.expect, this.judgements)
       .filter(matches)
       .map(({ line, expected, observed }) => ({ line, expected, observed }));
   }

@@ -1,15 +1,5 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
-import {
-  acceptServices,
-  chooseLimit,
-  type ExpectChange,
-  formatAcceptingLine,
-  formatExpectEntry,
-  type Scorecard,
-  scorecardColumns,
-  type StrictRun,
-  selectUpperLimits,
-} from '../../analysis/verdict/index.ts';
+import { type Scorecard, scorecardColumns, mergeScorecards, selectUpperLimits } from '../../analysis/verdict/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { formatSeconds, list } from '../../output/words/phrases.ts';
 import type { ColumnLimits } from '../../scenario/expect-model.ts';
@@ -20,7 +10,14 @@ import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
 import { nestLimits, toLimitPath } from './metric-limits.ts';
 import type { SurvivalCheck } from './survival-check.ts';
-import { mergeScorecards } from '../../output/index.ts';
+import {
+  acceptServices,
+  chooseLimit,
+  type ExpectChange,
+  formatAcceptingLine,
+  formatExpectEntry,
+  type StrictRun,
+} from '../../output/index.ts';
 
 /** What the cases of one file have shown. One `expect` serves all cells of its matrix. */
 export interface FileEvidence {

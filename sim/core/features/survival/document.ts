@@ -1,19 +1,19 @@
 /** The grid of nodes and faults. */
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
-import { failoverCosts, type Scorecard, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import {
+  failoverCosts,
+  type Scorecard,
+  type ScorecardColumn,
+  hasImpact,
+  mergeScorecards,
+} from '../../analysis/verdict/index.ts';
 import { type Blocks, column, paragraph, table, tint } from '../../document/blocks.ts';
 import type { Inline, TextSpan } from '../../document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
 import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
-import {
-  formatColumn,
-  formatScorecardCell,
-  hasImpact,
-  mergeScorecards,
-  nameColumn,
-} from '../../output/index.ts';
+import { formatColumn, formatScorecardCell, nameColumn } from '../../output/index.ts';
 
 export const addedFaultNames: Readonly<Record<AddedFaultKind, string>> = {
   kill: 'kill',

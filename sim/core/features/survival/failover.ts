@@ -1,5 +1,6 @@
 /** What the cells of zones and proxies demand: all other clients work again before the zone or proxy returns. */
 import type { MeasuredFailover } from '../../analysis/result/flows.ts';
+import { describeCheck } from '../../output/index.ts';
 import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
@@ -71,7 +72,8 @@ export function findBrokenOutageLimit(
 ): string | null {
   const { limit } = findCellLimit(scenario, kind, 'outage');
   if (zone === undefined || limit === null) return null;
-  return checkColumns([limit], scorecard).find(({ held }) => !held)?.expected ?? null;
+  const failed = checkColumns([limit], scorecard).find(({ held }) => !held);
+  return failed === undefined ? null : describeCheck(failed).expected;
 }
 
 /** Why a cell has no traffic that could fail over; null if it has some. */

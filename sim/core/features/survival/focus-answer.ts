@@ -1,13 +1,7 @@
 /** A run's answer opens with its worst problem, which the check may allow. That of a cell opens with what failed it. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import { getHeadlineLabel } from '../../analysis/result/headlines.ts';
 import { type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
-import {
-  findProblemColumn,
-  type ScorecardColumn,
-  findMainCause,
-  formatMainCause,
-} from '../../analysis/verdict/index.ts';
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { stateAll } from '../../output/words/headline.ts';
 import { capitalise } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -15,6 +9,9 @@ import type { AddedFault } from '../../faults/selections/survives.ts';
 import { takesClientsDown } from './failover.ts';
 import { describeCellDamage } from './failures.ts';
 import type { CellFailure } from './judge-cell.ts';
+import { getHeadlineLabel } from '../../output/words/headline-labels.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { findMainCause, formatMainCause } from '../../output/words/main-cause.ts';
 
 export function focusAnswer(
   { result }: ScenarioRun,

@@ -1,11 +1,6 @@
 /** The runs of one added fault, over all seeds. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import {
-  type Scorecard,
-  type ScorecardColumn,
-  findMainCause,
-  formatMainCause,
-} from '../../analysis/verdict/index.ts';
+import { type Scorecard, type ScorecardColumn, mergeScorecards } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault, GridPlace } from '../../faults/selections/survives.ts';
@@ -14,7 +9,7 @@ import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
 import { takesClientsDown } from './failover.ts';
 import { compareFailures, findWorstFailure } from './failure-order.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
-import { mergeScorecards } from '../../output/index.ts';
+import { findMainCause, formatMainCause } from '../../output/words/main-cause.ts';
 
 /** A cell as the grid shows it. */
 export interface CellOutcome extends GridPlace {

@@ -12,13 +12,14 @@ import { formatFaultId } from '../../faults/selections/survives.ts';
 import { findWorstFailure } from './failure-order.ts';
 import type { GridCell } from './grid-cell.ts';
 import { SurvivalCheck } from './survival-check.ts';
-import { adviseOnHazard, type ScorecardColumn, unavoidableHazards } from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn, unavoidableHazards } from '../../analysis/verdict/index.ts';
 import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
+import { adviseOnHazard } from '../../output/words/unavoidable-hazards.ts';
 
 interface JudgedFix {
   /** With the fix. */

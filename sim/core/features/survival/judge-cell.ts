@@ -7,7 +7,7 @@ import {
   judgeDamage,
   type Scorecard,
   type ScorecardColumn,
-  findMainCause,
+  hasImpact,
 } from '../../analysis/verdict/index.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -29,7 +29,7 @@ import {
 } from './failover.ts';
 import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
-import { hasImpact } from '../../output/index.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */

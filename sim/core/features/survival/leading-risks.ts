@@ -1,10 +1,11 @@
 /** The risks with which a failure opens, because they are what the user can change. */
-import { type ScorecardColumn, findMainCause } from '../../analysis/verdict/index.ts';
+import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { Block } from '../../document/document.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { SetupRisk } from '../../experiments/setup-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type CheckCoverage, listForbiddenGaps, listNotedRisks } from './coverage.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
 
 export interface LeadingRisk {
   /** Its name in `allow`. */

@@ -7,6 +7,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  hasImpact,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 
@@ -26,7 +27,7 @@ import { readScorecard, type BaselinePair, type StoredRun } from './stored-score
 import { GRAVE_COLUMNS, listProblemCosts, OTHER_TRAFFIC_NOISE, type ProblemRuns } from './problem-changes.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem } from './stored-problems.ts';
-import { formatScorecardCell, hasImpact, nameAmount } from '../../output/index.ts';
+import { formatScorecardCell, nameAmount } from '../../output/index.ts';
 
 export interface SetupComparison {
   /** What got worse in the flows, and under the faults of `survives`. */

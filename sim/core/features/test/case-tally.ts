@@ -3,19 +3,12 @@ import { isDetectionUntried } from '../../experiments/aim-variations.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
   compareRuns,
-  describeBlindSpots,
   type Judgement,
-  judgeSeeds,
   keepForSeeds,
   measureScorecard,
-  NOT_JUDGED,
-  Overlooked,
   type RankedRun,
   rankRun,
   type ScorecardColumn,
-  StepRemarks,
-  type StrictRun,
-  toStrictRun,
 } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Expectations } from '../../scenario/expect-model.ts';
@@ -74,7 +67,18 @@ import { checkBlame } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
-import { listOldReleaseCaveats, describeWorstRange, type MappedRun } from '../../output/index.ts';
+import {
+  listOldReleaseCaveats,
+  describeWorstRange,
+  type MappedRun,
+  describeSeedChecks,
+  describeBlindSpots,
+  NOT_JUDGED,
+  Overlooked,
+  StepRemarks,
+  type StrictRun,
+  toStrictRun,
+} from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { DamagedServices } from './damaged-services.ts';
@@ -203,7 +207,7 @@ export class CaseTally {
 
   report(): CaseReport {
     const { expect } = this.planned.plan.scenario;
-    const ofTheSet = judgeSeeds(expect, this.judgements);
+    const ofTheSet = describeSeedChecks(expect, this.judgements);
     for (const check of ofTheSet.filter(({ judged, held }) => judged && !held)) {
       this.findings.addFailure(check, check.path, null);
       this.worsen('failed');

@@ -5,10 +5,10 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  formatMainCause,
+  hasImpact,
 } from '../../analysis/verdict/index.ts';
 import type { CaseReport } from './report.ts';
-import { hasImpact } from '../../output/index.ts';
+import { formatMainCause } from '../../output/words/main-cause.ts';
 
 type WorstCause = NonNullable<CaseReport['column_causes']>[number];
 

@@ -1,13 +1,12 @@
 /** Which services have damage under the faults of `survives`, and which of them had none in a baseline. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { failoverCosts } from '../../analysis/verdict/index.ts';
+import { failoverCosts, hasImpact } from '../../analysis/verdict/index.ts';
 import { formatNumber, quote } from '../../output/words/phrases.ts';
 import { formatFaultId, type GridCell } from '../survival/index.ts';
 import { findTotal } from './problem-changes.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { readScorecard } from './stored-scorecard.ts';
-import { hasImpact } from '../../output/index.ts';
 
 type DamageByService = NonNullable<Resilience['damage']>;
 

@@ -4,8 +4,9 @@
  */
 import * as z from 'zod';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
-import { getHeadlineLabel, getRating, headlineKinds } from '../../analysis/result/headlines.ts';
+import { getRating, headlineKinds } from '../../analysis/result/headlines.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
+import { getHeadlineLabel } from '../../output/words/headline-labels.ts';
 
 const formerRun = z.looseObject({
   seed: z.int(),

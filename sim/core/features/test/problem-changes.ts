@@ -10,11 +10,12 @@ import {
   type ProblemSize,
   rankProblem,
 } from '../../analysis/result/problems.ts';
-import { failoverCosts, findProblemColumn, type ScorecardColumn } from '../../analysis/verdict/index.ts';
+import { failoverCosts, type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { formatNumber, formatSeconds, quote } from '../../output/words/phrases.ts';
 import type { ProblemCost } from './report.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem, type StoredProblem } from './stored-problems.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** The column of the scorecard that has the total of this kind. A bad ending is a state, so it has no total. */
 export function findTotal(kind: ProblemKind): ScorecardColumn | undefined {

@@ -25,7 +25,7 @@ import { readScorecard, roundSeconds, storeScorecard } from './stored-scorecard.
 import { surveyQueues } from '../../experiments/setup-risks.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
-import { mergeScorecards } from '../../output/index.ts';
+import { mergeScorecards } from '../../analysis/verdict/index.ts';
 
 export function reportSurvival(
   { cells, coverage, plan }: SurvivalCheck,

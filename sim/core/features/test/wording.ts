@@ -7,7 +7,7 @@ import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
 import { toPrintable } from '../../output/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
-import { seriousColumns } from '../../analysis/verdict/index.ts';
+import { seriousColumns, hasImpact, mergeScorecards } from '../../analysis/verdict/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
@@ -24,7 +24,7 @@ import type {
 } from './report.ts';
 import { isOfBaseline } from './report.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
-import { formatColumn, formatScorecardCell, hasImpact, mergeScorecards } from '../../output/index.ts';
+import { formatColumn, formatScorecardCell } from '../../output/index.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);

@@ -1,7 +1,7 @@
 /** Runs the seeds of `verify`, and decides whether the expectations held, failed or could not be judged. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { judgeSeeds, Overlooked, StepRemarks } from '../../analysis/verdict/index.ts';
+import { judgeSeeds } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
@@ -14,6 +14,7 @@ import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import { describeUnguardedLoss } from '../test/index.ts';
 import type { VerifiedScenario } from './subject.ts';
+import { Overlooked, StepRemarks } from '../../output/index.ts';
 
 export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 

@@ -1,5 +1,5 @@
 /** Turns the steps that the search found into the advice of an answer. It makes runs for numbers, not for steps. */
-import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
+import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { practices } from '../../../model/catalog/rules/practices.ts';
 import { failureMeasures } from '../../analysis/result/problem-order.ts';

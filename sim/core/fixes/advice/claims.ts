@@ -9,10 +9,8 @@ import {
   type ScorecardColumn,
   compareScorecards,
   createClaim,
-  describeWayOut,
   findColumnHazards,
   readMeasure,
-  findMainCause,
 } from '../../analysis/verdict/index.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
@@ -24,6 +22,8 @@ import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMea
 import type { PairedRuns } from './evidence.ts';
 import { nameStillHit } from './still-hit.ts';
 import { nameAmount } from '../../output/index.ts';
+import { describeWayOut } from '../../output/words/unavoidable-hazards.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
 
 const ENDINGS: Readonly<Record<BadEnding, string>> = {
   cluster_down: 'the cluster down',

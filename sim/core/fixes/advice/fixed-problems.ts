@@ -9,9 +9,10 @@ import {
 } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { compareProblems, findProblemColumn, listRemainingProblems } from '../../analysis/verdict/index.ts';
+import { compareProblems, listRemainingProblems } from '../../analysis/verdict/index.ts';
 import { type Edits, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 const OPEN_MAX = 3;
 

@@ -1,9 +1,9 @@
 /** Lists the variations of the fault as written, which an answer has beside its advice. */
-import { describeStakes, buildRangesField } from '../../output/index.ts';
+import { describeStakes, buildRangesField, findWorseClaim } from '../../output/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { createClaim, findWorseClaim } from '../../analysis/verdict/index.ts';
+import { createClaim } from '../../analysis/verdict/index.ts';
 import { isResized, markMoreTraffic } from '../../experiments/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps } from '../trials/trials.ts';

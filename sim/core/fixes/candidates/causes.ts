@@ -6,10 +6,11 @@ import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { type ProblemCause, dependsOnTraffic, doesDamage } from '../../analysis/result/problems.ts';
 import { scorecardColumns } from '../../analysis/result/scorecard-columns.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
-import { isSerious, measureScorecard, findMainCause } from '../../analysis/verdict/index.ts';
+import { isSerious, measureScorecard } from '../../analysis/verdict/index.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
 
 /** The nearest to the worst problem first. */
 function listLinks({ answer }: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {

@@ -9,7 +9,7 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { divideStalls } from '../../analysis/result/stall.ts';
-import { findProblemColumn, listCauses, selectColumn, findMainCause } from '../../analysis/verdict/index.ts';
+import { listCauses, selectColumn } from '../../analysis/verdict/index.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
@@ -39,6 +39,8 @@ import { hasOnlyPlannedWaits } from './problems.ts';
 import type { FixSearcher } from './searcher.ts';
 import { type DamageSigns, readSigns } from './signs.ts';
 import { admitMove } from './vetoes.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
 
 export interface FixOffer {
   readonly move: Edits;

@@ -4,7 +4,6 @@ import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
-import { findProblemColumn } from '../../analysis/verdict/index.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { isSilentFault } from '../../scenario/chaos/traits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -14,6 +13,7 @@ import type { Trial } from '../trials/trials.ts';
 import type { DamageGoal } from './goals.ts';
 import { listHitServices } from './places.ts';
 import { findCauseKind } from './sizes.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** The damages of a client that cannot work. */
 const STALLS: readonly Measure[] = ['stuck', 'down', 'not_recovered', 'unconfirmed', 'outage', 'refused'];

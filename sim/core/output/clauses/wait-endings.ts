@@ -126,7 +126,7 @@ const CLIENT_TEXTS: Readonly<
 };
 
 /** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */
-export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
+function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
   const { kind, subjects, client, alarm, rounds, before } = ending;
   const text =
     client === undefined

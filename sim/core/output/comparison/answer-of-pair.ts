@@ -20,7 +20,7 @@ import {
 } from '../sweep/recommendation-words.ts';
 import type { Rating, RunResult } from '../../analysis/result/result.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { createAnswer } from '../../analysis/result/create-answer.ts';
+import { createAnswer } from '../words/create-answer.ts';
 import { buildScorecardTable, type ScorecardRow } from '../scorecard/scorecard-table.ts';
 import { collectAssumed } from '../words/assumed.ts';
 import { describeBugsOfResults } from '../words/known-bugs.ts';

@@ -25,12 +25,12 @@ import {
 import { compareByRisks, listOwnCriticalFindings } from '../../analysis/verdict/sweep/risk-order.ts';
 import { hasWinner } from '../sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../analysis/verdict/sweep/sweep.ts';
-import { getRating, getHeadlineLabel, findWorstKind } from '../../analysis/result/headlines.ts';
+import { getRating, findWorstKind } from '../../analysis/result/headlines.ts';
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted, listFew, list } from '../words/phrases.ts';
 import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { createAnswer } from '../../analysis/result/create-answer.ts';
+import { createAnswer } from '../words/create-answer.ts';
 import { describeCircumstances, nameWithinCase } from './case-names.ts';
 import { tabulateCells, tabulateSpread } from './sweep-table.ts';
 import {
@@ -43,6 +43,7 @@ import {
   listUnrankedCaveats,
 } from './map-headline.ts';
 import { classifyMapCell, findWorstMap, isCleanRow, dependsOnLength } from '../sweep/map-outcomes.ts';
+import { getHeadlineLabel } from '../words/headline-labels.ts';
 
 /** The runs of a sweep, as far as its answer needs them. */
 export interface SweepFacts {

@@ -1,6 +1,6 @@
 /** Notes as sentences. */
 import { classifyReply, findInequivalentArgument } from '../../analysis/facts/cluster/replies.ts';
-import type { Note, NoteOf } from '../../analysis/verdict/setup-notes/note.ts';
+import type { Note, NoteOf } from '../../analysis/verdict/notes/note.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
 import { formatConfiguredBytes } from '../words/bytes.ts';
 import { isFederationLink, nameLink } from '../words/names.ts';
@@ -16,8 +16,9 @@ import {
   formatSubject,
   chooseVerb,
 } from '../words/phrases.ts';
-import { OUTCOME_PHRASES, shortenStepReason } from '../words/step-outcomes.ts';
+import { OUTCOME_PHRASES, shortenStepReason, nameStep } from '../words/step-outcomes.ts';
 import { describeReason } from '../clauses/describe-reason.ts';
+import { describeOmission } from './omission-texts.ts';
 
 type NoteFormatters = { readonly [Kind in Note['kind']]: (note: NoteOf<Kind>) => string };
 
@@ -40,8 +41,7 @@ const sentences: NoteFormatters = {
   policy_without_effect: ({ policy, keys }) =>
     `Policy "${policy}" creates no mirrors: RabbitMQ 4 removed classic queue mirroring and rejects new policies with ${list(keys)}. A policy that predates ` +
     'the upgrade remains but has no effect',
-  limit_omits: ({ line, limit, what, further }) =>
-    `The check of ${limit} (line ${line}) leaves out ${what}. To fail on this, expect ${further}`,
+  limit_omits: describeOmission,
   key_replaced: ({ line, workload, queue, key, formerKey }) =>
     `Consumer "${workload}" (line ${line}) takes over queue "${queue}" with the key "${key}", which nobody publishes. It no longer binds "${formerKey}", so those messages do not count as lost`,
   setting_without_effect: ({ key, model }) => `RabbitMQ ${model} ignores ${key}`,
@@ -65,11 +65,14 @@ const sentences: NoteFormatters = {
     isStream
       ? `The consumers of stream "${queue}" are falling behind: they read ${formatCounted(taken, 'message')}, and ${countIs(waiting)} unread at the end of the run`
       : `Queue "${queue}" has a growing backlog: its consumers received ${formatCounted(taken, 'message')}, and ${countIs(waiting)} still waiting at the end of the run`,
-  step_waits: ({ step, event }) => `A step never ran (${step}): it waits for ${event}, which did not occur`,
+  step_waits: ({ step, event: { event, fields }, connected }) => {
+    const others = connected.length === 0 ? '' : ` (only ${listFew(connected, 'clients')} connected)`;
+    return `A step never ran (${nameStep(step)}): it waits for ${[event, ...Object.values(fields).map(String)].join(' ')}${others}, which did not occur`;
+  },
   step_outcome: ({ step, outcome, reason, timeUs }) =>
-    `The step at ${formatMomentUs(timeUs)} ${OUTCOME_PHRASES[outcome]} (${step}): ${shortenStepReason(reason)}`,
+    `The step at ${formatMomentUs(timeUs)} ${OUTCOME_PHRASES[outcome]} (${nameStep(step)}): ${shortenStepReason(reason)}`,
   step_skipped: ({ step, needed, found, timeUs }) =>
-    `The step at ${formatMomentUs(timeUs)} did not run (${step}): it needs ${needed}, and found ${found}`,
+    `The step at ${formatMomentUs(timeUs)} did not run (${nameStep(step)}): it needs ${needed}, and found ${found}`,
   consumer_away: ({ workload, queue, code, text, sinceUs, isOneOfMany }) =>
     `${isOneOfMany ? 'An instance of consumer' : 'Consumer'} "${workload}" has not consumed from queue "${queue}" since ${formatMomentUs(sinceUs)}: the broker closed its channel with ${code} ` +
     `(${classifyReply({ code, text }) === 'exclusive_consumer' ? 'the queue has an exclusive consumer' : (CODES[code] ?? text.replace(/^[A-Z_]+ - /, ''))}), and no later attempt succeeded`,

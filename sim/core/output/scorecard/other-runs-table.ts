@@ -3,9 +3,13 @@ import type { OtherRun, OtherRuns, OtherRunsRow } from '../../analysis/result/ot
 import { formatCounted, formatInSeconds, formatNumber } from '../words/phrases.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/verdict/scorecard/claims.ts';
-import { formatScorecardCell, hasImpact } from './scorecard-table.ts';
+import { formatScorecardCell } from './scorecard-table.ts';
 import { formatLengths } from './scorecard-words.ts';
-import type { Scorecard, ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
+import {
+  type Scorecard,
+  type ScorecardColumn,
+  hasImpact,
+} from '../../analysis/verdict/scorecard/scorecard.ts';
 
 const COUNTED: readonly (readonly [label: string, ...ScorecardColumn[]])[] = [
   ['lose messages', 'lost'],

@@ -1,15 +1,16 @@
 /** A set of runs as one row with the worst of each column, and tables of such rows. */
 import type { AnswerCell, AnswerRow, AnswerTable, RowRunCounts } from '../../analysis/result/answer.ts';
-import { isNoticeable, pickLongerOutage } from '../../analysis/result/key-metrics.ts';
 import { formatCounted, formatInSeconds, formatNumber, type LengthFormat } from '../words/phrases.ts';
 import {
   type BadEnding,
   badEndings,
-  type CountColumn,
-  countColumns,
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  listRefusals,
+  mergeScorecards,
+  hasImpact,
+  type WithRefusals,
 } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { formatOutage } from '../words/outages.ts';
 
@@ -27,13 +28,6 @@ export const columnHeadings: Readonly<Record<ScorecardColumn, string>> = {
   not_recovered: 'not recovered',
   ends: 'ends',
 };
-
-/** Scorecards, or cells of their table. */
-type WithRefusals = readonly Pick<Scorecard, 'refusals'>[];
-
-function listRefusals(sources: WithRefusals): readonly string[] {
-  return [...new Set(sources.flatMap(({ refusals = [] }) => refusals))].toSorted();
-}
 
 /** A column in headings and sentences. `refused` is named after what it holds: `nacked or never sent`. */
 export function nameColumn(column: ScorecardColumn, sources: WithRefusals): string {
@@ -67,31 +61,6 @@ export const endingNames: Readonly<Record<BadEnding, string>> = {
 };
 
 const MARKS: Partial<Record<ScorecardColumn, AnswerCell['mark']>> = { lost: 'lost', duplicates: 'twice' };
-
-/** The worst of each column, which may come from different runs. Needs at least one run. */
-export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
-  return runs.reduce((a, b) => ({
-    ...(Object.fromEntries(countColumns.map((key) => [key, Math.max(a[key], b[key])])) as Record<
-      CountColumn,
-      number
-    >),
-    ...((a.refusals ?? b.refusals) && { refusals: listRefusals([a, b]) }),
-    outage: pickLongerOutage(a.outage, b.outage),
-    not_recovered: Math.max(a.not_recovered, b.not_recovered),
-    ends: badEndings.filter((ending) => a.ends.includes(ending) || b.ends.includes(ending)),
-    ...((a.absentNodes ?? b.absentNodes) && { absentNodes: a.absentNodes ?? b.absentNodes! }),
-    ...((a.atStake ?? b.atStake) !== undefined && { atStake: Math.max(a.atStake ?? 0, b.atStake ?? 0) }),
-    isIncomplete: a.isIncomplete || b.isIncomplete,
-  }));
-}
-
-/** True if the run has anything to show in this column. */
-export function hasImpact(scorecard: Scorecard, column: ScorecardColumn): boolean {
-  if (column === 'ends') return scorecard.ends.length > 0;
-  // An outage without end already says that clients have not recovered.
-  if (column === 'not_recovered' && scorecard.outage.end === 'never') return false;
-  return column === 'outage' ? isNoticeable(scorecard.outage) : scorecard[column] > 0;
-}
 
 /** `1,214`, `2 min 2 s`, `partitioned in 5`. The value of `ends` is the number of runs that end badly. */
 export function formatScorecardCell(

@@ -5,7 +5,6 @@ import { formatCounted, formatNumber, formatSeconds } from '../words/phrases.ts'
 import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
 import {
   formatScorecardCell,
-  hasImpact,
   listShownColumns,
   nameAmount,
   nameColumn,
@@ -17,6 +16,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  hasImpact,
 } from '../../analysis/verdict/scorecard/scorecard.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';

@@ -1,13 +1,11 @@
 /** The answer of one run: its headline, its causes and its caveats. */
 import type { Chain } from '../../analysis/result/chain.ts';
 import { lastsToEnd, listStalledWorkloads } from '../../analysis/result/stall.ts';
-import { describeBlindSpots } from '../../analysis/verdict/setup-notes/blind-spots.ts';
-import { getHeadlineLabel } from '../../analysis/result/headlines.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
 import { isOmission } from '../../analysis/verdict/expectations/omissions.ts';
 import { sortNotes } from '../notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect, AnswerLead } from '../../analysis/result/answer.ts';
-import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
+import { NOT_TESTED } from '../words/create-answer.ts';
 import type { ShortageFacts } from '../../analysis/why/chain/explain-shortage.ts';
 import type { LeadExplanation } from './explain-lead.ts';
 import { type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
@@ -18,6 +16,8 @@ import { listAssumedCauseCaveats, UNVERIFIED_RELEASE } from '../caveats/version-
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 import { getCaveatText, markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { collectAssumed } from '../words/assumed.ts';
+import { describeBlindSpots } from '../notes/blind-spot-caveats.ts';
+import { getHeadlineLabel } from '../words/headline-labels.ts';
 
 export interface AnswerFacts extends SummaryFacts {
   readonly steps: readonly PerformedStep[];

@@ -15,18 +15,19 @@ import {
   NAMES_MAX,
 } from '../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../analysis/result/ordering.ts';
-import { isLost } from '../../analysis/result/job-outcomes.ts';
+import { isLost, findMostProcessed } from '../../analysis/result/job-outcomes.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
 import type { JobGroup, JobReason } from '../../analysis/result/work.ts';
-import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
+import { findPublisherWords } from '../words/vocabulary.ts';
 import type { Explainer } from '../../analysis/why/chain/explainer.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
 import { sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { DamageSentence } from './problem-sentences.ts';
 import { type ImpactedRow, listImpactRows, listSharingRows } from './sentence-rows.ts';
-import { findMostProcessed, formatDuplicateSize } from '../words/duplicate-size.ts';
+import { formatDuplicateSize } from '../words/duplicate-size.ts';
 import type { CheckedDamage } from '../../analysis/verdict/problems/checked-damage.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
 
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {

@@ -7,13 +7,12 @@ import { divideStalls, listStalledWorkloads } from '../../analysis/result/stall.
 import type { Scenario, FieldValue } from '../../scenario/model.ts';
 import { countExpectations, type Judgement } from '../../analysis/verdict/expectations/expectations.ts';
 import type { FoundProblem } from '../../analysis/verdict/problems/problem.ts';
-import { describeUnboundKey } from '../../analysis/verdict/setup-notes/of-file.ts';
 import type { Explainer } from '../../analysis/why/chain/explainer.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
 import { judgeSeeds } from '../../analysis/verdict/expectations/judge-seeds.ts';
 import { isLoss } from '../../analysis/result/headlines.ts';
-import type { Note } from '../../analysis/verdict/setup-notes/note.ts';
+import type { Note } from '../../analysis/verdict/notes/note.ts';
 import { type HeadlineEffect, isReason } from '../../analysis/verdict/setup-notes/explained-outcomes.ts';
 import { getQueueLeader } from '../../analysis/facts/messages/queue-end.ts';
 import type {
@@ -34,7 +33,7 @@ import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
 import { listSourceCaveats } from '../caveats/library-gaps.ts';
 import type { MetQuestion } from '../../../model/catalog/clients/handling-questions.ts';
 import { answerProblems } from './answer-problems.ts';
-import { addFailureCauses } from '../../analysis/verdict/problems/main-cause.ts';
+import { addFailureCauses } from '../words/main-cause.ts';
 import { listServiceEffects } from './service-effects.ts';
 import {
   listIgnoredSettingsCaveats,
@@ -55,7 +54,7 @@ import { listFastForwardCaveats } from '../words/fast-forward.ts';
 import { summariseNote } from '../notes/note-texts.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { measureLedger } from '../../analysis/verdict/expectations/evidence.ts';
-import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
+import { findPublisherWords } from '../words/vocabulary.ts';
 import { maskSetting } from '../../scenario/redaction/passwords.ts';
 import { listExercisedRules } from '../../analysis/facts/gather-facts.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
@@ -72,6 +71,8 @@ import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
 import { describeDivision } from '../clauses/wait-endings.ts';
 import { describeLink, describeTracedImpact } from '../clauses/describe-chain.ts';
 import { describeFoundStall } from '../clauses/describe-found-stall.ts';
+import { describeUnboundKey } from '../notes/unbound-key.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -138,7 +139,7 @@ export type UnexplainedResult = Omit<RunResult, 'answer' | 'headline' | 'notes'>
 
 export function measureResult(parts: ResultParts): UnexplainedResult {
   const { scenario, metrics, observation, judgement } = parts;
-  const failures = [...judgement.failures, ...parts.moreFailures].toSorted((a, b) => a.line - b.line);
+  const failures = listFailures(judgement.failures, parts);
   const verdict = decideVerdict(parts.brokenOff !== null, failures);
   const protocols = listPublisherProtocols(parts);
   const hasSurvival = scenario.expect?.survival !== undefined;
@@ -287,7 +288,9 @@ export function buildRunResult(parts: ResultParts): {
       faults: faults.slice(0, FAULTS_MAX),
     },
     ...measured,
-    failures: scenario.expect?.strictness ? addFailureCauses(failures, judgement.checked, answer) : failures,
+    failures: scenario.expect?.strictness
+      ? listFailures(addFailureCauses(judgement, answer), parts)
+      : failures,
     headline,
     notes,
   };
@@ -386,6 +389,10 @@ function describeEffect(
   const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
   const queues = worst === undefined || worst === '' ? [] : [worst];
   return { kind, queues, clients: [], reason: null, ...ofJobs };
+}
+
+function listFailures(ofChecks: readonly Failure[], { moreFailures }: ResultParts): readonly Failure[] {
+  return [...ofChecks, ...moreFailures].toSorted((a, b) => a.line - b.line);
 }
 
 function decideVerdict(isBrokenOff: boolean, failures: readonly Failure[]): Verdict {

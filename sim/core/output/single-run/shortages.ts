@@ -4,8 +4,7 @@ import { stateAll } from '../words/headline.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
 import { formatCounted, formatMoment, formatSeconds } from '../words/phrases.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { NOT_TESTED } from '../../analysis/result/create-answer.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlines.ts';
+import { NOT_TESTED } from '../words/create-answer.ts';
 import {
   explainShortage,
   findAlarm,
@@ -14,6 +13,7 @@ import {
 } from '../../analysis/why/chain/explain-shortage.ts';
 import { joinSentences, describeShortage } from '../clauses/describe-shortage.ts';
 import type { RecordedCause } from '../../analysis/why/chain/cause-list.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
 
 /**
  * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An

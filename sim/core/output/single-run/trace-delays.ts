@@ -3,7 +3,6 @@ import { listClientNames } from '../../analysis/facts/messages/availability.ts';
 import type { MeasuredSubscriber } from '../../analysis/facts/waits/settle-waits.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
-import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import {
   isServiceDamage,
@@ -29,6 +28,7 @@ import {
 import { type StatedProblem, isBacklog } from './problem-sentences.ts';
 import type { TracedChain } from '../../analysis/why/chain/traced-chain.ts';
 import { describeLink } from '../clauses/describe-chain.ts';
+import type { JudgedCheck } from '../../analysis/verdict/expectations/judged-check.ts';
 
 /** The most delays whose causes are traced. Each needs a chain, and thousands of clients can wait. */
 const TRACED_MAX = 5;
@@ -51,7 +51,7 @@ export function traceDelays(
   sentences: readonly StatedProblem[],
   { chain, lead }: { readonly chain: Chain | undefined; readonly lead: StatedProblem | undefined },
   facts: DamageFacts,
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
 ): readonly TracedDelay[] {
   const { services } = facts;
   const stalls = sentences.flatMap(({ stall }) =>

@@ -3,7 +3,6 @@ import { compareLevels } from '../../analysis/result/damage-levels.ts';
 import { listStalledWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/why/message-fates/causes-of-shortages.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../../analysis/result/headlines.ts';
 import type { AvailabilityMetrics, Headline } from '../../analysis/result/result.ts';
 import type { Reason } from '../../analysis/why/evidence/explanation.ts';
 import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
@@ -18,7 +17,7 @@ import {
   joinClauses,
   list,
 } from '../words/phrases.ts';
-import { findPublisherWords, type WordedResult } from '../words/vocabulary.ts';
+import { findPublisherWords } from '../words/vocabulary.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
 import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
@@ -32,12 +31,15 @@ import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.t
 import { type SentenceFacts, type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
 import { listImpactRows, listSharingRows } from './sentence-rows.ts';
 import { listDoubts } from '../../analysis/result/services.ts';
-import { describeSameWorkDoubt, isSameWorkDoubt } from '../../analysis/verdict/expectations/doubts.ts';
+import { isSameWorkDoubt } from '../../analysis/verdict/expectations/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 import { FEW_SHARE } from '../../analysis/result/substantial.ts';
 import { describeReason, describeWithoutLead } from '../clauses/describe-reason.ts';
 import { describeRecord } from '../clauses/record-clauses.ts';
 import { describeStall } from '../clauses/stall-texts.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
+import { describeSameWorkDoubt } from '../checks/describe-doubt.ts';
 
 export interface SummaryFacts extends SentenceFacts {
   /** When the last publisher stops, or else the end of the run. */

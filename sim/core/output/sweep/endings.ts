@@ -3,12 +3,12 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatNumber } from '../words/phrases.ts';
 import { summariseWorst } from '../scorecard/scorecard-words.ts';
-import { isGrave, type Scorecard } from '../../analysis/verdict/scorecard/scorecard.ts';
+import { isGrave, type Scorecard, mergeScorecards } from '../../analysis/verdict/scorecard/scorecard.ts';
 import { classifyMapCell, formatMapCell, MAP_OUTCOMES, rankMapOutcome } from './map-outcomes.ts';
 import { compareRuns, type RankedRun } from '../../analysis/verdict/sweep/ranked-run.ts';
 import type { DrawnRun } from '../../analysis/verdict/sweep/sweep.ts';
 import { compareSeverity } from '../../analysis/verdict/scorecard/run-order.ts';
-import { endingNames, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { endingNames } from '../scorecard/scorecard-table.ts';
 
 /** An ending is rare if fewer than one in so many seeds have it. */
 const RARE_ONE_IN = 10;

@@ -2,12 +2,12 @@
 import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analysis/result/length-map.ts';
 import type { Recommendation, SweepCell, SweepReport, Exposure } from '../../analysis/verdict/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/verdict/sweep/ranked-run.ts';
-import { mergeScorecards, hasImpact } from '../scorecard/scorecard-table.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
 import { describePreference } from './recommendation-words.ts';
 import { EXPOSURES, weighStake } from '../../analysis/verdict/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/verdict/sweep/statistics.ts';
 import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
+import { mergeScorecards, hasImpact } from '../../analysis/verdict/scorecard/scorecard.ts';
 
 /** The seeds of one configuration with one length. */
 export interface LengthSample {

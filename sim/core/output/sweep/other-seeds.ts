@@ -1,10 +1,12 @@
 /** Names the figures that are worse in other seeds, because lanes draw one run while tables give the worst of all. */
-import { formatScorecardCell, hasImpact, mergeScorecards } from '../scorecard/scorecard-table.ts';
+import { formatScorecardCell } from '../scorecard/scorecard-table.ts';
 import { formatColumn } from '../scorecard/scorecard-words.ts';
 import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
+  hasImpact,
+  mergeScorecards,
 } from '../../analysis/verdict/scorecard/scorecard.ts';
 
 /** `Worse in other seeds: 19 duplicates, ends partitioned`. Empty if the drawn run is the worst in every column. */

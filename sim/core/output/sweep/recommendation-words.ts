@@ -3,9 +3,14 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import { compareScorecards } from '../../analysis/verdict/scorecard/compare-scorecards.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/verdict/scorecard/run-order.ts';
-import { formatScorecardCell, hasImpact, mergeScorecards, nameColumn } from '../scorecard/scorecard-table.ts';
+import { formatScorecardCell, nameColumn } from '../scorecard/scorecard-table.ts';
 import { formatColumn } from '../scorecard/scorecard-words.ts';
-import type { Scorecard, ScorecardColumn } from '../../analysis/verdict/scorecard/scorecard.ts';
+import {
+  type Scorecard,
+  type ScorecardColumn,
+  hasImpact,
+  mergeScorecards,
+} from '../../analysis/verdict/scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list, listFew } from '../words/phrases.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';
 import {

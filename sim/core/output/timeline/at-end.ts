@@ -15,7 +15,7 @@ import {
   formatSubject,
   listFew,
 } from '../words/phrases.ts';
-import { listStuckGroups } from '../report-data/result-lanes.ts';
+import { listStuckGroups } from '../report-data/format/result-lanes.ts';
 
 export function listFinalConditions(result: RunResult, facts: RunFacts): readonly FinalCondition[] {
   // A run that a limit ended has no final state.

@@ -7,7 +7,7 @@ import type { DamageLane } from '../../analysis/result/lanes.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { LedgerMetrics } from '../../analysis/why/ledger.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
-import { nameLane, toTimelineKind } from '../report-data/result-lanes.ts';
+import { nameLane, toTimelineKind } from '../report-data/format/result-lanes.ts';
 
 type LaneOutcome = DamageLane['outcome'];
 

@@ -3,7 +3,8 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { countMessages, classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import { hasFanOut } from './job-table.ts';
 import { formatCounted, formatNumber } from './phrases.ts';
-import { findPublisherWords, type WordedResult } from './vocabulary.ts';
+import { findPublisherWords } from './vocabulary.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
 
 /** Empty if the counts agree. */
 export function explainDeliveryCounts(result: Pick<RunResult, 'work' | 'messages'> & WordedResult): string {

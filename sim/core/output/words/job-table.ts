@@ -2,7 +2,8 @@
 import type { RunResult } from '../../analysis/result/result.ts';
 import { classifyGroup, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup, WorkCounts } from '../../analysis/result/work.ts';
-import { findPublisherWords, nameOutcome, type WordedResult } from './vocabulary.ts';
+import { findPublisherWords, nameOutcome } from './vocabulary.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
 
 /** The table has a row for this many consumers, the worst affected first. */
 const CONSUMERS_MAX = 12;

@@ -3,22 +3,10 @@
  * many.
  */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import {
-  getRating,
-  headlineKinds,
-  getHeadlineLabel,
-  getHeadlinePredicate,
-  isLoss,
-  findWorstKind,
-} from '../../analysis/result/headlines.ts';
-import type {
-  ExpectationCounts,
-  Headline,
-  HeadlineKind,
-  StallKind,
-  Verdict,
-} from '../../analysis/result/result.ts';
+import { getRating, headlineKinds, isLoss, findWorstKind } from '../../analysis/result/headlines.ts';
+import type { ExpectationCounts, HeadlineKind, StallKind, Verdict } from '../../analysis/result/result.ts';
 import { formatCounted } from './phrases.ts';
+import { getHeadlineLabel, getHeadlinePredicate } from './headline-labels.ts';
 
 type OfHeadlines = { readonly [kind in HeadlineKind]: string };
 
@@ -64,12 +52,6 @@ export function describeWorst(
   return kinds.length === 1
     ? getHeadlinePredicate(kind)
     : `${count} of ${kinds.length} seeds ${getHeadlinePredicate(kind)}`;
-}
-
-/** The kind under which a run is counted. `unconfirmed_lost` also covers messages that are not lost. */
-export function classifyHeadline({ kind, level }: Pick<Headline, 'kind' | 'level'>): HeadlineKind {
-  if (kind !== 'unconfirmed_lost' || level === undefined || level === 'gone') return kind;
-  return level === 'unfinished' ? 'queue_down' : 'refused';
 }
 
 /**

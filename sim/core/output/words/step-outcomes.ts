@@ -1,5 +1,5 @@
 /** The words for what became of a step. */
-import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
+import type { PerformedStep, ChaosRow } from '../../scenario/chaos/row-model.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import type { StepOutcome } from '../../analysis/result/step-outcome.ts';
 import { toExcerpt } from './printable.ts';
@@ -26,4 +26,9 @@ export function describePerformed(
   // A start is not reported as failed, because a failed boot has events of its own.
   const isLaunch = action.verb === 'start' && outcome !== 'no_effect';
   return outcome === 'took_effect' || isLaunch ? past : `${attempt}, but that ${OUTCOME_PHRASES[outcome]}`;
+}
+
+/** What a step does when it begins. */
+export function nameStep({ action, forUs }: Pick<ChaosRow, 'action' | 'forUs'>): string {
+  return describeStep(action, forUs).shown.began;
 }

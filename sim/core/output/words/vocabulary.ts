@@ -3,8 +3,16 @@
  * of metrics and JSON fields are the same for all protocols, and so is "confirmed" for a message that the broker took.
  */
 import type { ProtocolName } from '../../../model/world/records/protocols.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
-import { type Dialect, findDialect, mergeDialects } from '../../analysis/result/dialects.ts';
+import {
+  type Dialect,
+  findDialect,
+  type StoredVocabulary,
+  storeDialect,
+  readDialect,
+  type WordedResult,
+  findPublisherDialect,
+  NACKED,
+} from '../../analysis/result/dialects.ts';
 
 export interface Vocabulary {
   /** Stands for the vocabulary in keys and in stored data. Empty for AMQP 0-9-1. */
@@ -44,7 +52,7 @@ export const AMQP_091_WORDS: Vocabulary = {
   confirmed: 'confirmed',
   unconfirmed: 'unconfirmed',
   nacks: 'nacks',
-  nacked: 'nacked',
+  nacked: NACKED[''],
   aNack: 'a nack',
   gotNacks: 'got nacks instead of confirms',
   returned: 'returned',
@@ -60,7 +68,7 @@ const COMMON_WORDS: Vocabulary = {
   ...AMQP_091_WORDS,
   name: 'common',
   nacks: 'refuses',
-  nacked: 'refused',
+  nacked: NACKED.common,
   aNack: 'an answer to the publisher',
   gotNacks: 'had messages refused',
   channel: 'connection',
@@ -110,7 +118,7 @@ const VOCABULARIES: Readonly<Record<Dialect, Vocabulary>> = {
     successes: 'accepted outcomes',
     confirmed: 'accepted',
     nacks: 'rejects',
-    nacked: 'rejected',
+    nacked: NACKED.amqp10,
     gotNacks: 'had messages rejected',
     returned: 'released',
     answers: { confirmed: 'accepted', nacked: 'rejected', returned: 'released' },
@@ -130,35 +138,18 @@ export function getVocabulary(dialect: Dialect): Vocabulary {
   return VOCABULARIES[dialect];
 }
 
-/** Data that outlives its run, and has the name of its publishers' vocabulary. Absent for AMQP 0-9-1. */
-export interface StoredVocabulary {
-  readonly vocabulary?: string;
-}
-
 export function storeVocabulary({ name }: Vocabulary): StoredVocabulary {
-  return name === '' ? {} : { vocabulary: name };
+  return storeDialect(name);
 }
 
 /** The words that suit all of these. */
 export function readVocabulary(all: readonly StoredVocabulary[]): Vocabulary {
-  return getVocabulary(
-    mergeDialects(
-      all.map(({ vocabulary = '' }) =>
-        Object.hasOwn(VOCABULARIES, vocabulary) ? (vocabulary as Dialect) : '',
-      ),
-    ),
-  );
+  return getVocabulary(readDialect(all));
 }
 
-export type WordedResult = Partial<Pick<RunResult, 'publisher_protocols'>>;
-
 /** The words for these publishers of a run, or for all of them. */
-export function findPublisherWords(
-  { publisher_protocols: protocols = {} }: WordedResult,
-  publishers: readonly string[] = Object.keys(protocols),
-): Vocabulary {
-  const named = publishers.map((name) => (Object.hasOwn(protocols, name) ? protocols[name] : undefined));
-  return chooseVocabulary(named.map((protocol) => (protocol === 'amqp091' ? undefined : protocol)));
+export function findPublisherWords(result: WordedResult, publishers?: readonly string[]): Vocabulary {
+  return getVocabulary(findPublisherDialect(result, publishers));
 }
 
 /** The name of a column, a lane or a tile. Outcomes are named for AMQP 0-9-1, and other protocols have no nack. */

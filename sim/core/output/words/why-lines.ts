@@ -3,9 +3,9 @@
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
-import { isImplied } from './brief.ts';
 import { formatMoment, formatNumber, list } from './phrases.ts';
 import type { DamageFault } from '../../analysis/result/damage-shares.ts';
+import { listShownLinks } from '../../analysis/why/chain/shorten.ts';
 
 export interface WhyLine {
   /** Such as `0:14`; empty for a remark on the chain. */
@@ -49,10 +49,6 @@ export function listWhyLines(chain: Chain, timers: readonly ChainSetting[] = [])
     );
   const remarks = [...factors, ...describeAttribution(chain), ...describeExtent(chain)];
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
-}
-
-function listShownLinks({ links }: Chain): readonly ChainLink[] {
-  return links.filter(({ key }) => key).filter((link, nth, shown) => !isImplied(link, nth, shown));
 }
 
 /** The steps of `chaos` among the key links, each with its sentence. */

@@ -1,6 +1,6 @@
 // A feature written as docs/internals/extending.md describes gets a working command from `defineAnswerCommand`.
 import { expect, test } from 'vitest';
-import { createAnswer } from '../../../../sim/core/analysis/result/create-answer.ts';
+import { createAnswer } from '../../../../sim/core/output/words/create-answer.ts';
 import { defineAnswerCommand } from '../../../../sim/app/cli/answer-command.ts';
 import { runAll } from '../../../../sim/core/experiments/rounds.ts';
 import { type FeatureOptions, runFeature } from '../../../../sim/core/experiments/runner.ts';

@@ -3,9 +3,9 @@ import { isStandstill } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { Verdict } from '../../result/result.ts';
 import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
-import type { WordedResult } from '../../../output/words/vocabulary.ts';
 import type { RunEvidence } from './expectations.ts';
 import { listWindowSeries, type WindowSeries } from './expect-series.ts';
+import type { WordedResult } from '../../result/dialects.ts';
 import { UnfinishedLatencies } from './unfinished-latencies.ts';
 
 export function collectEvidence(

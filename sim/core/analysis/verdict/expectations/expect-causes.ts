@@ -6,8 +6,8 @@ import { toCauseHazardId } from '../../../../model/catalog/rules/registry.ts';
 import type { CauseExpectation, HazardExpectation } from '../../../scenario/model.ts';
 import { satisfies } from './expect-metrics.ts';
 import type { CauseSummary } from '../../result/result.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import { messageOutcomes } from '../../../scenario/results.ts';
+import { type JudgedCheck, stateSighting, stateDemand } from './judged-check.ts';
 
 interface MessageCount {
   readonly messages: number;
@@ -15,7 +15,7 @@ interface MessageCount {
 }
 
 /** Checks one row of `causes`. */
-export function checkCause(row: CauseExpectation, causes: readonly CauseSummary[]): CheckedExpectation {
+export function checkCause(row: CauseExpectation, causes: readonly CauseSummary[]): JudgedCheck {
   const { messages, confirmed } = countMessages(row, causes);
   return {
     line: row.line,
@@ -58,7 +58,7 @@ export function checkHazard(
   hazard: HazardExpectation,
   causes: readonly CauseSummary[],
   shown: boolean,
-): CheckedExpectation | null {
+): JudgedCheck | null {
   const { id, here, sometimes, cause, line } = hazard;
   const path = ['expect', 'hazard'];
   if (here && sometimes) return null;
@@ -66,15 +66,16 @@ export function checkHazard(
   // Causes may use the name of an older hazard, which can cover more than this one. If the file says how this hazard
   // is seen, such causes do not count.
   const own = cause === null && name !== id ? [] : causes.filter((each) => each.hazard === name);
-  const words = own.map((each) => `${each.messages} ${each.outcome} by ${each.rule}`).join(', ');
-  if (here) {
-    const expected = `${cause?.text ?? id} shows`;
-    const observed = words || (shown ? 'shown' : 'not shown');
-    return { line, path, expected, observed, held: shown };
-  }
-  const held = !shown && own.length === 0;
-  const observed = held ? 'not shown' : words || 'shown';
-  return { line, path, expected: `${id} does not show`, observed, held };
+  const observed = stateSighting('hazard', shown, own);
+  if (here)
+    return { line, path, expected: stateDemand('hazardShows', cause?.text ?? id), observed, held: shown };
+  return {
+    line,
+    path,
+    expected: stateDemand('hazardAbsent', id),
+    observed,
+    held: !shown && own.length === 0,
+  };
 }
 
 function countMessages(row: CauseExpectation, causes: readonly CauseSummary[]): MessageCount {

@@ -1,13 +1,12 @@
 /** Checks the columns of the scorecard: `lost: 0`, `outage: "< 30s"`, `ends: healthy`. */
 import type { Bound, ColumnExpectation } from '../../../scenario/expect-model.ts';
 import type { ClusterEnding } from '../../../scenario/results.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 import type { ServiceNode } from '../../result/services.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { isNoticeable } from '../../result/key-metrics.ts';
-import { formatMoment, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
 import { satisfies } from './expect-metrics.ts';
-import { formatOutage } from '../../../output/words/outages.ts';
+import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
 const IMPACTS: Partial<Record<ScorecardColumn, Pick<ImpactExpected, 'outcomes' | 'confirmed'>>> = {
   lost: { outcomes: ['lost', 'missed'], confirmed: null },
@@ -21,7 +20,7 @@ export function checkColumns(
   expected: readonly ColumnExpectation[],
   scorecard: Scorecard,
   nodes: readonly ServiceNode[] = [],
-): CheckedExpectation[] {
+): JudgedCheck[] {
   return expected.map((each) => {
     const { column, line } = each;
     const impact = IMPACTS[column];
@@ -42,7 +41,7 @@ export function isUpperLimit(expected: ColumnExpectation): boolean {
     : expected.bounds.every((bound) => satisfies(0, bound));
 }
 
-type ColumnCheck = Pick<CheckedExpectation, 'expected' | 'observed' | 'held' | 'brokenMetrics'>;
+type ColumnCheck = Pick<JudgedCheck, 'expected' | 'observed' | 'held' | 'brokenMetrics'>;
 
 function checkColumn(
   expected: ColumnExpectation,
@@ -57,7 +56,7 @@ function checkColumn(
   }
   const observed = scorecard[column];
   const held = bounds.every((bound) => satisfies(observed, bound));
-  return { expected: `${column} ${formatBounds(bounds, '')}`, observed, held };
+  return { expected: stateDemand('column', column, bounds), observed, held };
 }
 
 export function getEnding({ ends, absentNodes }: Scorecard): ClusterEnding {
@@ -68,12 +67,9 @@ function checkEnding(anyOf: readonly ClusterEnding[], scorecard: Scorecard): Col
   const { absentNodes } = scorecard;
   const ending = getEnding(scorecard);
   const held = anyOf.includes(ending);
-  // The text explains a degraded ending itself, because the answer has no impact to explain it.
-  const observed =
-    held || absentNodes === undefined
-      ? ending
-      : `degraded: the scenario leaves ${list(absentNodes)} down or cut off. End the fault, or expect "ends: degraded"`;
-  return { expected: `ends ${anyOf.join(' or ')}`, observed, held };
+  // The check names the absent nodes itself, because the answer has no impact to explain it.
+  const observed = held || absentNodes === undefined ? ending : stateSighting('degraded', absentNodes);
+  return { expected: stateDemand('ending', anyOf), observed, held };
 }
 
 /** An outage whose end nobody saw may have any greater length, so it meets no upper limit. */
@@ -85,12 +81,8 @@ export function checkOutage(bounds: readonly Bound[], outage: Scorecard['outage'
     if (!isSeen) return satisfies(bound.than === 0 ? 0 : seconds, bound);
     return satisfies(seconds, bound) && (end === 'recovered' || satisfies(Infinity, bound));
   };
-  const observed = {
-    recovered: formatSeconds(seconds),
-    cut_short: `${formatOutage(outage)}${isSeen ? ' (a wait had not ended when a client or the run stopped)' : ''}`,
-    never: `${formatSeconds(seconds)} and still going on at the end`,
-  }[end];
-  return { expected: `outage ${formatBounds(bounds, ' s')}`, observed, held: bounds.every(holds) };
+  const observed = stateSighting('outage', outage);
+  return { expected: stateDemand('column', 'outage', bounds), observed, held: bounds.every(holds) };
 }
 
 /**
@@ -104,10 +96,6 @@ export function checkDesertion(
 ): Omit<ColumnCheck, 'expected'> | null {
   const [first] = nodes.flatMap(({ deserted }) => deserted ?? []).toSorted((a, b) => a.from - b.from);
   if (first === undefined || bounds.every((bound) => satisfies(Infinity, bound))) return null;
-  const observed = `no consumer for the messages in queue ${quote(first.queue)} from ${formatMoment(first.from)} to the end`;
+  const observed = stateSighting('deserted', first.queue, first.from);
   return { observed, held: false, brokenMetrics: ['unattended'] };
-}
-
-export function formatBounds(bounds: readonly Bound[], unit: string): string {
-  return bounds.map(({ comparison, than }) => `${comparison} ${Number(than)}${unit}`).join(' and ');
 }

@@ -1,6 +1,7 @@
 /** Checks metrics against their bounds, such as `confirmed_lost = 0` or `delivered >= published`. */
 import type { Bound, MetricExpectation } from '../../../scenario/model.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
+import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
 /** Metrics by name; null if a metric could not be measured. */
 export type MetricSet = Readonly<Record<string, number | null | undefined>>;
@@ -37,15 +38,12 @@ const impactByMetric: {
 /** Metrics that are 0 if nothing was measured: no message has such a header before its first return. */
 const RETURNS: ReadonlySet<string> = new Set(['highest_delivery_count', 'highest_acquired_count']);
 
-/** What a latency is if it has no number. */
-const NEVER_FINISHED = 'messages that never finished, or timed out';
-
 /** Checks each expectation against the metrics of its block. A metric that could not be measured holds no bound. */
 export function checkMetrics(
   expectations: readonly MetricExpectation[],
   metrics: MetricSet,
   scope: MetricScope = { of: 'run' },
-): CheckedExpectation[] {
+): JudgedCheck[] {
   return expectations.map((expectation) => {
     const { figure: metric, bounds, text, line } = expectation;
     const observed = metrics[metric] ?? (RETURNS.has(metric) ? 0 : null);
@@ -54,8 +52,8 @@ export function checkMetrics(
     return {
       line,
       path: [metric],
-      expected: scope.of === 'run' ? text : `${scope.name}: ${text}`,
-      observed: observed === Infinity ? NEVER_FINISHED : observed,
+      expected: scope.of === 'run' ? text : stateDemand('metricOf', scope.name, text),
+      observed: observed === Infinity ? stateSighting('neverFinished') : observed,
       held,
       ...(scope.of === 'run' && { figure: metric }),
       ...(impact !== null && { harm: [impact] }),

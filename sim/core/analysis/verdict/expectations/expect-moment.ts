@@ -2,19 +2,24 @@
 import type { Observation, ObservedQueue } from '../../../../model/world/records/observation.ts';
 import type { Expected, ExpectedSet, MomentExpectation, QueueExpectation } from '../../../scenario/model.ts';
 import { satisfies } from './expect-metrics.ts';
-import { prefixPaths, type CheckedExpectation } from '../../result/checked-expectation.ts';
-
-const NOTHING_OBSERVED = 'the run ended before';
+import {
+  type JudgedCheck,
+  stateDemand,
+  stateSighting,
+  prefixPaths,
+  type CheckedMoment,
+  type DemandSubjects,
+} from './judged-check.ts';
 
 /** Checks one row. `observation` is null if the run ended before the moment. */
-export function checkMoment(row: MomentExpectation, observation: Observation | null): CheckedExpectation[] {
-  const moment = describeMoment(row.timeUs);
+export function checkMoment(row: MomentExpectation, observation: Observation | null): JudgedCheck[] {
+  const moment = { timeUs: row.timeUs };
   if (observation === null) {
-    const expected = `${moment}: observed`;
-    return [{ line: row.line, path: [], expected, observed: NOTHING_OBSERVED, held: false }];
+    const expected = stateDemand('observed', moment);
+    return [{ line: row.line, path: [], expected, observed: stateSighting('runEnded', null), held: false }];
   }
   const queues = row.seenBy === null ? observation.queues : (observation.seenBy[row.seenBy] ?? {});
-  const where = row.seenBy === null ? moment : `${moment}, seen by ${row.seenBy}`;
+  const where = { ...moment, seenBy: row.seenBy };
   return [
     ...prefixPaths(
       ['nodes'],
@@ -23,11 +28,11 @@ export function checkMoment(row: MomentExpectation, observation: Observation | n
     ...prefixPaths(['partitions'], checkPartitions(row, observation, moment)),
     ...prefixPaths(
       ['members'],
-      row.members.map((set) => checkSet(set, observation.members[set.name], `${moment}: members of`)),
+      row.members.map((set) => checkSet(set, observation.members[set.name], moment, 'members')),
     ),
     ...prefixPaths(
       ['running'],
-      row.running.map((set) => checkSet(set, observation.running[set.name], `${moment}: running for`)),
+      row.running.map((set) => checkSet(set, observation.running[set.name], moment, 'running')),
     ),
     ...row.queues.flatMap((expected) =>
       prefixPaths(['queues', expected.name], checkQueue(expected, queues[expected.name], where)),
@@ -42,17 +47,12 @@ export function checkMoment(row: MomentExpectation, observation: Observation | n
   ];
 }
 
-function describeMoment(timeUs: MomentExpectation['timeUs']): string {
-  if (timeUs === null) return 'at the end';
-  return timeUs === 'before_drain' ? 'before the drain' : `at ${timeUs / 1_000_000} s`;
-}
-
 function checkValue(
   { name, anyOf, line }: Expected<string>,
   observed: string | undefined,
-  moment: string,
-): CheckedExpectation {
-  const expected = `${moment}: ${name} ${anyOf.join(' or ')}`;
+  moment: CheckedMoment,
+): JudgedCheck {
+  const expected = stateDemand('state', moment, name, anyOf);
   const held = observed !== undefined && anyOf.includes(observed);
   return { line, path: [name], expected, observed: observed ?? null, held };
 }
@@ -60,42 +60,67 @@ function checkValue(
 function checkPartitions(
   { partitions, partitionsLine }: MomentExpectation,
   observation: Observation,
-  moment: string,
-): CheckedExpectation[] {
+  moment: CheckedMoment,
+): JudgedCheck[] {
   if (partitions === null) return [];
   if (partitions.length > 0) {
     return partitions.map((set) =>
-      checkSet(set, observation.nodes[set.name]?.partitions, `${moment}: partitions of`),
+      checkSet(set, observation.nodes[set.name]?.partitions, moment, 'partitions'),
     );
   }
   const reporting = Object.entries(observation.nodes).filter(([, node]) => node.partitions.length > 0);
   const held = reporting.length === 0;
-  const reports = reporting.map(([name, node]) => `${name} reports ${node.partitions.join(', ')}`);
-  const observed = held ? 'none' : reports.join('; ');
-  return [{ line: partitionsLine, path: [], expected: `${moment}: no partitions`, observed, held }];
+  const observed = stateSighting(
+    'partitions',
+    reporting.map(([name, node]) => [name, node.partitions] as const),
+  );
+  return [{ line: partitionsLine, path: [], expected: stateDemand('noPartitions', moment), observed, held }];
 }
 
 function checkSet(
   { name, nodes, line }: ExpectedSet,
   observed: readonly string[] | undefined,
-  label: string,
-): CheckedExpectation {
-  const expected = `${label} ${name} = ${list(nodes)}`;
+  moment: CheckedMoment,
+  relation: DemandSubjects['peers'][1],
+): JudgedCheck {
+  const expected = stateDemand('peers', moment, relation, name, nodes);
   if (observed === undefined) return { line, path: [name], expected, observed: null, held: false };
-  return { line, path: [name], expected, observed: list(observed), held: sameSet(nodes, observed) };
+  return {
+    line,
+    path: [name],
+    expected,
+    observed: stateSighting('nodes', observed),
+    held: sameSet(nodes, observed),
+  };
 }
 
 function checkQueue(
   { name, absent, fields, line }: QueueExpectation,
   queue: ObservedQueue | undefined,
-  moment: string,
-): CheckedExpectation[] {
+  moment: CheckedMoment,
+): JudgedCheck[] {
   if (absent) {
     const observed = queue === undefined ? 'absent' : queue.state;
-    return [{ line, path: [], expected: `${moment}: ${name} absent`, observed, held: queue === undefined }];
+    return [
+      {
+        line,
+        path: [],
+        expected: stateDemand('queueExists', moment, name, false),
+        observed,
+        held: queue === undefined,
+      },
+    ];
   }
   if (queue === undefined) {
-    return [{ line, path: [], expected: `${moment}: ${name} exists`, observed: 'absent', held: false }];
+    return [
+      {
+        line,
+        path: [],
+        expected: stateDemand('queueExists', moment, name, true),
+        observed: 'absent',
+        held: false,
+      },
+    ];
   }
   const observedFields = new Map<string, unknown>(Object.entries(queue));
   // A classic queue reports its `master`, and the others their `leader`. Either name works for both.
@@ -106,35 +131,34 @@ function checkQueue(
     // The fields for delayed messages and dead letters are absent if there are none.
     const isCount = field.field === 'messages_delayed' || field.field === 'messages_dlx';
     const value = known ?? (isCount ? 0 : undefined);
-    const label = `${moment}: ${name} ${field.field}`;
-    const at = { line: field.line, path: [field.field] };
+
+    const at = {
+      line: field.line,
+      path: [field.field],
+      expected: stateDemand('queueField', moment, name, field),
+    };
     switch (field.kind) {
       case 'value': {
         const observed = typeof value === 'string' ? value : null;
         const held = observed !== null && field.anyOf.includes(observed);
-        return { ...at, expected: `${label} = ${field.anyOf.join(' or ')}`, observed, held };
+        return { ...at, observed, held };
       }
       case 'ordered':
       case 'set': {
-        const expected = `${label} = ${list(field.nodes)}`;
-        if (!Array.isArray(value)) return { ...at, expected, observed: null, held: false };
+        if (!Array.isArray(value)) return { ...at, observed: null, held: false };
         const names = value.map(String);
         const same = field.kind === 'set' ? sameSet : sameOrder;
-        return { ...at, expected, observed: list(names), held: same(field.nodes, names) };
+        return { ...at, observed: stateSighting('nodes', names), held: same(field.nodes, names) };
       }
       case 'count': {
         const observed = typeof value === 'number' ? value : null;
         const held =
           observed !== null &&
           field.anyOf.some((bounds) => bounds.every((bound) => satisfies(observed, bound)));
-        return { ...at, expected: `${moment}: ${name} ${field.text}`, observed, held };
+        return { ...at, observed, held };
       }
     }
   });
-}
-
-function list(names: readonly string[]): string {
-  return `[${names.join(', ')}]`;
 }
 
 function sameSet(a: readonly string[], b: readonly string[]): boolean {

@@ -4,8 +4,9 @@ import type { Expectations, SeriesExpectation } from '../../../scenario/model.ts
 import { SECOND_US } from '../../../../model/time.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { SeriesPoint } from '../../result/result.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 import { satisfies } from './expect-metrics.ts';
+import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import { type JudgedCheck, stateSighting } from './judged-check.ts';
 
 /** The bounds of all windows. The ledger starts a new bin at each, so that counts within a window are exact. */
 export function listWindowEdgesUs(expect: Expectations | null): readonly number[] {
@@ -43,11 +44,7 @@ const impacts: { readonly [kind in WindowMetric]?: Pick<ImpactExpected, 'outcome
 };
 
 /** A window that the run never reached fails, because it would satisfy any upper bound. */
-export function checkSeries(
-  row: SeriesExpectation,
-  series: WindowSeries,
-  durationUs: number,
-): CheckedExpectation[] {
+export function checkSeries(row: SeriesExpectation, series: WindowSeries, durationUs: number): JudgedCheck[] {
   const { afterUs, beforeUs, figures: expectations } = row;
   const isInWindow = ({ at }: SeriesPoint): boolean => {
     const atUs = Math.round(at * 1_000_000);
@@ -58,7 +55,7 @@ export function checkSeries(
   return expectations.map(({ figure: metric, bounds, text, line }) => {
     const about = { line, path: [metric], expected: text };
     if (afterUs !== null && afterUs >= durationUs)
-      return { ...about, observed: `the run ended at ${durationUs / 1_000_000} s`, held: false };
+      return { ...about, observed: stateSighting('runEnded', durationUs), held: false };
     const observed = counts[metric]!;
     const held = bounds.every((bound) => satisfies(observed, bound, counts));
     // A bound that holds says nothing about the messages outside its window.

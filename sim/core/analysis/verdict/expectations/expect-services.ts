@@ -1,7 +1,6 @@
 /** Checks a workload's `unprocessed`, `duplicates` and `outage` against the service graph. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { ServiceExpectation } from '../../../scenario/expect-model.ts';
-import type { CheckedExpectation, MeasuredService } from '../../result/checked-expectation.ts';
 import type { LaneWait } from '../../result/lanes.ts';
 import {
   compareServiceDamage,
@@ -13,38 +12,46 @@ import {
   type ServiceGraph,
   type ServiceNode,
   sumDamage,
+  type ServiceDoubt,
 } from '../../result/services.ts';
 import { isNoticeable } from '../../result/key-metrics.ts';
-import { formatMoment, formatNumber, listFew, quote } from '../../../output/words/phrases.ts';
 import { getColumn, type Scorecard, type ScorecardColumn } from '../scorecard/scorecard.ts';
-import { describeDoubt } from './doubts.ts';
-import { checkDesertion, checkOutage, formatBounds } from './expect-columns.ts';
+import { checkDesertion, checkOutage } from './expect-columns.ts';
 import { satisfies } from './expect-metrics.ts';
+import {
+  type JudgedCheck,
+  stateRemark,
+  type CheckRemark,
+  stateDemand,
+  stateSighting,
+} from './judged-check.ts';
+import type { MeasuredService } from '../../result/checked-expectation.ts';
 
-type ServiceCheck = Pick<CheckedExpectation, 'observed' | 'held' | 'cause' | 'origins'> &
+type ServiceCheck = Pick<JudgedCheck, 'observed' | 'held' | 'remarks' | 'origins'> &
   Pick<MeasuredService, 'size' | 'isExact' | 'columns'>;
 
 const COUNTS = {
   unprocessed: {
     listDamage: listUnprocessed,
     findDoubt: ({ doubts = [], may_have_missed_more: isLowerBound }: ServiceNode) =>
-      doubts.filter((doubt) => !mayHideDuplicates(doubt)).map(describeDoubt)[0] ??
-      (isLowerBound &&
-        'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.'),
+      remarkOnDoubt(doubts.find((doubt) => !mayHideDuplicates(doubt))) ??
+      (isLowerBound && stateRemark('mayHaveMissedMore')),
   },
   duplicates: {
     listDamage: listDuplicates,
     findDoubt: ({ doubts = [], may_have_repeated_more: isLowerBound }: ServiceNode) =>
-      doubts.filter(mayHideDuplicates).map(describeDoubt)[0] ??
-      (isLowerBound &&
-        'A handler module upstream repeated work, and those outputs cannot be told from new ones.'),
+      remarkOnDoubt(doubts.find(mayHideDuplicates)) ?? (isLowerBound && stateRemark('mayHaveRepeatedMore')),
   },
 } as const;
+
+function remarkOnDoubt(doubt: ServiceDoubt | undefined): CheckRemark | undefined {
+  return doubt && stateRemark('doubt', doubt);
+}
 
 const UNTESTED: ServiceCheck = {
   observed: 'unknown',
   held: false,
-  cause: 'No message was due for this workload, so the run did not test it.',
+  remarks: [stateRemark('untested')],
   size: 0,
   isExact: false,
   columns: [],
@@ -54,7 +61,7 @@ const UNTESTED: ServiceCheck = {
 export function checkServices(
   expectations: readonly ServiceExpectation[],
   graph: ServiceGraph | undefined,
-): readonly CheckedExpectation[] {
+): readonly JudgedCheck[] {
   return expectations.map((expectation) => {
     const { workload, measure, bounds, line } = expectation;
     const nodes = graph ? listWorkloadNodes(graph, workload) : [];
@@ -63,7 +70,7 @@ export function checkServices(
     return {
       line,
       path: ['workloads', workload, measure],
-      expected: `${workload}: ${measure} ${formatBounds(bounds, measure === 'outage' ? ' s' : '')}`,
+      expected: stateDemand('service', workload, measure, bounds),
       ...check,
       service: { workload, measure, size, isExact, columns },
     };
@@ -107,7 +114,7 @@ function checkWait({ bounds }: ServiceExpectation, nodes: readonly ServiceNode[]
   return {
     observed,
     held,
-    ...(!held && wait && { cause: `The wait began at ${formatMoment(wait.from)}.` }),
+    ...(!held && wait && { remarks: [stateRemark('waitBegan', wait.from)] }),
     size: outage.seconds,
     isExact,
     columns: wait === null ? [] : ['outage'],
@@ -125,15 +132,15 @@ function checkCount(
   const damage = nodes.flatMap(listDamage).toSorted(compareServiceDamage);
   const size = sumDamage(damage);
   const held = isExact && bounds.every((bound) => satisfies(size, bound));
-  const cause = [...describeOrigins(damage), ...(isExact ? [] : [doubt])].join(' ');
+  const remarks = [...remarkOnOrigins(damage), ...(isExact ? [] : [doubt])];
   const origins = nodes.flatMap((node) =>
     listDamage(node).map((each) => ('origin' in each ? each.origin : node.name)),
   );
-  const lowerBound = size === 0 ? 'unknown' : `at least ${formatNumber(size)}`;
+  const lowerBound = size === 0 ? 'unknown' : stateSighting('atLeast', size);
   return {
     observed: isExact ? size : lowerBound,
     held,
-    ...(!held && cause !== '' && { cause }),
+    ...(!held && remarks.length > 0 && { remarks }),
     ...(size > 0 && { origins: [...new Set(origins)] }),
     size,
     isExact,
@@ -148,13 +155,11 @@ function findDamageColumn({ outcome }: ServiceDamage): ScorecardColumn {
     : getColumn(outcome);
 }
 
-function describeOrigins(damage: readonly ServiceDamage[]): readonly string[] {
+function remarkOnOrigins(damage: readonly ServiceDamage[]): readonly CheckRemark[] {
   const inherited = damage.filter((each) => 'origin' in each);
   if (inherited.length === 0) return [];
-  const origins = [...groupBy(inherited, ({ origin }) => origin)];
-  const isAll = inherited.length === damage.length;
-  const names = origins.map(([origin, own]) =>
-    isAll && origins.length === 1 ? quote(origin) : `${quote(origin)} (${formatNumber(sumDamage(own))})`,
+  const origins = [...groupBy(inherited, ({ origin }) => origin)].map(
+    ([origin, own]) => [origin, sumDamage(own)] as const,
   );
-  return [`${isAll ? 'This' : 'Part of this'} began at ${listFew(names, 'services')}.`];
+  return [stateRemark('inherited', origins, inherited.length === damage.length)];
 }

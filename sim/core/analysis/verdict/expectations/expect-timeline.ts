@@ -2,13 +2,14 @@
 import type { FieldValue, TimelineExpectation } from '../../../scenario/model.ts';
 import { answerCodes, sayingFields } from '../../../scenario/events/event-table.ts';
 import { satisfies } from './expect-metrics.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 import type { KeptEvent } from './timeline.ts';
 import { maskPasswords } from '../../../scenario/redaction/passwords.ts';
 import { matchesField } from '../../../scenario/watch-event.ts';
+import type { JudgedCheck } from './judged-check.ts';
+import type { ImpactExpected } from '../../result/checked-expectation.ts';
 
 /** Checks one row against the events of the run. */
-export function checkTimeline(row: TimelineExpectation, events: readonly KeptEvent[]): CheckedExpectation {
+export function checkTimeline(row: TimelineExpectation, events: readonly KeptEvent[]): JudgedCheck {
   const fields = Object.entries(row.fields);
   let count = 0;
   for (const event of events) {

@@ -2,9 +2,9 @@
 import type { ExpectBlock } from '../../../scenario/model.ts';
 import { guarantees } from '../../../scenario/results.ts';
 import type { Work } from '../../result/work.ts';
-import { prefixPaths, type CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { CountColumn, Scorecard } from '../scorecard/scorecard.ts';
 import { checkMetrics } from './expect-metrics.ts';
+import { type JudgedCheck, prefixPaths, stateDemand, stateSighting } from './judged-check.ts';
 
 /** A broken guarantee is reported in the words of the scorecard. */
 const COLUMNS: Readonly<Record<string, readonly CountColumn[]>> = {
@@ -17,7 +17,7 @@ export function checkWork(
   { work: expected = [], guarantee }: ExpectBlock,
   work: Work,
   scorecard: Scorecard,
-): CheckedExpectation[] {
+): JudgedCheck[] {
   const { by_consumer: byConsumer, groups: _groups, series: _series, end_to_end: _stages, ...overall } = work;
   const checked = expected.flatMap(({ consumer, figures: expectations }) =>
     consumer === null
@@ -35,21 +35,17 @@ export function checkWork(
     ...guarantees[guarantee.name].map((metric) => [metric, work[metric]] as const),
     ['blocked', blocked] as const,
   ].filter(([, jobs]) => jobs > 0);
-  const observed = broken
-    .flatMap(([metric, jobs]) => {
-      const columns = (COLUMNS[metric] ?? []).filter((column) => scorecard[column] > 0);
-      return columns.length === 0
-        ? `${metric} = ${jobs}`
-        : columns.map((each) => `${each} = ${scorecard[each]}`);
-    })
-    .join(', ');
+  const figures = broken.flatMap(([metric, jobs]): readonly (readonly [string, number])[] => {
+    const columns = (COLUMNS[metric] ?? []).filter((column) => scorecard[column] > 0);
+    return columns.length === 0 ? [[metric, jobs]] : columns.map((each) => [each, scorecard[each]]);
+  });
   return [
     ...checked,
     {
       line: guarantee.line,
       path: ['guarantee'],
-      expected: `guarantee: ${guarantee.name}`,
-      observed: observed || guarantee.name,
+      expected: stateDemand('guarantee', guarantee.name),
+      observed: broken.length === 0 ? guarantee.name : stateSighting('broken', figures),
       held: broken.length === 0,
       ...(broken.length > 0 && { brokenMetrics: broken.map(([metric]) => metric) }),
       harm: [

@@ -17,16 +17,13 @@ import { checkSeries, type WindowSeries } from './expect-series.ts';
 import { checkTimeline } from './expect-timeline.ts';
 import { checkWork } from './expect-work.ts';
 import { applyStrictness } from './strict.ts';
-import type { ProofGap } from '../../result/proof.ts';
 import type { Work } from '../../result/work.ts';
-import {
-  prefixPaths,
-  type CheckedExpectation,
-  type ImpactExpected,
-} from '../../result/checked-expectation.ts';
 import type { KeptEvent } from './timeline.ts';
 import { checkServices } from './expect-services.ts';
 import type { CauseSummary, ExpectationCounts, Failure, RunResult, Verdict } from '../../result/result.ts';
+import type { FoundGap } from '../notes/found-gap.ts';
+import { type JudgedCheck, prefixPaths, stateDemand, stateSighting } from './judged-check.ts';
+import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
 
 /** All observations of a run that expectations can refer to. */
 export interface RunEvidence {
@@ -43,17 +40,17 @@ export interface RunEvidence {
   readonly work: Work;
   readonly scorecard: Scorecard;
   readonly services?: RunResult['services'];
-  readonly gaps?: readonly ProofGap[];
+  readonly gaps?: readonly FoundGap[];
   readonly flows?: RunFlows;
   readonly resources?: RunResult['resources'];
   /** The virtual time up to the drain. */
   readonly durationUs: number;
 }
 
-export interface Judgement {
+export interface JudgedRun {
   /** Every expectation that holds for each seed, in the order of the file. */
-  readonly checked: readonly CheckedExpectation[];
-  readonly failures: readonly Failure[];
+  readonly checked: readonly JudgedCheck[];
+
   /** For each block of `any_of`, true if this run satisfies it; empty if there are none. */
   readonly anyOf: readonly boolean[];
   /** True if the run satisfies the first block of `sometimes`; null if there is none. */
@@ -64,8 +61,15 @@ export interface Judgement {
   readonly hazard: boolean | null;
 }
 
-export function judge(expect: Expectations | null, evidence: RunEvidence): Judgement {
-  if (expect === null) return { checked: [], failures: [], anyOf: [], sometimes: null, hazard: null };
+/** The same with its words, as it leaves the engine. */
+export interface Judgement extends JudgedRun {
+  readonly checked: readonly CheckedExpectation[];
+  /** One for each check that has not held, in their order. */
+  readonly failures: readonly Failure[];
+}
+
+export function judge(expect: Expectations | null, evidence: RunEvidence): JudgedRun {
+  if (expect === null) return { checked: [], anyOf: [], sometimes: null, hazard: null };
   const ofFlows = checkFlows(expect, evidence);
   const checked = checkWithDoubts(evidence, (seen) => {
     const named = [...checkBlock(expect, seen), ...ofFlows];
@@ -79,17 +83,9 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
   if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
   const hazard = expect.hazard === undefined ? null : judgeHazard(expect.hazard, evidence);
   if (hazard?.checked) checked.push(hazard.checked);
-  const failures = checked.filter(({ held }) => !held);
+
   return {
     checked,
-    failures: failures.map(({ line, expected, observed, gap, cause, origins }) => ({
-      line,
-      expected,
-      observed,
-      ...(gap && { gap }),
-      ...(origins && { origins }),
-      ...(cause !== undefined && { cause }),
-    })),
     anyOf,
     sometimes: expect.sometimes === null ? null : allHold(checkBlock(expect.sometimes, evidence)),
     ...(expect.otherSometimes && {
@@ -108,13 +104,13 @@ function excusePoison({ survival }: Expectations, { scorecard, work }: RunEviden
 function judgeHazard(
   expected: HazardExpectation,
   evidence: RunEvidence,
-): { readonly shown: boolean; readonly checked: CheckedExpectation | null } {
+): { readonly shown: boolean; readonly checked: JudgedCheck | null } {
   const block = expected.shows === null ? [] : checkBlock(expected.shows, evidence);
   const shown = hazardShows(expected, evidence.causes, allHold(block), evidence.exercised);
   return { shown, checked: checkHazard(expected, evidence.causes, shown) };
 }
 
-function checkBlock(block: ExpectBlock, evidence: RunEvidence): CheckedExpectation[] {
+function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
   const checked = [
     ...checkColumns(block.scorecard ?? [], includeMisrouted(block, evidence), evidence.services?.nodes),
     ...checkWork(block, evidence.work, evidence.scorecard),
@@ -166,18 +162,18 @@ function findObservation(timeUs: ObservedMoment, { observations }: RunEvidence):
 
 function checkAlternatives(
   blocks: readonly ExpectBlock[],
-  checks: readonly (readonly CheckedExpectation[])[],
-): CheckedExpectation {
+  checks: readonly (readonly JudgedCheck[])[],
+): JudgedCheck {
   const satisfied = checks.findIndex(allHold);
   const about = {
     line: blocks[0]!.line,
     path: ['expect', 'any_of', 0],
-    expected: `any of ${blocks.length} outcomes`,
+    expected: stateDemand('anyOf', blocks.length),
   };
   if (satisfied !== -1)
     return {
       ...about,
-      observed: `outcome ${satisfied + 1}`,
+      observed: stateSighting('block', satisfied),
       held: true,
       harm: listExpectedImpacts(checks[satisfied]!),
     };
@@ -187,27 +183,26 @@ function checkAlternatives(
     if (countMisses(check) < countMisses(checks[nearest]!)) nearest = index;
   });
   const missed = checks[nearest]!.filter(({ held }) => !held);
-  const why = missed.map((miss) => `${miss.expected} was ${String(miss.observed)}`).join('; ');
-  const observed = `none; nearest is outcome ${nearest + 1}: ${why}`;
+  const observed = stateSighting('nearestBlock', nearest, missed);
   return { ...about, observed, held: false, harm: listExpectedImpacts(missed) };
 }
 
-function listExpectedImpacts(checks: readonly CheckedExpectation[]): readonly ImpactExpected[] {
+function listExpectedImpacts(checks: readonly JudgedCheck[]): readonly ImpactExpected[] {
   return checks.flatMap(({ harm: impact = [] }) => impact);
 }
 
-function countMisses(checks: readonly CheckedExpectation[]): number {
+function countMisses(checks: readonly JudgedCheck[]): number {
   return checks.filter(({ held }) => !held).length;
 }
 
-function allHold(checks: readonly CheckedExpectation[]): boolean {
+function allHold(checks: readonly JudgedCheck[]): boolean {
   return checks.every(({ held }) => held);
 }
 
 /** The results of expectations. `ofSeeds` is the number of expectations that only several seeds can answer. */
 export function countExpectations(
   verdict: Verdict,
-  { checked }: Pick<Judgement, 'checked'>,
+  { checked }: Pick<JudgedRun, 'checked'>,
   moreFailures: number,
   ofSeeds: number,
 ): ExpectationCounts {

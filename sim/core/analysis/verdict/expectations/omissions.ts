@@ -2,20 +2,14 @@
 import type { Bound, Expectations, MetricExpectation, Scenario } from '../../../scenario/model.ts';
 import type { JobState } from '../../../scenario/results.ts';
 import { usesConfirms } from '../../../scenario/warnings/metric-table.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { formatCounted, formatNumber, quote } from '../../../output/words/phrases.ts';
 import { type MetricSet, satisfies } from './expect-metrics.ts';
 import type { RunEvidence } from './expectations.ts';
+import { defineStatements } from '../../result/statement.ts';
+import type { JudgedCheck } from './judged-check.ts';
+import type { OmittedSubjects, WiderMetric, OmissionNote, Omission } from '../notes/omission.ts';
 
-/** `limit` has held, but does not count `what`. `further` is an expectation that would fail on that. */
-export interface OmissionNote {
-  readonly kind: 'limit_omits';
-  readonly line: number;
-  readonly limit: string;
-  readonly what: string;
-  readonly further: string;
-}
+const stateOmitted = defineStatements<OmittedSubjects>();
 
 /** The run, or one of its workloads or queues, with the limits that the scenario has for it. */
 interface LimitedSubject {
@@ -25,23 +19,14 @@ interface LimitedSubject {
   readonly limits: readonly Omit<MetricExpectation, 'text'>[];
 }
 
-interface Omission {
-  /** The words that follow "leaves out" in the note. */
-  readonly what: string;
-  readonly path: readonly string[];
-  readonly bound: string;
-}
-
-const QUEUED_TWICE = { metric: 'waiting_twice', verb: 'still queued more than once' };
-
 /** For each count, the wider metric that includes the messages which it leaves out. */
-const WIDER_COUNTS: Readonly<Record<string, typeof QUEUED_TWICE | undefined>> = {
-  out_of_order: { metric: 'processed_out_of_order', verb: 'processed after a later one' },
-  ahead_of_urgent: { metric: 'processed_ahead_of_urgent', verb: 'processed while a more urgent one waited' },
-  exactly_once: QUEUED_TWICE,
-  duplicates: QUEUED_TWICE,
-  duplicated: QUEUED_TWICE,
-  processed_repeatedly: QUEUED_TWICE,
+const WIDER_COUNTS: Readonly<Record<string, WiderMetric | undefined>> = {
+  out_of_order: 'processed_out_of_order',
+  ahead_of_urgent: 'processed_ahead_of_urgent',
+  exactly_once: 'waiting_twice',
+  duplicates: 'waiting_twice',
+  duplicated: 'waiting_twice',
+  processed_repeatedly: 'waiting_twice',
 };
 
 /** The states of jobs that have no end-to-end latency, with the limits by which a check can accept them. */
@@ -54,7 +39,7 @@ const UNPROCESSED: Partial<Record<JobState, readonly string[]>> = {
 
 export function noteOmissions(
   scenario: Scenario,
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
   evidence: RunEvidence,
 ): readonly OmissionNote[] {
   const { expect } = scenario;
@@ -78,11 +63,7 @@ export function noteOmissions(
       const found = find(scope, metric, bounds);
       const key = found?.path.join('.') ?? '';
       if (found === undefined || limited.has(key) || notes.has(key)) continue;
-      const { what, path, bound } = found;
-      const further = path.reduceRight((inner, own, nth) =>
-        nth === path.length - 2 ? `${own}: { ${inner}: ${bound} }` : `${own}: { ${inner} }`,
-      );
-      notes.set(key, { kind: 'limit_omits', line, limit: metric, what, further });
+      notes.set(key, { kind: 'limit_omits', line, limit: metric, ...found });
     }
   return [...notes.values()];
 }
@@ -127,11 +108,11 @@ function findUncounted(
   limited: string,
   bounds: readonly Bound[],
 ): Omission | undefined {
-  const { metric, verb } = WIDER_COUNTS[limited]!;
+  const metric = WIDER_COUNTS[limited]!;
   const count = scope.metrics[metric] ?? 0;
   if (!holds(0, bounds, scope) || holds(count, bounds, scope)) return undefined;
   return {
-    what: `${formatCounted(count, 'message that was', 'messages that were')} ${verb}`,
+    what: stateOmitted('uncounted', metric, count),
     path: toPath(scope, metric),
     bound: '0',
   };
@@ -143,7 +124,7 @@ function findUnanswered(scope: LimitedSubject, accepted: ReadonlySet<string>): O
   const metric = ['calls_timed_out', 'calls_failed'].find((each) => read(each) === unanswered);
   if (unanswered <= 0 || accepted.has('calls_answered')) return undefined;
   return {
-    what: `${formatNumber(unanswered)} of ${formatCounted(read('calls'), 'call')}, which got no reply`,
+    what: stateOmitted('unanswered', unanswered, read('calls')),
     path: toPath(scope, metric ?? 'calls_answered'),
     bound: metric === undefined ? '"= calls"' : '0',
   };
@@ -164,7 +145,7 @@ function findUnconfirmed(
   if (worst === undefined || worst.missing <= 0) return undefined;
   const { name, published, missing } = worst;
   return {
-    what: `${formatNumber(missing)} of ${formatCounted(published, 'message')} of publisher ${quote(name)}, which got no confirm`,
+    what: stateOmitted('unconfirmed', name, missing, published),
     path: ['workloads', name, 'confirmed'],
     bound: '"= published"',
   };
@@ -187,7 +168,7 @@ function findUnprocessed(
   if (largest === undefined) return undefined;
   const messages = groups.reduce((sum, group) => sum + (name === null ? group.messages : group.jobs), 0);
   return {
-    what: `${formatCounted(messages, 'message that was', 'messages that were')} never processed`,
+    what: stateOmitted('unprocessed', messages),
     path: ['work', largest.state],
     bound: '0',
   };

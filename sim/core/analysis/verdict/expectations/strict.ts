@@ -1,47 +1,43 @@
 /** What `strict: true` adds to a check: zero in every column that it does not name, and a run that proves something. */
 import type { ColumnExpectation, Expectations } from '../../../scenario/expect-model.ts';
-import { type ProofGapKind, proofGapKinds } from '../../../scenario/results.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
+import { proofGapKinds } from '../../../scenario/results.ts';
 import type { ProofGap } from '../../result/proof.ts';
 import { type Scorecard, type ScorecardColumn, scorecardColumns } from '../scorecard/scorecard.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
-
-/** What a run with each gap lacks. */
-const DEMANDS: Readonly<Record<ProofGapKind, string>> = {
-  nothing_published: 'published messages',
-  nothing_consumed: 'processed messages',
-  idle_consumer: 'messages for this consumer',
-  idle_fault: 'an effect of this step on the traffic',
-  idle_policy: 'a queue for this policy',
-  refused_definition: 'an import that RabbitMQ accepts',
-};
+import { type JudgedCheck, stateDemand, stateRemark, stateSighting } from './judged-check.ts';
+import type { FoundGap } from '../notes/found-gap.ts';
 
 /** `named` are the checks that the file spells out. Paths are relative to `expect`. */
 export function applyStrictness(
   expect: Expectations,
-  named: readonly CheckedExpectation[],
+  named: readonly JudgedCheck[],
   scorecard: Scorecard,
-  gaps: readonly ProofGap[],
-): CheckedExpectation[] {
-  const ofGaps = listForbiddenGaps(expect, gaps).map(({ kind, line = expect.line, sentence }) => ({
-    line,
-    expected: DEMANDS[kind],
+  gaps: readonly FoundGap[],
+): JudgedCheck[] {
+  const ofGaps = listForbiddenGaps(expect, gaps).map((gap) => ({
+    line: gap.line ?? expect.line,
+    expected: stateDemand('noGap', gap.kind),
     observed: 'none',
     held: false,
-    gap: kind,
-    cause: sentence,
+    gap: gap.kind,
+    remarks: [stateRemark('gap', gap)],
   }));
   const columns = checkUnnamedColumns(expect, scorecard);
   const implied = [...ofGaps, ...columns].map((check) => ({
     ...check,
     path: ['strict'],
-    expected: `${check.expected} (strict)`,
+    isImplied: true as const,
   }));
   // Under `strict`, a guarantee also covers the messages that had no subscriber.
   const hasUnroutable = columns.some(({ column, held }) => column === 'unroutable' && !held);
-  const tighten = (check: CheckedExpectation): CheckedExpectation =>
+  const tighten = (check: JudgedCheck): JudgedCheck =>
     hasUnroutable && check.held && check.path[0] === 'guarantee'
-      ? { ...check, held: false, observed: `unroutable = ${scorecard.unroutable}`, column: 'unroutable' }
+      ? {
+          ...check,
+          held: false,
+          observed: stateSighting('broken', [['unroutable', scorecard.unroutable]]),
+          column: 'unroutable',
+        }
       : check;
   return [...named.map(tighten), ...implied];
 }
@@ -52,7 +48,7 @@ const STRICT_COLUMNS = scorecardColumns.filter((column) => column !== 'not_recov
 export function checkUnnamedColumns(
   { line, scorecard: named = [], openColumns = [], survival }: Expectations,
   scorecard: Scorecard,
-): readonly CheckedExpectation[] {
+): readonly JudgedCheck[] {
   const expectNone = (column: ScorecardColumn): ColumnExpectation =>
     column === 'ends'
       ? { line, column, anyOf: ['healthy'] }
@@ -63,10 +59,10 @@ export function checkUnnamedColumns(
   return checkColumns(unnamed.map(expectNone), scorecard);
 }
 
-export function listForbiddenGaps(
+export function listForbiddenGaps<Gap extends Pick<ProofGap, 'kind'>>(
   { allowedGaps = [] }: Expectations,
-  gaps: readonly ProofGap[],
-): readonly ProofGap[] {
+  gaps: readonly Gap[],
+): readonly Gap[] {
   return gaps.filter(({ kind }) => !allowedGaps.includes(kind));
 }
 

@@ -1,12 +1,13 @@
 /** Finds the damage that broke a workload's limit. It may begin upstream, and need not be the largest. */
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
-import { type CheckedExpectation, listFailedServices } from '../../result/checked-expectation.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
 import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { findWorstWait, listCountedDamage } from '../expectations/expect-services.ts';
 import { findWorkloadName } from '../../result/client-names.ts';
+import type { JudgedCheck } from '../expectations/judged-check.ts';
+import { listFailedServices } from '../../result/checked-expectation.ts';
 
 export interface CheckedDamage {
   readonly groups: ReadonlySet<JobGroup>;
@@ -14,7 +15,7 @@ export interface CheckedDamage {
 }
 
 export function findCheckedDamage(
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
   { services, damagedWork, stalls }: ServiceMetrics & { readonly stalls: readonly FoundStall[] },
 ): CheckedDamage {
   const failed = listFailedServices(checked);

@@ -1,11 +1,12 @@
 /** Finds the problems on which expectations have failed. */
 import type { JobState } from '../../../scenario/results.ts';
-import { type CheckedExpectation, listCheckedColumns } from '../../result/checked-expectation.ts';
 import { getColumn } from '../../result/scorecard-columns.ts';
 import type { ServiceGraph, ServiceNode, ServiceOutcome } from '../../result/services.ts';
 import type { TracedCause } from '../../why/chain/cause-list.ts';
 import type { DamageMeasure } from '../../result/substantial.ts';
 import type { JobGroup } from '../../result/work.ts';
+import type { JudgedCheck } from '../expectations/judged-check.ts';
+import { listCheckedColumns } from '../../result/checked-expectation.ts';
 
 /** The states of the messages that each metric counts. Metrics of waits are about stalls. */
 const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
@@ -29,13 +30,13 @@ const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
   duplicated: ['processed_repeatedly'],
 };
 
-function listMetrics({ brokenMetrics, service, path }: CheckedExpectation): readonly string[] {
+function listMetrics({ brokenMetrics, service, path }: JudgedCheck): readonly string[] {
   return brokenMetrics ?? service?.columns ?? [String(path.at(-1))];
 }
 
 /** True if an expectation has failed on this measure, or on a metric that counts these jobs. */
 export function failsOn(
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
   measure: DamageMeasure,
   groups: readonly JobGroup[],
 ): boolean {
@@ -52,26 +53,26 @@ export function failsOn(
 }
 
 /** Undefined unless the expectation is about one workload. */
-export function findCheckedWorkload({ service, path }: CheckedExpectation): string | undefined {
+export function findCheckedWorkload({ service, path }: JudgedCheck): string | undefined {
   const at = path.indexOf('workloads');
   return service?.workload ?? (at === -1 ? undefined : String(path[at + 1]));
 }
 
 /** Lists the workloads of the expectations that `fails` selects. Undefined stands for the whole run. */
 export function listFailedWorkloads(
-  checked: readonly CheckedExpectation[],
-  fails: (checks: readonly CheckedExpectation[]) => boolean,
+  checked: readonly JudgedCheck[],
+  fails: (checks: readonly JudgedCheck[]) => boolean,
 ): ReadonlySet<string | undefined> {
   return new Set(checked.filter((check) => fails([check])).map(findCheckedWorkload));
 }
 
-export function failsOnLatency(checked: readonly CheckedExpectation[]): boolean {
+export function failsOnLatency(checked: readonly JudgedCheck[]): boolean {
   return checked.some(
     (check) => !check.held && listMetrics(check).some((name) => name.startsWith('end_to_end_latency')),
   );
 }
 
-export function failsOnWait(checked: readonly CheckedExpectation[]): boolean {
+export function failsOnWait(checked: readonly JudgedCheck[]): boolean {
   return checked.some(
     (check) =>
       !check.held && (listCheckedColumns(check)[0] === 'outage' || listMetrics(check).some(isWaitMetric)),
@@ -83,13 +84,13 @@ function isWaitMetric(metric: string): boolean {
 }
 
 export interface FailedCheck {
-  readonly check: CheckedExpectation;
+  readonly check: JudgedCheck;
   /** The service that it is about; undefined if it is about the whole run. */
   readonly node: ServiceNode | undefined;
 }
 
 export function listFailedChecks(
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
   graph?: ServiceGraph,
 ): readonly FailedCheck[] {
   const nodes = new Map(graph?.nodes.flatMap((node) => node.workloads.map((name) => [name, node] as const)));
@@ -119,7 +120,7 @@ export function failsAt(
 
 /** The recorded cause of something that fails an expectation without being a problem, such as a change of order. */
 export function findFailingCause(
-  checked: readonly CheckedExpectation[],
+  checked: readonly JudgedCheck[],
   causes: readonly TracedCause[],
 ): TracedCause | undefined {
   const failed = checked.filter(({ held, service }) => !held && service === undefined);

@@ -2,7 +2,6 @@ import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
 import type { LateBacklog } from '../../../../model/world/records/pending-change.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { BrokenOff } from '../../result/broken-off.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
 import type { DamageFault } from '../../result/damage-shares.ts';
 import type { Scorecard } from '../../result/measured-run.ts';
 import type { MeasuredProblem } from '../../result/problems.ts';
@@ -15,7 +14,8 @@ import type { TracingFacts } from '../../why/chain/impact-tracer.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import type { CheckedDamage } from './checked-damage.ts';
-import { findProblemColumn } from './problem-column.ts';
+import { findProblemColumn } from '../../result/problem-column.ts';
+import type { JudgedCheck } from '../expectations/judged-check.ts';
 
 /** The one account of what went wrong in a run: its problems, each with the records that show it. */
 
@@ -70,7 +70,7 @@ export interface ProblemFacts
   /** Traces the parts of a service's longest wait. Undefined if it is not worth dividing. */
   readonly divideWait: (service: string) => WaitDivision | undefined;
   readonly faults: readonly DamageFault[];
-  readonly checked: readonly CheckedExpectation[];
+  readonly checked: readonly JudgedCheck[];
   readonly checkedDamage?: CheckedDamage;
   /** Present if a limit ended the run. */
   readonly brokenOff?: BrokenOff | null;

@@ -1,7 +1,5 @@
 /** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
-import { findStableSeries, KHEPRI } from '../../../../model/catalog/versions/feature-flags.ts';
-import { compareVersions, getVersion } from '../../../../model/catalog/versions/versions.ts';
 import type { Stall } from '../../result/stall.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
@@ -22,9 +20,6 @@ interface LastingDamage {
 }
 
 interface UnavoidableHazard {
-  readonly description: string;
-  /** What a user can do about it. It may depend on the release. */
-  readonly wayOut: string | ((rabbitmq: string | undefined) => string);
   readonly explains?: (damage: LastingDamage, run: RunWithProblems) => boolean;
   /** The cause of the losses that accepting this hazard allows. If absent, no loss is allowed. */
   readonly lossCause?: CitedHazard;
@@ -32,57 +27,22 @@ interface UnavoidableHazard {
 
 export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, UnavoidableHazard>> = {
   mnesia_split_brain: {
-    description:
-      'With Mnesia, a node that returns from a freeze or a partition may stay partitioned under any strategy.',
-    wayOut: (rabbitmq) => `Alert on partitions and rehearse the recovery, or ${adviseKhepri(rabbitmq)}.`,
     explains: (damage, run) => isUnhandledSplit(damage) || isStrandedBySplit(damage, run),
   },
   stalled_quorum_consumer: {
-    description:
-      'A consumer of a quorum queue may get no further deliveries after its node lost the connection to the leader. That was simulated, but never seen on a real cluster.',
-    wayOut: 'Try a prefetch of at most 32.',
     explains: (damage) => hasOnlyCauses(damage, ['deliveriesLost']),
   },
   stalled_stream_client: {
-    description:
-      'After two nodes were disconnected, a stream may stop delivering or confirming to their clients, including shovels.',
-    wayOut: 'Reconnect a client that makes no progress.',
     explains: (damage) => hasOnlyCauses(damage, ['forgottenByStream', 'writerMoved', 'writer_of_the_past']),
   },
-  too_few_nodes: {
-    description: 'With fewer than three nodes, no majority is left to take over.',
-    wayOut: 'Use three nodes.',
-  },
+  too_few_nodes: {},
   duplicate_federation_link: {
-    description:
-      'After a freeze or a partition, two nodes may run the link of a federated exchange, and one unbinds its upstream queue. That loses confirmed messages in any ack-mode.',
-    wayOut: 'Use a shovel from a durable upstream queue instead.',
     lossCause: 'HAZ-93',
   },
   mirror_confirms_before_pause: {
-    description:
-      'Until it pauses, an isolated node confirms messages for a mirrored queue on new channels, and later loses them.',
-    wayOut: 'Use a quorum queue.',
     lossCause: 'HAZ-90',
   },
 };
-
-function adviseKhepri(rabbitmq: string | undefined): string {
-  const series = findStableSeries(KHEPRI);
-  return compareVersions(getVersion(rabbitmq).name, series) < 0
-    ? `use Khepri (RabbitMQ ${series}+)`
-    : `enable Khepri (${KHEPRI})`;
-}
-
-export function describeWayOut(name: UnavoidableHazardName, rabbitmq: string | undefined): string {
-  const { wayOut } = unavoidableHazards[name];
-  return typeof wayOut === 'string' ? wayOut : wayOut(rabbitmq);
-}
-
-/** What happens, and what a user can do about it. */
-export function adviseOnHazard(name: UnavoidableHazardName, rabbitmq: string | undefined): string {
-  return `${unavoidableHazards[name].description} ${describeWayOut(name, rabbitmq)}`;
-}
 
 /** The races that a pausing strategy or autoheal can lose. `ignore` does not try, so it is not among them. */
 const SPLIT_RACES: readonly CitedHazard[] = ['HAZ-60', 'HAZ-61', 'HAZ-64', 'HAZ-78'];

@@ -1,20 +1,25 @@
 /** A run as one row of exact figures. Every table and comparison of runs uses these columns and their names. */
-import { findPublisherWords, nameOutcome, type WordedResult } from '../../../output/words/vocabulary.ts';
+import { isNoticeable, pickLongerOutage, type MeasuredResult } from '../../result/key-metrics.ts';
+import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import {
   classifyGroup,
   countJobOutcomes,
   type JobOutcome,
   refusalOutcomes,
 } from '../../result/job-outcomes.ts';
-import type { BadEnding, Scorecard } from '../../result/measured-run.ts';
 import { problemKinds } from '../../result/problem-order.ts';
 import { isBadEnding } from '../../result/problems.ts';
 import type { RunResult, StallKind } from '../../result/result.ts';
-import { type CountColumn, countColumns, getColumn } from '../../result/scorecard-columns.ts';
 import { type MeasuredStall, type MeasuredStandstill, isStandstill } from '../../result/stall.ts';
+import {
+  type CountColumn,
+  countColumns,
+  getColumn,
+  type ScorecardColumn,
+} from '../../result/scorecard-columns.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { measureOutage } from '../../result/waits.ts';
-import type { MeasuredResult } from '../../result/key-metrics.ts';
+import { type WordedResult, NACKED, findPublisherDialect } from '../../result/dialects.ts';
 
 export type { BadEnding, Scorecard };
 export {
@@ -80,9 +85,10 @@ export function measureScorecard(
   const unrecovered = Object.values(result.clients ?? {}).filter((ending) => ending === 'not_recovered');
   const refusals = refusalOutcomes
     .filter((outcome) => getColumn(outcome) === 'refused' && (messages[outcome] ?? 0) > 0)
-    .map((outcome) =>
-      outcome === 'failed calls' ? 'failed' : nameOutcome(outcome, findPublisherWords(result)),
-    );
+    .map((outcome) => {
+      if (outcome === 'nacked') return NACKED[findPublisherDialect(result)];
+      return outcome === 'failed calls' ? 'failed' : outcome;
+    });
   return {
     ...counts,
     ...(refusals.length > 0 && { refusals }),
@@ -99,3 +105,35 @@ export function measureScorecard(
 export function isGrave({ lost, stuck, ends }: Scorecard): boolean {
   return lost > 0 || stuck > 0 || ends.length > 0;
 }
+
+/** The worst of each column, which may come from different runs. Needs at least one run. */
+export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
+  return runs.reduce((a, b) => ({
+    ...(Object.fromEntries(countColumns.map((key) => [key, Math.max(a[key], b[key])])) as Record<
+      CountColumn,
+      number
+    >),
+    ...((a.refusals ?? b.refusals) && { refusals: listRefusals([a, b]) }),
+    outage: pickLongerOutage(a.outage, b.outage),
+    not_recovered: Math.max(a.not_recovered, b.not_recovered),
+    ends: badEndings.filter((ending) => a.ends.includes(ending) || b.ends.includes(ending)),
+    ...((a.absentNodes ?? b.absentNodes) && { absentNodes: a.absentNodes ?? b.absentNodes! }),
+    ...((a.atStake ?? b.atStake) !== undefined && { atStake: Math.max(a.atStake ?? 0, b.atStake ?? 0) }),
+    isIncomplete: a.isIncomplete || b.isIncomplete,
+  }));
+}
+
+/** True if the run has anything to show in this column. */
+export function hasImpact(scorecard: Scorecard, column: ScorecardColumn): boolean {
+  if (column === 'ends') return scorecard.ends.length > 0;
+  // An outage without end already says that clients have not recovered.
+  if (column === 'not_recovered' && scorecard.outage.end === 'never') return false;
+  return column === 'outage' ? isNoticeable(scorecard.outage) : scorecard[column] > 0;
+}
+
+export function listRefusals(sources: WithRefusals): readonly string[] {
+  return [...new Set(sources.flatMap(({ refusals = [] }) => refusals))].toSorted();
+}
+
+/** Scorecards, or cells of their table. */
+export type WithRefusals = readonly Pick<Scorecard, 'refusals'>[];

@@ -15,7 +15,7 @@ import { listClientSpecs } from '../../../scenario/workload-clients.ts';
 import { listPossibleHeaders } from '../../../scenario/workload-roles.ts';
 import { listPublishedFlows } from '../../facts/jobs/flows.ts';
 import { type RunFlows, toFlowId } from '../../result/flows.ts';
-import type { NoteOf } from './note.ts';
+import type { NoteOf } from '../notes/note.ts';
 
 export interface LostDeadLetters extends NoteOf<'dead_letters_lead_nowhere'> {
   readonly vhost: string;

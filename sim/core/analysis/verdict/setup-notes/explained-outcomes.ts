@@ -4,7 +4,7 @@
  */
 import type { HeadlineKind } from '../../result/result.ts';
 import type { JobReason } from '../../result/work.ts';
-import type { Note } from './note.ts';
+import type { Note } from '../notes/note.ts';
 
 /** Outcomes after which users ask why a setting or a client did not do what they expected. */
 const HARMLESS: readonly HeadlineKind[] = ['nothing_lost', 'out_of_order', 'nothing_published'];

@@ -18,7 +18,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
-import type { Note, NoteOf } from './note.ts';
+import type { Note, NoteOf } from '../notes/note.ts';
 import { hasHit } from '../../../../model/world/records/step-report.ts';
 import { listHosts } from '../../facts/cluster/states.ts';
 

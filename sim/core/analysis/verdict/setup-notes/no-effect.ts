@@ -17,7 +17,7 @@ import {
   isSubscriber,
 } from '../../../scenario/workload-roles.ts';
 import { getVersion } from '../../../../model/catalog/versions/versions.ts';
-import type { NoteOfFile } from './note.ts';
+import type { NoteOfFile } from '../notes/note.ts';
 import { findLostDeadLetters, type LostDeadLetters } from './dead-letters.ts';
 
 export function listEffectNotes(scenario: Scenario, declared: Declarations): readonly NoteOfFile[] {

@@ -11,7 +11,7 @@ import {
 } from '../../../scenario/workload-roles.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { NoteMoments } from './moments.ts';
-import type { Note } from './note.ts';
+import type { Note } from '../notes/note.ts';
 import { subscribesTo } from '../../why/chain/refused-subscriber.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { SECOND_US } from '../../../../model/time.ts';

@@ -15,7 +15,7 @@ import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import { hasQuorumPriorities } from './no-effect.ts';
 import type { NoteMoments } from './moments.ts';
-import type { Note, NoteOf } from './note.ts';
+import type { Note, NoteOf } from '../notes/note.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { createHostClusterLookup } from '../../../scenario/declared.ts';
 

@@ -6,11 +6,9 @@ import {
 } from '../../../scenario/declared.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
-import type { Warning } from '../../../scenario/problem.ts';
-import { findTopLevelLine, type RowReference, RowPlaces } from '../../../scenario/queries/row-place.ts';
+import { findTopLevelLine } from '../../../scenario/queries/row-place.ts';
 import { intendsLoss } from '../../facts/jobs/job-ledger.ts';
-import { noteSentence } from '../../../output/notes/note-texts.ts';
-import type { NoteOf, NoteOfFile } from './note.ts';
+import type { NoteOf, NoteOfFile } from '../notes/note.ts';
 import { listEffectNotes } from './no-effect.ts';
 import { listPolicyNotes, listStepPolicyNotes } from './policies.ts';
 import { DEFAULT_VHOST, toPlainName, toResourceName } from '../../../../model/world/records/resource-name.ts';
@@ -44,15 +42,26 @@ export function listFileNotes(scenario: Scenario): readonly NoteOfFile[] {
 }
 
 /** The first routing key that matches no binding, although the scenario does not say that nobody has to listen. */
-export function describeUnboundKey(scenario: Scenario): string | undefined {
+export function findUnboundKey(
+  scenario: Scenario,
+): NoteOf<'key_leads_nowhere'> | UnboundAlternate | undefined {
   const note = listRoutingKeyNotes(scenario, collectDeclarations(scenario))
     .filter((each) => each.kind === 'key_leads_nowhere')
     .find(({ exchange }) => exchange !== '' && !intendsLoss(scenario, exchange, 'unroutable'));
-  return note ? noteSentence(note) : describeUnboundAlternate(scenario);
+  return note ?? findUnboundAlternate(scenario);
+}
+
+export interface UnboundAlternate {
+  readonly kind: 'unbound_alternate';
+  readonly exchange: string;
+  readonly key: string;
+  readonly alternate: string;
+  readonly type: string | undefined;
+  readonly isMissing: boolean;
 }
 
 /** An alternate exchange routes by the original key, so only a fanout catches every message. */
-function describeUnboundAlternate(scenario: Scenario): string | undefined {
+function findUnboundAlternate(scenario: Scenario): UnboundAlternate | undefined {
   const graph = new BindingGraph(scenario);
   const alternates = new Map(graph.listAlternateRoutes());
   for (const spec of scenario.workloads.flatMap(listClientSpecs)) {
@@ -66,63 +75,16 @@ function describeUnboundAlternate(scenario: Scenario): string | undefined {
     if (alternate === undefined || key === undefined) continue;
     const type = collectDeclarations(scenario).exchanges.find(({ name }) => name === alternate)?.type;
     const isMissing = graph.findMissingRoute({ exchange: alternate, key }) === 'no_exchange';
-    const problem = isMissing
-      ? 'is not declared'
-      : `${type === undefined ? '' : `is of type ${type}, and `}has no binding for that key either`;
-    return `Routing key "${key}" matches no binding of exchange "${publishes.exchange}". Its alternate exchange "${toPlainName(alternate)}" ${problem}.`;
+    return {
+      kind: 'unbound_alternate',
+      exchange: publishes.exchange,
+      key,
+      alternate: toPlainName(alternate),
+      type,
+      isMissing,
+    };
   }
   return undefined;
-}
-
-/** Warnings for all cells of a file's matrix, each once and with its place, in the order of the file. */
-export function collectWarnings(scenarios: readonly Scenario[]): readonly Warning[] {
-  const notes = new Map(
-    scenarios.flatMap(listFileNotes).map((note) => [`${note.line} ${noteSentence(note)}`, note]),
-  );
-  const [first] = scenarios;
-  if (first === undefined || notes.size === 0) return [];
-  const places = new RowPlaces(first.source);
-  return [...notes.values()]
-    .map((note) => ({ ...places.locate(locateRow(note)), message: noteSentence(note).replace(/\.$/, '') }))
-    .toSorted((a, b) => a.line - b.line || a.column - b.column);
-}
-
-function locateRow(note: NoteOfFile): RowReference {
-  const { line } = note;
-  switch (note.kind) {
-    case 'policy_matches_nothing':
-      return { list: 'policies', line, name: note.policy, below: ['pattern'] };
-    case 'policy_without_effect':
-    case 'policy_refused':
-    case 'policy_overridden':
-      return { list: 'policies', line, name: note.policy, below: ['definition'] };
-    case 'key_leads_nowhere':
-      return {
-        list: 'workloads',
-        line,
-        name: note.workload,
-        below: [...(note.publisher === 'service' ? ['service'] : []), 'publish', 'routing_key'],
-      };
-    case 'expires_late':
-      return { list: 'workloads', line, name: note.workload, below: ['publish', 'expiration'] };
-    case 'near_version':
-    case 'setting_without_effect':
-      return { list: null, line, below: [] };
-    case 'load_over':
-      return { list: 'chaos', line, below: ['at'] };
-    case 'disk_alarm_from_start':
-    case 'memory_alarm_from_start':
-    case 'dead_letters_lead_nowhere':
-      return { list: null, line, below: [] };
-    case 'never_starts':
-      return { list: 'workloads', line, name: note.workload, below: ['start'] };
-    case 'priority_without_effect':
-      return { list: 'workloads', line, name: note.workload, below: ['publish', 'priority'] };
-    case 'channel_limit_refused':
-      return { list: 'workloads', line, name: note.workload, below: ['consume', 'global_prefetch'] };
-    case 'work_exceeds_timeout':
-      return { list: 'workloads', line, name: note.workload, below: ['consume', 'prefetch'] };
-  }
 }
 
 export function disturbs({ action }: ChaosRow): boolean {

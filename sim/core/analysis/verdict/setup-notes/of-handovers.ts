@@ -6,7 +6,7 @@ import { listClientSpecs } from '../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { Handovers } from '../../facts/jobs/handovers.ts';
-import type { NoteOf } from './note.ts';
+import type { NoteOf } from '../notes/note.ts';
 
 export function noteReplacedKeys(scenario: Scenario, history: History): readonly NoteOf<'key_replaced'>[] {
   if (!scenario.workloads.some((each) => isSubscriber(each) && each.stopUs !== null)) return [];

@@ -9,7 +9,7 @@ import { isPublisher } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LedgerMetrics, QueueAges } from '../../why/ledger.ts';
 import { hasQuorumPriorities } from './no-effect.ts';
-import type { Note, NoteOf } from './note.ts';
+import type { Note, NoteOf } from '../notes/note.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 
 const MS = 1_000;

@@ -3,7 +3,6 @@ import type { Observation } from '../../../../model/world/records/observation.ts
 import type { History } from '../../facts/cluster/history.ts';
 import { isLink } from '../../../scenario/chaos/verb.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
-import { describeStep } from '../../../scenario/chaos/step-text.ts';
 import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listStalledWorkloads } from '../../result/stall.ts';
@@ -21,11 +20,10 @@ import { noteIdleFaults } from './idle-faults.ts';
 import type { NoteMoments } from './moments.ts';
 import { listClientNotes, noteUnsentRetained } from './of-clients.ts';
 import { listConsumerNotes, findLongestFreezeUs } from './of-consumers.ts';
-import type { Note, NoteOf } from './note.ts';
+import type { Note, NoteOf } from '../notes/note.ts';
 import { listFileNotes } from './of-file.ts';
 import { noteExpiredBehindUrgent, noteLateExpiries, listLimitNotes } from './of-limits.ts';
 import { noteDisplacedPolicies, noteOverruledPolicies } from './policies.ts';
-import { listFew } from '../../../output/words/phrases.ts';
 import { matches } from '../../../../model/world/rabbitmq/broker/amqp/pattern.ts';
 import { parseQueueKey } from '../../../../model/world/records/queue-key.ts';
 import { DEFAULT_VHOST, toPlainName } from '../../../../model/world/records/resource-name.ts';
@@ -390,13 +388,10 @@ export function noteWaitingSteps(
   const connected = clients.connected();
   return unmetRows.flatMap((row): readonly Note[] => {
     if (row.when.kind === 'at') return [];
-    const { event, fields } = row.when.event;
-    const words = [event, ...Object.values(fields).map(String)].join(' ');
-    const { workload } = fields;
+    const { event } = row.when;
+    const { workload } = event.fields;
     const isUnknown = typeof workload === 'string' && !connected.includes(workload) && connected.length > 0;
     if (!isUnknown && !isRepair(row)) return [];
-    const others = isUnknown ? ` (only ${listFew(connected, 'clients')} connected)` : '';
-    const step = describeStep(row.action, row.forUs).shown.began;
-    return [{ kind: 'step_waits', line: row.line, step, event: `${words}${others}` }];
+    return [{ kind: 'step_waits', line: row.line, step: row, event, connected: isUnknown ? connected : [] }];
   });
 }

@@ -14,7 +14,7 @@ import {
   createPolicyMatcher,
   type PolicyMatch,
 } from '../../../scenario/queries/policies-in-force.ts';
-import type { Note, NoteOf, NoteOfFile } from './note.ts';
+import type { Note, NoteOf, NoteOfFile } from '../notes/note.ts';
 import { listStepPolicies } from '../../../scenario/queries/step-policies.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
 

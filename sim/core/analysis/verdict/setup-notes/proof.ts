@@ -10,13 +10,11 @@ import { describeRole } from '../../../scenario/workload-roles.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
-import type { ProofGap, RunProof } from '../../result/proof.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
 import { noteIdleRows } from './idle-faults.ts';
-import { noteSentence } from '../../../output/notes/note-texts.ts';
-import type { Note } from './note.ts';
+import type { Note } from '../notes/note.ts';
 import { listPolicyNotes } from './policies.ts';
 import { isExchangePolicyKey } from '../../../../model/catalog/rules/setting-purposes.ts';
+import { type FoundGap, stateGap } from '../notes/found-gap.ts';
 
 /** `performed` is null if a limit ended the run, which then says nothing about what would have had traffic. */
 export function measureProof(
@@ -25,7 +23,7 @@ export function measureProof(
   history: History,
   notes: readonly Note[],
   performed: PerformedChaos | null,
-): RunProof {
+): { readonly processed: number; readonly gaps: readonly FoundGap[] } {
   const processed = metrics.work.processed_once + metrics.work.processed_repeatedly;
   const ofFile = [
     ...[...notes, ...noteOtherPolicies(scenario)]
@@ -40,11 +38,11 @@ export function measureProof(
   if (metrics.messages.published === 0 && processed === 0)
     return {
       processed,
-      gaps: [{ kind: 'nothing_published', sentence: 'No message was published.' }, ...steps, ...ofFile],
+      gaps: [{ kind: 'nothing_published', statement: stateGap('nothingPublished') }, ...steps, ...ofFile],
     };
-  const consumers: readonly ProofGap[] =
+  const consumers: readonly FoundGap[] =
     processed === 0
-      ? [{ kind: 'nothing_consumed', sentence: 'No consumer processed a message.' }]
+      ? [{ kind: 'nothing_consumed', statement: stateGap('nothingConsumed') }]
       : listIdleConsumers(scenario, metrics);
   const hasIdleSteps = notes.some(({ kind }) => kind === 'load_over' || kind === 'fault_misses_traffic');
   const faults = hasIdleSteps ? noteIdleRows(scenario, performed, metrics, history) : [];
@@ -54,17 +52,17 @@ export function measureProof(
   };
 }
 
-function listRefusedDefinitions({ warnings = [] }: Scenario): readonly ProofGap[] {
+function listRefusedDefinitions({ warnings = [] }: Scenario): readonly FoundGap[] {
   return warnings
     .filter(({ isRefused }) => isRefused)
-    .map(({ file, line, message }) => ({
+    .map((warning) => ({
       kind: 'refused_definition',
-      sentence: `${message} (${file}:${line}).`,
+      statement: stateGap('refusedDefinition', warning),
     }));
 }
 
-function toGap(kind: ProofGapKind, note: Note & { readonly line: number }): ProofGap {
-  return { kind, line: note.line, sentence: noteSentence(note) };
+function toGap(kind: ProofGapKind, note: Note & { readonly line: number }): FoundGap {
+  return { kind, line: note.line, statement: stateGap('noted', note) };
 }
 
 /** The notes of a run leave out operator policies, and policies for queues that happen to match an exchange. */
@@ -89,9 +87,9 @@ function noteOtherPolicies(scenario: Scenario): readonly Note[] {
 function listIdleConsumers(
   scenario: Scenario,
   { work, byWorkload, byQueue }: LedgerMetrics,
-): readonly ProofGap[] {
+): readonly FoundGap[] {
   let fallbacks: ReadonlySet<string> | undefined;
-  return scenario.workloads.flatMap((workload): readonly ProofGap[] => {
+  return scenario.workloads.flatMap((workload): readonly FoundGap[] => {
     const { name, line, vhost = DEFAULT_VHOST } = workload;
     const { consumes } = describeRole(workload);
     if (consumes.length === 0) return [];
@@ -104,9 +102,7 @@ function listIdleConsumers(
       .filter((queue) => !hasWork || (consumes.length > 1 && isEmpty(queue)))
       .filter((queue) => !(fallbacks ??= listFallbackQueues(scenario)).has(queue));
     if (queues.length === 0) return [];
-    const source = queues.includes('') ? 'its queue' : formatNounWithNames('queue', queues);
-    return [
-      { kind: 'idle_consumer', line, sentence: `Consumer "${name}" had nothing to consume from ${source}.` },
-    ];
+
+    return [{ kind: 'idle_consumer', line, statement: stateGap('idleConsumer', name, queues) }];
   });
 }

@@ -13,19 +13,21 @@ import {
   type GraphBinding,
   type RoutedMessage,
 } from '../../../scenario/queries/binding-graph.ts';
-import { didYouMean } from '../../../scenario/text/suggest.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { CoverageGap, RunFlows, SetupCoverage } from '../../result/flows.ts';
-import { quote } from '../../../output/words/phrases.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { listFaultEffects } from './fault-effects.ts';
-import { noteSentence } from '../../../output/notes/note-texts.ts';
-import type { Note, NoteOf } from './note.ts';
+import type { Note, NoteOf } from '../notes/note.ts';
 import { disturbs } from './of-file.ts';
 import { dropRepeats, followDeadLetters, groupByQueue, listPublishedMessages } from './dead-letters.ts';
 import { hasHit } from '../../../../model/world/records/step-report.ts';
+import { type FoundGap, stateGap } from '../notes/found-gap.ts';
+
+export interface MeasuredCoverage extends Omit<SetupCoverage, 'gaps'> {
+  readonly gaps: readonly FoundGap<CoverageGap>[];
+}
 
 export function measureCoverage(
   scenario: Scenario,
@@ -34,7 +36,7 @@ export function measureCoverage(
   notes: readonly Note[],
   performed: PerformedChaos,
   history: History,
-): Omit<SetupCoverage, 'failovers'> {
+): Omit<MeasuredCoverage, 'failovers'> {
   const graph = new BindingGraph(scenario);
   const messages = listPublishedMessages(scenario, flows);
   const arrivals = groupByQueue(graph, messages);
@@ -50,8 +52,8 @@ export function measureCoverage(
     (binding) => !(hasUnknownSources && isFedOtherwise(binding)),
   );
   const gaps = [
-    ...idle.map((binding) => describeIdleBinding(binding, graph, messages)),
-    ...notes.filter((note) => note.kind === 'dead_letters_lead_nowhere').map(describeDroppedLetters),
+    ...idle.map((binding) => toBindingGap(binding, graph, messages)),
+    ...notes.filter((note) => note.kind === 'dead_letters_lead_nowhere').map(toDeadLetterGap),
   ];
   return {
     faultEffects: listFaultEffects(history, performed, flows),
@@ -104,32 +106,35 @@ function hasUnknownPublishers({ topology, workloads, chaos }: Scenario): boolean
   );
 }
 
-function describeIdleBinding(
+function toBindingGap(
   binding: GraphBinding,
   graph: BindingGraph,
   published: readonly RoutedMessage[],
-): CoverageGap {
-  const { vhost, source, destination, destinationType, routingKey, line } = binding;
+): FoundGap<CoverageGap> {
+  const { vhost, source, destination, line } = binding;
   // A key that reaches the queue through another binding is not what this one was meant for.
   const keys = published
     .filter(({ exchange }) => exchange === toResourceName(vhost, source))
     .filter((message) => !graph.follow(message).queues.includes(toResourceName(vhost, destination)))
     .map(({ key }) => key!);
-  const target = formatDisplayName(vhost, destination);
-  const name = routingKey === '' ? 'The binding' : `The binding ${quote(routingKey)}`;
-  const hint = routingKey === '' ? undefined : didYouMean(routingKey, keys);
+
   return {
     kind: 'idle_binding',
     subject: nameBinding(binding),
     line,
-    sentence: `${name} from exchange ${quote(source)} to ${destinationType} ${quote(target)} carried no message${hint === undefined ? '.' : `: ${hint}`}`,
+    statement: stateGap('idleBinding', binding, keys),
   };
 }
 
 /** A run has this note only if messages did die. */
-function describeDroppedLetters(note: NoteOf<'dead_letters_lead_nowhere'>): CoverageGap {
+function toDeadLetterGap(note: NoteOf<'dead_letters_lead_nowhere'>): FoundGap<CoverageGap> {
   const { kind, queue, line } = note;
-  return { kind: 'ineffective_setting', subject: `${kind}:${queue}`, line, sentence: noteSentence(note) };
+  return {
+    kind: 'ineffective_setting',
+    subject: `${kind}:${queue}`,
+    line,
+    statement: stateGap('noted', note),
+  };
 }
 
 function listSparedNodes({ nodes }: Scenario, { steps }: PerformedChaos): readonly string[] {

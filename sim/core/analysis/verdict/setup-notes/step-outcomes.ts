@@ -2,24 +2,28 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { PerformedStep } from '../../../scenario/chaos/row-model.ts';
-import { describeStep } from '../../../scenario/chaos/step-text.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { listExpectBlocks } from '../../../scenario/queries/expect-blocks.ts';
 import { maskPasswords, maskSetting } from '../../../scenario/redaction/passwords.ts';
-import type { NoteSummary, RunResult } from '../../result/result.ts';
 import type { StepOutcome } from '../../result/step-outcome.ts';
 import { checkTimeline } from '../expectations/expect-timeline.ts';
-import type { Note } from './note.ts';
+import type { Note } from '../notes/note.ts';
 import { hasHit } from '../../../../model/world/records/step-report.ts';
+import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 
-export function toStepOutcome(step: PerformedStep, scenario: Scenario): StepOutcome {
+/** The outcome of a step, with its action in place of a text. */
+export interface JudgedStep extends Omit<StepOutcome, 'step'> {
+  readonly action: ChaosAction;
+}
+
+export function judgeStep(step: PerformedStep, scenario: Scenario): JudgedStep {
   const { row, action, timeUs } = step;
   const { outcome, reason, exitCode, output } = step.report;
   return {
     line: row.line,
     time: timeUs / SECOND_US,
-    step: describeStep(action, null).shown.began,
+    action,
     purpose: getVerb(action).purpose(action),
     outcome,
     ...(reason !== undefined && { reason: maskPasswords(reason) }),
@@ -70,29 +74,7 @@ function noteOutcome(own: readonly PerformedStep[], scenario: Scenario): readonl
     missed.find(({ report }) => report.outcome === 'failed') ??
     missed.find(({ report }) => isIdle || (report.outcome === 'unfinished' && purpose !== 'repair'));
   if (shown === undefined) return [];
-  const { step, outcome, reason = '' } = toStepOutcome(shown, scenario);
+  const { outcome, reason = '' } = judgeStep(shown, scenario);
+  const step = { action: shown.action, forUs: null };
   return [{ kind: 'step_outcome', line, step, outcome, reason, timeUs: shown.timeUs, isIdle }];
-}
-
-/** Collects remarks on steps from several runs. For each row of `chaos`, the first run with any wins. */
-export class StepRemarks {
-  /** The lines with a remark whose steps all failed or hit nothing. */
-  readonly missedLines = new Set<number>();
-  private readonly byRow = new Map<NoteSummary['line'], readonly NoteSummary[]>();
-
-  /** Leaves out what a failed strict check says already. */
-  add({ notes, failures, steps = [] }: RunResult): void {
-    const unsaid = notes.filter(
-      (note) => note.kind === 'step_outcome' && !failures.some(({ cause }) => cause === note.sentence),
-    );
-    for (const [key, own] of groupBy(unsaid, ({ line }) => line))
-      if (!this.byRow.has(key)) this.byRow.set(key, own);
-    for (const [line, own] of groupBy(steps, (step) => step.line))
-      if (this.byRow.has(line) && own.every(({ outcome }) => outcome === 'failed' || outcome === 'no_effect'))
-        this.missedLines.add(line);
-  }
-
-  get sentences(): readonly string[] {
-    return [...this.byRow.values()].flat().map(({ sentence }) => sentence);
-  }
 }

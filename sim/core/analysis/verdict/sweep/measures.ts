@@ -6,12 +6,11 @@ import { countEvaded } from '../../result/work-done.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { readMeasure } from '../scorecard/claims.ts';
 import { findDecisiveColumn, seriousColumns } from '../scorecard/run-order.ts';
-import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
+import { type Scorecard, type ScorecardColumn, hasImpact, mergeScorecards } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { listOwnLiabilities } from './risk-order.ts';
 import { computeStatistics } from './statistics.ts';
 import type { RunStatistics, SweepCell, SweepOutcome, Exposure } from './sweep.ts';
-import { hasImpact, mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
 
 /** A configuration of a matrix, or one side of `compare`. */
 export type Contender = RunStatistics &

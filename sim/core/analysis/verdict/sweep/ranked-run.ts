@@ -1,19 +1,14 @@
 /** What a comparison keeps of each run, and the order in which runs are worse than others. */
-import { compareKinds } from '../../result/headlines.ts';
+import { compareKinds, classifyHeadline } from '../../result/headlines.ts';
 import { measureLatency, measureWork, type WorkDone } from '../../result/work-done.ts';
 import { compareSeverity } from '../scorecard/run-order.ts';
 import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../../result/key-metrics.ts';
-import { classifyHeadline } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind, RunResult, Verdict } from '../../result/result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from '../../result/job-outcomes.ts';
-import {
-  findPublisherWords,
-  storeVocabulary,
-  type StoredVocabulary,
-} from '../../../output/words/vocabulary.ts';
 import { findLongestWait, measureLongestWait, measureSeconds } from '../../result/waits.ts';
 import { findRunHits, type RunHits } from '../../result/hit-services.ts';
+import { type StoredVocabulary, storeDialect, findPublisherDialect } from '../../result/dialects.ts';
 
 export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
@@ -66,7 +61,7 @@ export function rankRun(result: RunResult): RankedRun {
     isGreen: answer.gravity === 'good',
     failedExpectations: expectations.failed,
     hits: findRunHits(result.services),
-    ...storeVocabulary(findPublisherWords(result)),
+    ...storeDialect(findPublisherDialect(result)),
   };
 }
 

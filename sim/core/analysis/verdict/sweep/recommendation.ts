@@ -5,10 +5,10 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { Scalar } from '../../result/result.ts';
 import { compareSeverity } from '../scorecard/run-order.ts';
-import { mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
 import { compareCells, selectEligible, isEvading, weighStake } from './measures.ts';
 import { compareByRisks } from './risk-order.ts';
 import type { Recommendation, SweepCell } from './sweep.ts';
+import { mergeScorecards } from '../scorecard/scorecard.ts';
 
 /** Keys of a scenario that describe what happens to a cluster, and not how the cluster is set up. */
 const circumstances = [

@@ -5,7 +5,7 @@ import { pickLongerOutage } from '../../result/key-metrics.ts';
 import { computeShareInterval } from './intervals.ts';
 import { compareRuns, type RankedRun } from './ranked-run.ts';
 import type { MeanRange, OutcomeShare, RunStatistics, SweepOutcome } from './sweep.ts';
-import { readVocabulary, storeVocabulary } from '../../../output/words/vocabulary.ts';
+import { storeDialect, readDialect } from '../../result/dialects.ts';
 
 /** The most runs of a configuration that are listed one by one, in `eachRun`. */
 const RUNS_MAX = 100;
@@ -53,7 +53,7 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
     withoutDelivery: computeRange(runs.map((run) => run.withoutDelivery)),
     isUndisturbed: runs.every(({ hasReacted }) => !hasReacted),
     eachRun: runs.slice(0, RUNS_MAX).map(({ seed, scorecard }) => ({ seed, scorecard })),
-    ...storeVocabulary(readVocabulary(runs)),
+    ...storeDialect(readDialect(runs)),
   };
 }
 

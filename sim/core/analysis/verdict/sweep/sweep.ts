@@ -14,7 +14,7 @@ import type { Scorecard, TriedVariation, LongestOutage } from '../../result/meas
 import type { WorkDone } from '../../result/work-done.ts';
 import type { Interval } from './intervals.ts';
 import type { ExpectationCounts, Failure, HeadlineKind, Scalar, Verdict } from '../../result/result.ts';
-import type { StoredVocabulary } from '../../../output/words/vocabulary.ts';
+import type { StoredVocabulary } from '../../result/dialects.ts';
 
 /** Outcomes that a run may show. One run can show several of them. `partitioned` and `stalled` mean: at its end. */
 export type SweepOutcome =

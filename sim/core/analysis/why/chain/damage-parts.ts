@@ -2,10 +2,9 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import { sumCounts, type DamageOutcome, type DamagedService } from '../../result/damage-shares.ts';
-import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
+import { classifyGroup, type JobOutcome, findMostProcessed } from '../../result/job-outcomes.ts';
 import type { ProblemCause } from '../../result/problems.ts';
 import type { JobGroup } from '../../result/work.ts';
-import { findMostProcessed } from '../../../output/words/duplicate-size.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type CauseShare, countDistinct, type IdRange } from '../message-fates/cause-index.ts';
 import type { Cause } from '../message-fates/cause.ts';

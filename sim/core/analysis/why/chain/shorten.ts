@@ -84,3 +84,21 @@ export function listCauseLinks<Link extends LinkFacts>(
 export function isRooted({ links }: Chain<LinkFacts>): boolean {
   return links.some(({ fault, origin }) => fault !== undefined || origin === true);
 }
+
+/** The key links that get a line of their own. The others follow from their neighbours. */
+export function listShownLinks<Link extends LinkFacts>({ links }: Chain<Link>): readonly Link[] {
+  const keys = links.filter(({ key }) => key);
+  return keys.filter(
+    (link, nth) => link.settings.length > 0 || !onlyConnects(keys[nth - 1], link, keys[nth + 1]),
+  );
+}
+
+/** True for a repeated error, and for a node's stop or a failed handler between a fault and its effect. */
+function onlyConnects(before: LinkFacts | undefined, link: LinkFacts, after: LinkFacts | undefined): boolean {
+  if (link.kind === 'channel_closed' && before?.kind === 'found_channel_closed')
+    return link.actor === before.actor && link.time === before.time;
+  if (link.role !== undefined || before?.fault === undefined || after === undefined) return false;
+  // A fault only makes a handler fail by taking its dependency down.
+  if (link.kind === 'handler_failed') return link.because.length > 0;
+  return link.kind === 'outage_began' && after.kind === 'connection_lost' && after.actor === link.actor;
+}

@@ -1,6 +1,5 @@
 /** Failed expectations, each with its place in the file. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { NOT_JUDGED } from '../../../analysis/verdict/index.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { toExcerpt, toPrintable } from '../../../output/words/printable.ts';
 import {
@@ -16,6 +15,7 @@ import {
 import type { Block } from '../../../document/document.ts';
 import { formatAcceptance, warnOfAcceptance } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
+import { NOT_JUDGED } from '../../../output/index.ts';
 
 export const FAILURES_MAX = 12;
 const EXPECTED_CHARACTERS_MAX = 200;

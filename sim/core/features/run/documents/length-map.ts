@@ -1,6 +1,6 @@
 /** The map of a matrix as text: a row for each configuration, and a column for each length of the fault. */
 import type { LengthMap, LengthRow } from '../../../analysis/result/length-map.ts';
-import type { SweepReport } from '../../../analysis/verdict/index.ts';
+import { type SweepReport, mergeScorecards } from '../../../analysis/verdict/index.ts';
 import {
   BEYOND_BRIEF,
   type Blocks,
@@ -30,7 +30,6 @@ import {
   formatMapCell,
   formatMapLegend,
   isCleanRow,
-  mergeScorecards,
   nameMapRun,
 } from '../../../output/index.ts';
 

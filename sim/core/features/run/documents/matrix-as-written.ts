@@ -12,15 +12,15 @@ import {
   describeFurtherLead,
   formatColumn,
   formatWorstOutcome,
-  hasImpact,
   MAP_OUTCOMES,
-  mergeScorecards,
 } from '../../../output/index.ts';
 import {
   compareSeverity,
   countUnfinishedRuns,
   type SweepCell,
   type SweepReport,
+  hasImpact,
+  mergeScorecards,
 } from '../../../analysis/verdict/index.ts';
 import { describeVerdict } from '../../../document/answer.ts';
 import {

@@ -9,9 +9,8 @@ import {
   dependsOnLength,
   isCleanRow,
   MAP_OUTCOMES,
-  mergeScorecards,
 } from '../../../output/index.ts';
-import type { SweepReport } from '../../../analysis/verdict/index.ts';
+import { type SweepReport, mergeScorecards } from '../../../analysis/verdict/index.ts';
 import { listAssumedLines } from '../../../output/words/assumed.ts';
 import { describeCaveats } from '../../../document/caveats.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../document/advice.ts';
@@ -39,7 +38,7 @@ import {
   isOpenToOtherFaults,
   tabulateWrittenCases,
 } from './matrix-as-written.ts';
-import { getHeading } from '../../../analysis/result/create-answer.ts';
+import { getHeading } from '../../../output/words/create-answer.ts';
 
 export const AS_TEXT: readonly Medium[] = [...TERMINAL, 'markdown'];
 

@@ -1,5 +1,5 @@
 /** Sets of runs: the metrics over the seeds of one set, a line for each of several sets, and their sum. */
-import { headlineKinds, getHeadlineLabel } from '../../../analysis/result/headlines.ts';
+import { headlineKinds } from '../../../analysis/result/headlines.ts';
 import { describeHeld, describeOutcomes } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
@@ -26,6 +26,7 @@ import type { RunResult } from '../../../analysis/result/result.ts';
 import { type FailingSeed, listImpacts, type SeedSet, type SetMetric } from '../seed-set.ts';
 import { announceFailure, describeNotJudged, listRunFailures, tabulateFailures } from './failures.ts';
 import { formatPreciseSeconds } from './run-details.ts';
+import { getHeadlineLabel } from '../../../output/words/headline-labels.ts';
 
 type RerunSeed = (seed: number) => string;
 

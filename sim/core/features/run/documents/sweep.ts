@@ -8,6 +8,7 @@ import {
   type SweepCell,
   type SweepOutcome,
   type SweepReport,
+  hasImpact,
 } from '../../../analysis/verdict/index.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
@@ -50,7 +51,7 @@ import {
 } from './sweep-tables.ts';
 import { tabulateWritten } from './length-map.ts';
 import { AS_TEXT, describeComparison } from './matrix.ts';
-import { describeMapLead, describeLead, hasImpact, isInconclusive } from '../../../output/index.ts';
+import { describeMapLead, describeLead, isInconclusive } from '../../../output/index.ts';
 
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;

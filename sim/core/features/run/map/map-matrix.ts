@@ -1,5 +1,11 @@
 /** Runs all configurations of a matrix with the same lengths of their fault, and then the fix for the best one. */
-import { seriousColumns, type SweepCell, type SweepReport } from '../../../analysis/verdict/index.ts';
+import {
+  seriousColumns,
+  type SweepCell,
+  type SweepReport,
+  hasImpact,
+  mergeScorecards,
+} from '../../../analysis/verdict/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 import type { SetRunner } from '../run-sets.ts';
 import type { PlannedSet } from '../../../experiments/plan.ts';
@@ -26,11 +32,9 @@ import {
   formatLengths,
   isInconclusive,
   formatMapCell,
-  hasImpact,
   isCleanRow,
   type LengthSample,
   listPlacedMaps,
-  mergeScorecards,
   nameMapRun,
   rankMapOutcome,
   toMapContender,

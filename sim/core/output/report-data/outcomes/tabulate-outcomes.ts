@@ -5,10 +5,10 @@ import type { LedgerMetrics } from '../../../analysis/why/ledger.ts';
 import type { ExplainedRange } from '../../../analysis/why/message-fates/explained-table.ts';
 import { roundToUs, RowListings } from '../format/row-listings.ts';
 import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report.ts';
-import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../result-lanes.ts';
+import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../format/result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
 import { RowGroups, describeJobReason } from './row-groups.ts';
-import type { DamageCells } from '../key-events/fate-events.ts';
+import type { DamageCells } from '../../words/fate-events.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { WITHOUT_LEDGER_CAUSE } from '../../../analysis/facts/jobs/job-sources.ts';
 

@@ -1,6 +1,6 @@
 // The table of outcomes judges each subscriber alone, and the answer selects from it.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import { formatOutcomeLine } from '../../../../../sim/core/output/words/outcome-csv.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';

@@ -5,8 +5,8 @@ import {
   checkHazard,
   hazardShows,
 } from '../../../../../sim/core/analysis/verdict/expectations/expect-causes.ts';
-import { judgeSeeds } from '../../../../../sim/core/analysis/verdict/expectations/judge-seeds.ts';
 import type { CauseSummary } from '../../../../../sim/core/analysis/result/result.ts';
+import { describeSeedChecks, describeCheck } from '../../../../../sim/core/output/checks/describe-check.ts';
 import type {
   CauseExpectation,
   Expectations,
@@ -100,7 +100,8 @@ describe('a hazard', () => {
   const judged = (change: Partial<HazardExpectation>, of = causes, blockHolds = true) => {
     const expected = { ...hazard, ...change };
     const shown = hazardShows(expected, of, blockHolds, ['MIR-18']);
-    return checkHazard(expected, of, shown);
+    const check = checkHazard(expected, of, shown);
+    return check && describeCheck(check);
   };
 
   test('a hazard shows if the ledger gives it as the cause for messages', () => {
@@ -135,7 +136,7 @@ describe('a hazard', () => {
       hazard: lucky,
     } as unknown as Expectations;
     const runs = (...shown: boolean[]) =>
-      judgeSeeds(
+      describeSeedChecks(
         expected,
         shown.map((each) => ({ checked: [], failures: [], anyOf: [], sometimes: null, hazard: each })),
       );

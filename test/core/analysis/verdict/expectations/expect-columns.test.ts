@@ -1,6 +1,7 @@
 // Promise: `expect` takes the columns of the scorecard, and judges exactly their figures.
 import { expect, test } from 'vitest';
 import { checkColumns } from '../../../../../sim/core/analysis/verdict/expectations/expect-columns.ts';
+import { describeCheck } from '../../../../../sim/core/output/checks/describe-check.ts';
 import { formatScorecardCell } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
 import {
   countColumns,
@@ -9,7 +10,7 @@ import {
   type Scorecard,
 } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
-import { Overlooked } from '../../../../../sim/core/analysis/verdict/expectations/overlooked.ts';
+import { Overlooked } from '../../../../../sim/core/output/checks/overlooked.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../../../sim/core/scenario/problem.ts';
 import { expectedCounts } from '../../../../../sim/core/scenario/results.ts';
@@ -58,7 +59,7 @@ test.each<[string, Partial<Scorecard>, boolean]>([
   ['ends: [healthy, node_down]', { ends: ['node_down'] }, true],
   ['ends: node_down', { ends: ['queue_down', 'node_down'] }, false],
 ])('%s with %j holds: %s', (written, scorecard, held) => {
-  const checks = checkColumns(load(written).expect!.scorecard!, createRuns(scorecard)[0]!);
+  const checks = checkColumns(load(written).expect!.scorecard!, createRuns(scorecard)[0]!).map(describeCheck);
   expect(checks.map((check) => check.held)).toEqual([held]);
 });
 

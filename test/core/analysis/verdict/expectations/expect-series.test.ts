@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkSeries } from '../../../../../sim/core/analysis/verdict/expectations/expect-series.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
+import { describeCheck } from '../../../../../sim/core/output/checks/describe-check.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 
 /** The consumer is killed at 5 s and at 15 s, each time with 3 unacknowledged messages. */
@@ -48,7 +49,7 @@ describe('a window', () => {
     const row = parse(`name: window\n${crashLoop('{ after: 15s, lost: 0 }')}`)[0]!.expect!.series![0]!;
     const nothing = { lost: [], duplicates: [], duplicated: [], redelivered: [], unconfirmed: [] };
     expect(checkSeries(row, nothing, 16_000_000)).toMatchObject([{ held: true, observed: 0 }]);
-    expect(checkSeries(row, nothing, 12_000_000)).toMatchObject([
+    expect(checkSeries(row, nothing, 12_000_000).map(describeCheck)).toMatchObject([
       { held: false, observed: 'the run ended at 12 s' },
     ]);
   });

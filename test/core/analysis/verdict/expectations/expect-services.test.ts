@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { ServiceNode } from '../../../../../sim/core/analysis/result/services.ts';
-import {
-  formatAcceptingLine,
-  toStrictRun,
-} from '../../../../../sim/core/analysis/verdict/expectations/accepting-line.ts';
+import { formatAcceptingLine, toStrictRun } from '../../../../../sim/core/output/checks/accepting-line.ts';
 import { checkServices } from '../../../../../sim/core/analysis/verdict/expectations/expect-services.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { keepUpperLimits } from '../../../../../sim/core/features/test/varied-expectations.ts';
+import { describeCheck } from '../../../../../sim/core/output/checks/describe-check.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { CRASHES, TWO_PIPELINES } from '../../../../language/two-pipelines.ts';
 
@@ -61,9 +59,9 @@ describe('the rows of a workload', () => {
     ['outage: "< 9s"', [wait(20, 'recovered'), wait(0.1, 'cut_short')], { held: false }],
   ])('%s, with %j', (limit, rows, wanted) => {
     const graph = { ...services!, nodes: rows.map((row) => ({ ...sound, ...row })) };
-    expect(checkServices(load(`workloads: { ledger: { ${limit} } }`).expect!.services!, graph)).toMatchObject(
-      [wanted],
-    );
+    expect(
+      checkServices(load(`workloads: { ledger: { ${limit} } }`).expect!.services!, graph).map(describeCheck),
+    ).toMatchObject([wanted]);
   });
 });
 

@@ -3,12 +3,15 @@
  * observed value.
  */
 import { describe, expect, test } from 'vitest';
+import {
+  describeSeedChecks,
+  describeJudgement,
+} from '../../../../../sim/core/output/checks/describe-check.ts';
 import { createRuns } from '../scorecard/create-runs.ts';
 import {
   type RunEvidence,
   judge,
 } from '../../../../../sim/core/analysis/verdict/expectations/expectations.ts';
-import { judgeSeeds } from '../../../../../sim/core/analysis/verdict/expectations/judge-seeds.ts';
 import type { Observation } from '../../../../../sim/model/world/records/observation.ts';
 import type {
   Bound,
@@ -98,7 +101,7 @@ function expectMetric(
 }
 
 function listFailures(expectations: Partial<Expectations>) {
-  return judge({ ...nothing, ...expectations }, evidence).failures;
+  return describeJudgement(judge({ ...nothing, ...expectations }, evidence)).failures;
 }
 
 describe('figures', () => {
@@ -253,13 +256,13 @@ describe('outcomes of a set of seeds', () => {
       allReached: true,
       sometimes: block(1, 82),
     };
-    const judgement = judge(expectations, evidence);
-    expect(judgeSeeds(expectations, [judgement])).toMatchObject([
+    const judgement = describeJudgement(judge(expectations, evidence));
+    expect(describeSeedChecks(expectations, [judgement])).toMatchObject([
       { judged: false },
       { judged: false },
       { judged: false },
     ]);
-    expect(judgeSeeds(expectations, [judgement, judgement])).toMatchObject([
+    expect(describeSeedChecks(expectations, [judgement, judgement])).toMatchObject([
       { line: 80, held: false, observed: '0 of 2 seeds' },
       { line: 81, held: true },
       { line: 82, held: false },

@@ -2,10 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { verify } from '../../../../../sim/app/api/verify.ts';
-import {
-  formatAcceptingLine,
-  toStrictRun,
-} from '../../../../../sim/core/analysis/verdict/expectations/accepting-line.ts';
+import { formatAcceptingLine, toStrictRun } from '../../../../../sim/core/output/checks/accepting-line.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { run } from '../../../../../sim/core/features/run/run.ts';
 import { test as runTests } from '../../../../../sim/core/features/test/test.ts';

@@ -10,10 +10,9 @@ import { rankedColumns, findColumnTier } from '../../../../../sim/core/analysis/
 import { compareCells } from '../../../../../sim/core/analysis/verdict/sweep/measures.ts';
 import { comparePair } from '../../../../../sim/core/output/comparison/answer-of-pair.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
-import { findProblemColumn } from '../../../../../sim/core/analysis/verdict/problems/problem-column.ts';
+import { findProblemColumn } from '../../../../../sim/core/analysis/result/problem-column.ts';
 import { compareScorecards } from '../../../../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
 import { compareSeverity } from '../../../../../sim/core/analysis/verdict/scorecard/run-order.ts';
-import { hasImpact } from '../../../../../sim/core/output/scorecard/scorecard-table.ts';
 import { compareRuns, rankRun } from '../../../../../sim/core/analysis/verdict/sweep/ranked-run.ts';
 import { computeStatistics } from '../../../../../sim/core/analysis/verdict/sweep/statistics.ts';
 import { compareWithBaseline } from '../../../../../sim/core/features/test/baseline-verdict.ts';
@@ -24,6 +23,7 @@ import { ImpactJudge, rankWeakness } from '../../../../../sim/core/features/find
 import { isWorseRun } from '../../../../../sim/core/fixes/search/compare.ts';
 import { measureTotals } from '../../../../../sim/core/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../../../sim/tools/review/upgrade/answer.ts';
+import { hasImpact } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
 const PUBLISHERS = ['persistent: false', 'republish_unconfirmed: true'];

@@ -1,6 +1,6 @@
 // An outage is ongoing only if something still holds its clients up when the run ends.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import { measureKeyMetrics } from '../../../../../sim/core/analysis/result/key-metrics.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { formatOutage } from '../../../../../sim/core/output/words/outages.ts';

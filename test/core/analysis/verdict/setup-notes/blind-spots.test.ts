@@ -1,7 +1,7 @@
 /** Promise: an answer names what its scenario asks for and its run did not test, and nothing that it did test. */
 import { describe, expect, test } from 'vitest';
-import { describeBlindSpots } from '../../../../../sim/core/analysis/verdict/setup-notes/blind-spots.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
+import { describeBlindSpots } from '../../../../../sim/core/output/notes/blind-spot-caveats.ts';
 
 interface Parts {
   readonly version?: string;

@@ -3,11 +3,9 @@
  * intended settings.
  */
 import { describe, expect, test } from 'vitest';
-import {
-  collectWarnings,
-  listFileNotes,
-} from '../../../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
+import { listFileNotes } from '../../../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
+import { collectWarnings } from '../../../../../sim/core/output/notes/file-warnings.ts';
 
 const head = 'name: x\nnodes: [rabbit1, rabbit2]\n';
 

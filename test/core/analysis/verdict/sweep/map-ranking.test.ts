@@ -1,6 +1,6 @@
 // A map ranks by what can happen at any length, and neither luck nor the order of a matrix picks a tick time.
 import { expect, test } from 'vitest';
-import { getHeading } from '../../../../../sim/core/analysis/result/create-answer.ts';
+import { getHeading } from '../../../../../sim/core/output/words/create-answer.ts';
 import { createCell, range, sampleSweep } from '../../../../reports/sweep-sample.ts';
 import { recommend } from '../../../../../sim/core/analysis/verdict/sweep/recommendation.ts';
 import { seriousColumns } from '../../../../../sim/core/analysis/verdict/scorecard/run-order.ts';

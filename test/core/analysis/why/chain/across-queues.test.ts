@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { CauseGroup } from '../../../../../sim/core/analysis/why/message-fates/cause-tally.ts';
 import { NO_NAMES } from '../../../../../sim/core/analysis/why/message-fates/cause.ts';
 import { describeReason } from '../../../../../sim/core/output/clauses/describe-reason.ts';
-import { describeFates } from '../../../../../sim/core/output/report-data/key-events/fate-events.ts';
+import { describeFates } from '../../../../../sim/core/output/words/fate-events.ts';
 import { readVocabulary } from '../../../../../sim/core/output/words/vocabulary.ts';
 import { listCauseSentences } from '../../../../../sim/core/output/causes/describe-causes.ts';
 

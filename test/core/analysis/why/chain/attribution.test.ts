@@ -1,9 +1,6 @@
 // Promise: where the records lead to no fault, reruns say which step the impact needs, or that it needs none.
 import { expect, test } from 'vitest';
-import {
-  findMainCause,
-  formatMainCause,
-} from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause, formatMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { Chain } from '../../../../../sim/core/analysis/result/chain.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { listSuspects } from '../../../../../sim/core/output/single-run/attribution.ts';

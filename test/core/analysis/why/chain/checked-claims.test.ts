@@ -1,12 +1,12 @@
 /** Claims that the answer checker refuted in random experiments: steps blamed wrongly, and wrong metrics. */
 import { expect, test } from 'vitest';
-import { classifyHeadline } from '../../../../../sim/core/output/words/outcome-words.ts';
 import { loadFile, loadText } from '../../../../../sim/core/scenario/load.ts';
 import { checkBlame } from '../../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { measureLongestWait, findLongestWait } from '../../../../../sim/core/analysis/result/waits.ts';
 import { summariseStalls } from '../../summarise-stalls.ts';
+import { classifyHeadline } from '../../../../../sim/core/analysis/result/headlines.ts';
 
 const unreachableNode = (step: string): string => `
 rabbitmq: "3.13"

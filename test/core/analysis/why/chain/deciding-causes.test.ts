@@ -1,7 +1,7 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
 import { listDividedWaits } from '../../../../../bench/laws/long-waits.ts';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';

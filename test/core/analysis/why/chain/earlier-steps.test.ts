@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { Answer } from '../../../../../sim/core/analysis/result/answer.ts';
 
 import { AnswerTrial } from '../../../../../bench/laws/trial.ts';

@@ -1,6 +1,6 @@
 // Promise: "Why" names what began a harm, and not what merely happened while it lasted.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { listClaims } from '../../../../../sim/core/analysis/why/chain/blame.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';

@@ -1,7 +1,7 @@
 // Promise: a figure gets the cause of its own clients, in the state that they were in, and hides no subscriber.
 import { describe, expect, test } from 'vitest';
 import { listMainCauses } from '../../../../../bench/checker/main-causes.ts';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { explainDeliveryCounts } from '../../../../../sim/core/output/words/delivery-counts.ts';

@@ -3,7 +3,7 @@ import { drawTextbookCase } from '../../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../../bench/textbook/score.ts';
 import { checkSettled } from '../../../../../bench/laws/settled.ts';
 import { AnswerTrial } from '../../../../../bench/laws/trial.ts';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { listHeadlines } from '../../problem-causes.ts';

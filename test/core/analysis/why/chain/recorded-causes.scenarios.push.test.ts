@@ -1,6 +1,6 @@
 // Promise: "Why" states what the records show, without reruns, and gives each column of the scorecard its own cause.
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';

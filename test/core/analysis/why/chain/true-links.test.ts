@@ -1,6 +1,6 @@
 // Promise: each line of "Why" is true of the run, and the chain begins with every fault that the impact needed.
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../../sim/core/analysis/result/scorecard-columns.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';

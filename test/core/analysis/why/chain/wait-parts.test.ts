@@ -1,7 +1,7 @@
 /** Promise: a long wait is shown in consecutive parts, each with what ended it, from records alone. */
 import { describe, expect, test } from 'vitest';
 import { type DividedWait, listDividedWaits } from '../../../../../bench/laws/long-waits.ts';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import type { RunResult } from '../../../../../sim/core/analysis/result/result.ts';
 import { describeWaitParts } from '../../../../../sim/core/output/words/wait-lines.ts';
 import { describeWhy } from '../../../../../sim/core/document/why.ts';
@@ -296,5 +296,7 @@ workloads:
   - { name: packer, consume: { queue: orders, prefetch: 10, processing_time: 900ms } }
 chaos: [{ at: 8500ms, crash: packer, for: 2s }]`);
   expect(listDividedWaits(result).flatMap(listKinds)).toEqual(['unknown']);
-  expect(JSON.stringify(describeWhy(result.answer))).toContain('No record shows why the wait lasted that long.');
+  expect(JSON.stringify(describeWhy(result.answer))).toContain(
+    'No record shows why the wait lasted that long.',
+  );
 });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkAnswer } from '../../../../../bench/checker/check.ts';
 import { RunRecording } from '../../../../../bench/checker/recording.ts';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import { describeOutcome } from '../../../../../sim/core/document/run-answer.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';

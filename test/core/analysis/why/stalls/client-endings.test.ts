@@ -1,6 +1,6 @@
 // Each client ends as working, stopped or not recovered, and one that has not recovered is never hidden.
 import { describe, expect, test } from 'vitest';
-import { Overlooked } from '../../../../../sim/core/analysis/verdict/expectations/overlooked.ts';
+import { Overlooked } from '../../../../../sim/core/output/checks/overlooked.ts';
 import { describeAnswer } from '../../../../../sim/core/document/answer.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';

@@ -1,6 +1,6 @@
 /** Promise: a wait lasts as long as a client waited, and has no cause that the records do not tie to it. */
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../../sim/core/analysis/verdict/problems/main-cause.ts';
+import { findMainCause } from '../../../../../sim/core/output/words/main-cause.ts';
 import { listLongestWaits } from '../../../../../sim/core/analysis/result/waits.ts';
 import { simulateResult } from '../../../../language/one-run.ts';
 import { summariseStalls } from '../../summarise-stalls.ts';

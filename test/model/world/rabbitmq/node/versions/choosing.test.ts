@@ -1,9 +1,9 @@
 // Promise: a scenario names the version of RabbitMQ, in any usual spelling. Without a version, 3.10 is used.
 import { describe, expect, test } from 'vitest';
-import { collectWarnings } from '../../../../../../sim/core/analysis/verdict/setup-notes/of-file.ts';
 import { loadText } from '../../../../../../sim/core/scenario/load.ts';
 import { getVersion } from '../../../../../../sim/model/catalog/versions/versions.ts';
 import { simulateResult } from '../../../../../language/one-run.ts';
+import { collectWarnings } from '../../../../../../sim/core/output/notes/file-warnings.ts';
 
 const base = 'name: test\nnodes: [rabbit1, rabbit2]\n';
 

@@ -1,5 +1,5 @@
 /** Builds answers that have only some of the fields. */
-import type { Answer } from './answer.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
 
 /** The coverage of advice that no run supports. */
 export const NOT_TESTED = 'This advice was not tested.';

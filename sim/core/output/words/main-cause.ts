@@ -1,11 +1,10 @@
-import type { Answer } from '../../result/answer.ts';
-import type { Chain } from '../../result/chain.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { ProblemCause, ProblemMetrics } from '../../result/problems.ts';
-import type { Failure } from '../../result/result.ts';
-import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
-import { findProblemColumn } from './problem-column.ts';
-import { findStatedLink } from '../../why/chain/shorten.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import type { Chain } from '../../analysis/result/chain.ts';
+import type { ProblemCause } from '../../analysis/result/problems.ts';
+import type { Failure } from '../../analysis/result/result.ts';
+import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { findProblemColumn, findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
+import { findStatedLink } from '../../analysis/why/chain/shorten.ts';
 import {
   NO_LINKS,
   appendSettings,
@@ -13,7 +12,8 @@ import {
   listKeyFaults,
   listShownSettings,
   listWhyLines,
-} from '../../../output/words/why-lines.ts';
+} from './why-lines.ts';
+import type { Judgement } from '../../analysis/verdict/expectations/expectations.ts';
 
 /** The main cause of a column of the scorecard, for readers and searches that take one column at a time. */
 
@@ -32,14 +32,6 @@ export function findMainCause(answer: ExplainedAnswer, column: ScorecardColumn):
   // Reruns correct the steps of the chain, so it knows better than the records of the problem.
   const ofChain = isOfChain && chain ? summariseChain(chain) : undefined;
   return ofChain ? { ...ofChain, hazard, rule: rule || ofChain.rule, in_chain: true } : cause;
-}
-
-export function findLongestWaitProblem<Measured extends ProblemMetrics>(
-  problems: readonly Measured[],
-): Measured | undefined {
-  return problems
-    .filter(({ kind }) => kind === 'wait')
-    .toSorted((a, b) => Number(b.end === 'never') - Number(a.end === 'never') || b.size - a.size)[0];
 }
 
 /** The link with which a chain reaches the damage. */
@@ -76,15 +68,13 @@ export function formatMainCause(answer: ExplainedAnswer, column: ScorecardColumn
 
 /** A strict check often fails in several columns at once, and "Why" begins with only one of them. */
 export function addFailureCauses(
-  failures: readonly Failure[],
-  checked: readonly CheckedExpectation[],
+  { checked, failures }: Pick<Judgement, 'checked' | 'failures'>,
   answer: Answer,
 ): readonly Failure[] {
-  return failures.map((failure) => {
-    const { column } =
-      checked.find(({ expected, path }) => expected === failure.expected && path.at(-1) !== 'guarantee') ??
-      {};
-    const cause = column && findMainCause(answer, column);
+  const failed = checked.filter(({ held }) => !held);
+  return failures.map((failure, nth) => {
+    const { column, path } = failed[nth]!;
+    const cause = column && path.at(-1) !== 'guarantee' ? findMainCause(answer, column) : undefined;
     return cause && !cause.in_chain ? { ...failure, cause: cause.text } : failure;
   });
 }

@@ -1,13 +1,14 @@
 /**
  * Notes answer questions of an operator that neither the verdict nor the causes answer, about a run or a scenario file.
- * They are facts with names and lines. Each kind of note has its data here, and its sentence in `note-texts.ts`.
+ * They are facts with names and lines. Each kind of note has its data here, and its sentence in the output.
  */
 import type { InboundBodyLimit } from '../../../../model/catalog/versions/client-limits.ts';
 import type { QueueTypeName } from '../../../../model/world/records/queue-types.ts';
 import type { BrokerVersion } from '../../../../model/catalog/versions/versions.ts';
 import type { CauseGroup } from '../../why/message-fates/cause-tally.ts';
 import type { StepOutcome } from '../../result/step-outcome.ts';
-import type { OmissionNote } from '../expectations/omissions.ts';
+import type { ChaosTime, ChaosRow } from '../../../scenario/chaos/row-model.ts';
+import type { OmissionNote } from './omission.ts';
 
 /** Notes that need no run. `line` is the line of the scenario file that the note is about. */
 interface FactsOfFile {
@@ -133,18 +134,24 @@ interface FactsOfRun {
     limit: InboundBodyLimit;
   };
   /** A step that should have repaired something waited for an event that never came. */
-  step_waits: { line: number; step: string; event: string };
+  step_waits: {
+    line: number;
+    step: NotedStep;
+    event: Extract<ChaosTime, { event: unknown }>['event'];
+    /** The clients that did connect, if the step waits for one that never did. */
+    connected: readonly string[];
+  };
   /** A step failed, hit nothing or did not finish. */
   step_outcome: {
     line: number;
-    step: string;
+    step: NotedStep;
     outcome: StepOutcome['outcome'];
     reason: string;
     timeUs: number;
     isIdle: boolean;
   };
   /** A step names a role that no node had at its time, or that two had. */
-  step_skipped: { line: number; step: string; needed: string; found: string; timeUs: number };
+  step_skipped: { line: number; step: NotedStep; needed: string; found: string; timeUs: number };
   /** A queue has lost messages that another queue has. */
   lost_from_queue: { lost: CauseGroup };
   /** The broker closed a consumer's channel with this reply code and text. The workload has not consumed since. */
@@ -338,3 +345,5 @@ type NotesOf<Facts> = { [Kind in keyof Facts]: { readonly kind: Kind } & Readonl
 export type NoteOfFile = NotesOf<FactsOfFile>;
 export type Note = NoteOfFile | NotesOf<FactsOfRun> | OmissionNote;
 export type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
+
+type NotedStep = Pick<ChaosRow, 'action' | 'forUs'>;

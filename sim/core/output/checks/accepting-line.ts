@@ -1,18 +1,22 @@
 /** The `expect` line with which all runs of a failed strict check would pass. */
 import { Document, Scalar, visit } from 'yaml';
-import type { FieldTable, FieldValue, Scenario } from '../../../scenario/model.ts';
-import { type ClusterEnding, clusterEndings, type ProofGapKind } from '../../../scenario/results.ts';
-import type { RunResult } from '../../result/result.ts';
-import { mergeScorecards } from '../../../output/scorecard/scorecard-table.ts';
-import { type Scorecard, type ScorecardColumn, scorecardColumns } from '../scorecard/scorecard.ts';
-import { isNoticeable } from '../../result/key-metrics.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
-import { getEnding } from './expect-columns.ts';
-import { isFlowCheck } from './expect-flows.ts';
-import type { Judgement } from './expectations.ts';
-import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
-import { toMap } from '../../../scenario/text/document.ts';
-import { listFailedServices, type MeasuredService } from '../../result/checked-expectation.ts';
+import type { FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
+import { type ClusterEnding, clusterEndings, type ProofGapKind } from '../../scenario/results.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import {
+  type Scorecard,
+  type ScorecardColumn,
+  scorecardColumns,
+  mergeScorecards,
+} from '../../analysis/verdict/scorecard/scorecard.ts';
+import { isNoticeable } from '../../analysis/result/key-metrics.ts';
+import { toPrintable } from '../words/printable.ts';
+import { getEnding } from '../../analysis/verdict/expectations/expect-columns.ts';
+import { isFlowCheck } from '../../analysis/verdict/expectations/expect-flows.ts';
+import type { Judgement } from '../../analysis/verdict/expectations/expectations.ts';
+import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { toMap } from '../../scenario/text/document.ts';
+import { listFailedServices, type MeasuredService } from '../../analysis/result/checked-expectation.ts';
 
 /** Another seed or a renamed client shifts the timing, so a limit at the observed value would soon fail. */
 const HEADROOM = 1.25;

@@ -1,11 +1,11 @@
 /** The lanes that a result alone can fill, for exports. */
-import type { RunResult, SeriesPoint } from '../../analysis/result/result.ts';
-import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
-import type { DamageLane } from '../../analysis/result/lanes.ts';
-import type { JobGroup } from '../../analysis/result/work.ts';
-import type { TimelineKind } from './format/run-report.ts';
-import { nameOutcome, type Vocabulary } from '../words/vocabulary.ts';
-import { capitalise } from '../words/phrases.ts';
+import type { RunResult, SeriesPoint } from '../../../analysis/result/result.ts';
+import { classifyGroup } from '../../../analysis/result/job-outcomes.ts';
+import type { DamageLane } from '../../../analysis/result/lanes.ts';
+import type { JobGroup } from '../../../analysis/result/work.ts';
+import type { TimelineKind } from './run-report.ts';
+import { nameOutcome, type Vocabulary } from '../../words/vocabulary.ts';
+import { capitalise } from '../../words/phrases.ts';
 
 export const GONE_TITLE = ['Lost', 'dropped'] as const;
 

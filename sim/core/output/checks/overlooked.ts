@@ -1,18 +1,18 @@
 /** The notes on a check that passes, and that would fail if it were strict or had a further limit. */
-import { isOmission } from './omissions.ts';
-import type { Expectations } from '../../../scenario/model.ts';
-import type { CheckedExpectation } from '../../result/checked-expectation.ts';
-import type { ProofGap } from '../../result/proof.ts';
-import type { RunResult } from '../../result/result.ts';
+import { isOmission } from '../../analysis/verdict/expectations/omissions.ts';
+import type { Expectations } from '../../scenario/model.ts';
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import type { ProofGap } from '../../analysis/result/proof.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { formatScorecardCell, nameAmount } from '../scorecard/scorecard-table.ts';
 import {
-  formatScorecardCell,
+  type Scorecard,
+  type ScorecardColumn,
   hasImpact,
-  nameAmount,
   mergeScorecards,
-} from '../../../output/scorecard/scorecard-table.ts';
-import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
-import { formatCounted, list } from '../../../output/words/phrases.ts';
-import { checkUnnamedColumns, listForbiddenGaps } from './strict.ts';
+} from '../../analysis/verdict/scorecard/scorecard.ts';
+import { formatCounted, list } from '../words/phrases.ts';
+import { checkUnnamedColumns, listForbiddenGaps } from '../../analysis/verdict/expectations/strict.ts';
 
 /** For each column, the older metrics that cover it. A check that names one has not overlooked it. */
 const OLDER_NAMES: Readonly<Record<ScorecardColumn, readonly string[]>> = {

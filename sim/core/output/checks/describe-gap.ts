@@ -1,0 +1,29 @@
+/** Words what a run fails to prove or to test. */
+import { createDescriber } from '../words/statement-texts.ts';
+import type { GapSubjects, FoundGap } from '../../analysis/verdict/notes/found-gap.ts';
+import { noteSentence } from '../notes/note-texts.ts';
+import { formatNounWithNames, quote } from '../words/phrases.ts';
+import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
+import { didYouMean } from '../../scenario/text/suggest.ts';
+
+const describeGapStatement = createDescriber<GapSubjects>({
+  noted: noteSentence,
+  nothingPublished: () => 'No message was published.',
+  nothingConsumed: () => 'No consumer processed a message.',
+  idleConsumer: (consumer, queues) =>
+    `Consumer "${consumer}" had nothing to consume from ${queues.includes('') ? 'its queue' : formatNounWithNames('queue', queues)}.`,
+  refusedDefinition: ({ file, line, message }) => `${message} (${file}:${line}).`,
+  idleBinding: ({ vhost, source, destination, destinationType, routingKey }, keys) => {
+    const name = routingKey === '' ? 'The binding' : `The binding ${quote(routingKey)}`;
+    const target = quote(formatDisplayName(vhost, destination));
+    const hint = routingKey === '' ? undefined : didYouMean(routingKey, keys);
+    return `${name} from exchange ${quote(source)} to ${destinationType} ${target} carried no message${hint === undefined ? '.' : `: ${hint}`}`;
+  },
+});
+
+export function describeGap<Found extends Pick<FoundGap, 'statement'>>({
+  statement,
+  ...gap
+}: Found): Omit<Found, 'statement'> & { readonly sentence: string } {
+  return { ...gap, sentence: describeGapStatement(statement) };
+}
