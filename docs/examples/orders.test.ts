@@ -22,7 +22,16 @@ describe('invoices', { timeout: 60_000 }, () => {
       nodes: ['rabbit1'],
       queues: [{ name: 'invoices', type: 'quorum' }],
       workloads: [
-        { name: 'shop', publish: { routing_key: 'invoices', rate: '10/s', stop: '3s', confirms: true } },
+        {
+          name: 'shop',
+          publish: {
+            routing_key: 'invoices',
+            rate: '10/s',
+            stop: '8s',
+            confirms: true,
+            republish_unconfirmed: true,
+          },
+        },
         { name: 'biller', consume: { queue: 'invoices', prefetch: 10, processing_time: '200ms', dedupe } },
       ],
       chaos: [

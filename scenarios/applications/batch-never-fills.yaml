@@ -15,4 +15,5 @@ workloads:
 settle: 20s
 
 expect:
-  work: { gone: 0, processed_once: { min: 150, max: 160 }, waiting: { min: 2840 } }
+  processed: { min: 150, max: 160 }
+  total: { min: 2990 } # the rest is still queued

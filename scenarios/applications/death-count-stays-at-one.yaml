@@ -25,4 +25,6 @@ workloads:
 settle: 60s
 
 expect:
-  work: { gone: 0, parked: 0 }
+  lost: 0
+  parked: 0
+  stuck: any

@@ -19,4 +19,5 @@ chaos:
   - { at: 10s, dependency_down: registrar, for: 3s }
 
 expect:
-  work: { gone: 0, parked: 15, waiting: 0 }
+  lost: 0
+  parked: 15

@@ -23,4 +23,6 @@ chaos:
   - { at: 60s, rabbitmq-upgrade: revive, on: rabbit3 }
 
 expect:
-  work: { gone: 0, waiting: { min: 30 } }
+  lost: 0
+  stuck: { min: 30 }
+  not_recovered: any

@@ -21,4 +21,5 @@ chaos:
   - { at: 22s, kill_client: exporter }
 
 expect:
-  work: { gone: 0, processed_repeatedly: { min: 1 } }
+  lost: 0
+  duplicates: { min: 1 }

@@ -16,4 +16,6 @@ workloads:
     consume: { queue: renders, prefetch: 1, processing_time: 2s, poison: 5%, refuse_with: crash, supervisor: { delay: 10s } }
 
 expect:
-  work: { gone: 0, processed_once: { max: 25 }, waiting: { min: 35 } }
+  processed: { max: 25 }
+  stuck: { min: 35 }
+  not_recovered: any

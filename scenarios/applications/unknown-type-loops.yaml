@@ -14,4 +14,6 @@ workloads:
   - { name: planner, consume: { client: spring-boot, queue: bookings, processing_time: 10ms, poison: 2% } }
 
 expect:
-  work: { gone: 0, processed_once: 147, waiting: 3 }
+  processed: 147
+  stuck: 3
+  not_recovered: any

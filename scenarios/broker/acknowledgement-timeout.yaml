@@ -22,3 +22,4 @@ expect:
   timeline:
     - { event: channel_closed, workload: stuck, code: 406, count: 1, after: 120s, before: 124s }
     - { event: message_duplicated, hazard: HAZ-38, rule: BRK-35, count: 2 }
+  other_damage: any

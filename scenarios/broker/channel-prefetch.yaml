@@ -44,3 +44,4 @@ expect:
     beside-the-other: { longest_without_delivery: { max: 3 } }
   timeline:
     - { event: connection_lost, workload: refused, code: 540, text: "NOT_IMPLEMENTED - queue 'elected' in vhost '/' does not support global qos", count: 1 }
+  other_damage: any

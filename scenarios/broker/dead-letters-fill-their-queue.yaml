@@ -33,3 +33,4 @@ expect:
     - { time: before_drain, queues: { work: { messages_ready: 0, messages_dlx: 21 } } }
   timeline:
     - { event: message_lost, queue: work, hazard: HAZ-66, rule: QQ-15, count: 34 }
+  other_damage: any

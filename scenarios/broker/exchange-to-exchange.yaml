@@ -43,3 +43,4 @@ expect:
     - { event: channel_closed, workload: direct-to-inner, code: 403, count: 1 }
     - { event: amqp_reply, method: basic.publish, code: 200, count: 1, after: 6s, before: 7s }
     - { event: amqp_reply, method: basic.publish, code: 404, count: 1, after: 8s }
+  other_damage: any

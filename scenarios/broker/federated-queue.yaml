@@ -33,3 +33,4 @@ expect:
   workloads:
     west: { delivered: { min: 1500 } }
     east: { delivered: { min: 400 } }
+  other_damage: any

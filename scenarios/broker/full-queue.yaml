@@ -45,3 +45,4 @@ expect:
   timeline:
     - { event: message_lost, queue: ha.told, hazard: HAZ-66, rule: BRK-41, count: 20 }
     - { event: message_lost, queue: ha.silent, hazard: HAZ-66, rule: BRK-41, count: 30 }
+  other_damage: any

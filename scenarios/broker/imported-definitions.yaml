@@ -29,3 +29,4 @@ expect:
     - { time: end, queues: { ha.orders: { master: [rabbit2, rabbit3] }, audit: { state: running, master: rabbit1 } } }
   timeline:
     - { event: queue_promoted, queue: ha.orders, synchronised: true, count: 1 }
+  other_damage: any

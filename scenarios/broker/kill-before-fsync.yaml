@@ -27,3 +27,4 @@ expect:
     careful: { confirmed_lost: 0, unconfirmed_lost: { max: 40 } }
   timeline:
     - { event: message_lost, queue: unpromised, hazard: HAZ-22, rule: BRK-23, count: { min: 200 } }
+  other_damage: any

@@ -31,3 +31,4 @@ expect:
     from-quorum: { delivered: 2000 }
     with-limit: { delivered: 2500 }
   at: [{ time: before_drain, queues: { new: { messages_unacknowledged: 2000, messages_ready: 500 } } }]
+  other_damage: any

@@ -28,4 +28,5 @@ expect:
     - timeline: [{ event: alarm_set, never: true }]
       messages: { confirmed: "= published" }
   all_reached: false
+  other_damage: any
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/13113

@@ -22,3 +22,4 @@ expect:
   at:
     - { time: 4s, queues: { orders: { messages_ready: 5 } } }
     - { time: 12s, queues: { orders: { messages_ready: 20 } } }
+  other_damage: any

@@ -44,3 +44,4 @@ expect:
     - { event: channel_closed, workload: past-the-exchange, code: 403, text: "ACCESS_REFUSED - access to exchange 'amq.default' in vhost '/' refused for user 'shop'", count: 1 }
     - { event: channel_closed, workload: curious, code: 403, text: "ACCESS_REFUSED - access to queue 'ledger' in vhost '/' refused for user 'warehouse'", count: 1 }
     - { event: connection_opened, workload: outsider, never: true }
+  other_damage: any

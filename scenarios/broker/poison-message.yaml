@@ -18,3 +18,4 @@ workloads:
 expect:
   messages:
     delivered: 105 # 21 times each
+  other_damage: any

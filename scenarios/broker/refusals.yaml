@@ -44,3 +44,4 @@ expect:
     - { event: amqp_reply, code: 403, text: "ACCESS_REFUSED - exchange name 'amq.mine' contains reserved prefix 'amq.*'", count: 1 }
     - { event: channel_closed, workload: heavy, code: 406, text: "PRECONDITION_FAILED - message size 2001 is larger than configured max size 2000", count: 1 }
     - { event: consumer_cancelled, workload: reader, queue: doomed, count: 1, after: 7s }
+  other_damage: any

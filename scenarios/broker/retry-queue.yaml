@@ -30,3 +30,4 @@ expect:
   timeline:
     - { event: message_duplicated, queue: work, hazard: HAZ-34, rule: BRK-40, count: 10 }
     - { event: message_lost, hazard: HAZ-74, rule: BRK-40, count: 10 }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
   at:
     - { time: 7s, queues: { work: { messages_ready: 0, messages_unacknowledged: 1 } } }
     - { time: 9s, queues: { work: { messages_ready: 0, messages_unacknowledged: 0 } } }
+  other_damage: any

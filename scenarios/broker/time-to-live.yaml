@@ -32,3 +32,4 @@ expect:
   at:
     - { time: 5500ms, queues: { mixed: { messages_ready: 21 }, uniform: { messages_ready: 0, messages_unacknowledged: 1 } } }
     - { time: 7s, queues: { mixed: { messages_ready: 0 } } }
+  other_damage: any

@@ -45,3 +45,4 @@ expect:
     - { event: channel_closed, workload: foreign, code: 403, text: "ACCESS_REFUSED - access to topic 'other.heat' in exchange topic 'measurements' in vhost '/' refused for user 'sensor'", count: 1 }
     - { event: channel_closed, workload: spy, code: 403, text: "ACCESS_REFUSED - access to topic '#' in exchange topic 'measurements' in vhost '/' refused for user 'sensor'", count: 1 }
     - { event: operator, command: list_topic_permissions, output: "Listing topic permissions for vhost \"/\" ...\nuser\texchange\twrite\tread\nsensor\tmeasurements\t^{username}\\.\t^public", count: 1 }
+  other_damage: any

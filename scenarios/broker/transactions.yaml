@@ -55,3 +55,4 @@ expect:
     - { event: amqp_reply, method: basic.publish, code: 200, text: rolled back, count: 1 }
     - { event: amqp_reply, method: tx.commit, code: 406, text: "PRECONDITION_FAILED - channel is not transactional", count: 1 }
     - { event: message_lost, hazard: HAZ-23, rule: BRK-43, count: { min: 1 } }
+  other_damage: any

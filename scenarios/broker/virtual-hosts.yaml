@@ -62,3 +62,4 @@ expect:
     - { event: operator, command: list_queues -p shop name policy, output: "Timeout: 60.0 seconds ...\nListing queues for vhost shop ...\nname\tpolicy\norders\tmirrored\ndead\t", count: 1 }
     - { event: consumer_cancelled, workload: house, queue: shop/orders, count: 1, after: 16s }
     - { event: connection_lost, code: 320, text: "CONNECTION_FORCED - vhost 'shop' is deleted", count: 3 }
+  other_damage: any

@@ -35,3 +35,5 @@ expect:
     - { event: channel_closed, workload: spring, code: 404, count: 4 }
     - { event: client_stopped, workload: spring, count: 1, after: 25s, before: 26100ms }
     - { event: connection_lost, never: true }
+  lost: any
+  not_recovered: any

@@ -40,3 +40,4 @@ expect:
     - { event: connection_opened, workload: amqplib-out, node: rabbit2, count: 1, after: 16s, before: 16100ms }
     - { event: connection_opened, workload: java-out, count: 2 }
     - { event: connection_opened, workload: spring-in, node: rabbit2, count: 1, after: 15s, before: 16100ms }
+  unconfirmed: any

@@ -24,3 +24,5 @@ expect:
   messages: { confirmed_lost: 0, redelivered: "> 60" }
   timeline:
     - { event: consumer_died, workload: worker, after: 20s, before: 25s }
+  stuck: any
+  not_recovered: any

@@ -31,3 +31,4 @@ expect:
     - { time: before_drain, clients: { deaf: cancelled, listening: connected }, queues: { answers-deaf: absent } }
   timeline:
     - { event: connection_lost, never: true }
+  not_recovered: any

@@ -34,3 +34,5 @@ expect:
   timeline:
     - { event: request_abandoned, workload: service, request: basic.consume, after: 40s, before: 50s }
     - { event: request_abandoned, workload: service-java, never: true }
+  stuck: any
+  not_recovered: any

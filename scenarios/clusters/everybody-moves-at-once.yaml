@@ -25,3 +25,5 @@ expect:
   queues:
     orders: { drained: "> 200" }
     orders@green: { drained: 0 }
+  stuck: any
+  not_recovered: any

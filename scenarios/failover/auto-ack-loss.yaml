@@ -38,3 +38,4 @@ expect:
   timeline:
     - { event: nodedown, peer: rabbit3, count: 2, after: 12.8s, before: 14.4s }
     - { event: message_lost, hazard: HAZ-20, count: 100 }
+  not_recovered: any

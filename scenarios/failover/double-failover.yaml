@@ -21,3 +21,4 @@ expect:
   duplicates: "<= 10" # the prefetch
   outage: "< 10s"
   ends: healthy
+  unconfirmed: any

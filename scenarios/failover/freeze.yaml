@@ -50,3 +50,4 @@ expect:
     - { event: nodedown, node: rabbit1, count: 2, after: 24s, before: 25s }
     - { event: queue_promoted, node: [rabbit2, rabbit3], synchronised: true, count: 1, before: 14.9s }
     - { event: node_paused, never: true }
+  ends: partitioned

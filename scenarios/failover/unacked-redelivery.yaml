@@ -43,3 +43,4 @@ expect:
   timeline:
     - { event: queue_promoted, node: [rabbit2, rabbit3], synchronised: true, count: 1, after: 8s, before: 8600ms }
     - { event: connection_lost, workload: hoarder, before: 12s, never: true }
+  not_recovered: any

@@ -40,3 +40,4 @@ expect:
   timeline:
     - { event: queue_promoted, queue: orders, node: rabbit3, synchronised: true, count: 1 }
     - { event: message_duplicated, hazard: HAZ-37, rule: MIR-38, count: { min: 100 } }
+  parked: any

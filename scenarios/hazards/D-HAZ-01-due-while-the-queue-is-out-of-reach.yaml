@@ -29,3 +29,4 @@ expect:
     id: D-HAZ-1
     rule: DM-4
     cells: { chaos.0.at: 18s }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     id: D-HAZ-2
     rule: DM-5
     cells: { chaos.0.at: 2500ms }
+  other_damage: any

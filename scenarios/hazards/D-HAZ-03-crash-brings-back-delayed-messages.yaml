@@ -27,3 +27,4 @@ expect:
     id: D-HAZ-3
     rule: DM-5
     cells: { chaos.0.at: 17500ms }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     id: D-HAZ-4
     rule: DM-7
     cells: { chaos.0.on: rabbit1 }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     shows: { messages: { unroutable: 50 } }
     cells: { workloads.till.publish.mandatory: false }
   messages: { published: 50, confirmed: 50 }
+  other_damage: any

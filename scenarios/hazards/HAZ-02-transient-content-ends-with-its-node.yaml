@@ -22,3 +22,4 @@ matrix:
 expect:
   hazard: { id: HAZ-2, rule: BRK-21, outcome: lost, messages: 100, confirmed: 100, cells: { workloads.till.publish.persistent: false } }
   messages: { confirmed: 100 }
+  other_damage: any

@@ -34,3 +34,4 @@ expect:
     confirmed: 100
     cells: { policies.ha-all.definition.ha-promote-on-failure: always, policies.ha-all.definition.ha-sync-mode: manual }
   messages: { confirmed: 100 }
+  other_damage: any

@@ -33,3 +33,4 @@ expect:
     messages: 100
     cells: { policies.ha-all.definition.ha-sync-mode: manual }
   messages: { confirmed: 100 }
+  other_damage: any

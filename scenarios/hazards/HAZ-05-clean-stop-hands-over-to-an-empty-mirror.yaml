@@ -32,3 +32,4 @@ expect:
     confirmed: 100
     cells: { policies.ha-all.definition.ha-promote-on-shutdown: always }
   messages: { confirmed: 100 }
+  other_damage: any

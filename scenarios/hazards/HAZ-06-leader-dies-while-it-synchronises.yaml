@@ -34,3 +34,4 @@ expect:
     messages: { min: 200 }
     cells: { policies.ha-all.definition.ha-promote-on-failure: always }
   messages: { confirmed: 400 }
+  other_damage: any

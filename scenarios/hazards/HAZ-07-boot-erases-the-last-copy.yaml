@@ -31,3 +31,4 @@ expect:
     confirmed: 100
     cells: { chaos.2.rabbitmqctl: "force_boot" }
   messages: { confirmed: 100 }
+  other_damage: any

@@ -32,3 +32,4 @@ expect:
     messages: 100
     confirmed: 100
     cells: { cluster_partition_handling: ignore }
+  other_damage: any

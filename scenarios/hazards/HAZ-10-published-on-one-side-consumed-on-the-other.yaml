@@ -31,3 +31,4 @@ expect:
     shows:
       messages: { confirmed: 100, delivered: 0 }
       at: [{ time: 22s, seen_by: rabbit1, queues: { ha.q: { messages_ready: 100, messages_unacknowledged: 0 } } }]
+  other_damage: any

@@ -31,3 +31,4 @@ expect:
     rule: BRK-53
     outcome: duplicated
     cells: { workloads.billing.consume.dedupe: false }
+  other_damage: any

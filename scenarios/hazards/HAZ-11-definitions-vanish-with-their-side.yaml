@@ -29,3 +29,4 @@ expect:
     messages: 100
     confirmed: 100
     cells: { cluster_partition_handling: autoheal }
+  other_damage: any

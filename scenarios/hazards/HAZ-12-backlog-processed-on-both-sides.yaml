@@ -32,3 +32,4 @@ expect:
     messages: 100
     cells: [{ cluster_partition_handling: ignore }, { cluster_partition_handling: autoheal }]
   messages: { confirmed: 100, confirmed_lost: 0 }
+  other_damage: any

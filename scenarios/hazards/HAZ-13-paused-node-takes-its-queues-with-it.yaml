@@ -32,3 +32,4 @@ expect:
     confirmed: 100
     cells: { workloads.till.publish.persistent: false, policies.replicas.definition.ha-params: 1 }
   messages: { confirmed: 100 }
+  other_damage: any

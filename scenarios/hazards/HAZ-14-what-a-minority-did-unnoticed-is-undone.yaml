@@ -32,3 +32,4 @@ expect:
     confirmed: 0
     cells: { workloads.till.publish.republish_unconfirmed: false }
   messages: { confirmed_lost: 0 }
+  other_damage: any

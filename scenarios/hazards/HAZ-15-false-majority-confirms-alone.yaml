@@ -30,3 +30,4 @@ expect:
     rule: PAR-12
     outcome: lost
     cells: { policies.replicas.definition.ha-params: [rabbit1, rabbit2] }
+  other_damage: any

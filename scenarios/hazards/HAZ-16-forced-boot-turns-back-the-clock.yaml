@@ -34,3 +34,4 @@ expect:
     messages: 100
     confirmed: 100
     cells: { chaos.2: *forced }
+  other_damage: any

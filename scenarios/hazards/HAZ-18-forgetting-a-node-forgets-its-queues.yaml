@@ -30,3 +30,4 @@ expect:
     confirmed: 100
     cells: { policies.replicas.definition.ha-params: 1 }
   messages: { confirmed: 100 }
+  other_damage: any

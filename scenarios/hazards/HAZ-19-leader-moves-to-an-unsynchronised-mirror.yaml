@@ -32,3 +32,4 @@ expect:
     messages: 100
     confirmed: 100
     cells: { policies.ha-all.definition.ha-sync-mode: manual }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     id: HAZ-20
     outcome: lost
     cells: { workloads.warehouse.consume.ack: auto }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     id: HAZ-21
     outcome: lost
     cells: { workloads.till.publish: *unsure }
+  other_damage: any

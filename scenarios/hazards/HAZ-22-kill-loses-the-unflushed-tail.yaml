@@ -27,3 +27,4 @@ expect:
     rule: BRK-23
     outcome: lost
     cells: { workloads.till.publish: *unsure }
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     rule: BRK-37
     outcome: lost
     cells: { chaos.0.at: 1010ms }
+  other_damage: any

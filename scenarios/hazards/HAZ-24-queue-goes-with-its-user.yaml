@@ -24,3 +24,4 @@ expect:
     rule: BRK-17
     outcome: lost
     cells: { workloads.reader.consume.declare.auto_delete: true }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     outcome: lost
     messages: 100
     cells: { queues.orders.durable: false }
+  other_damage: any

@@ -32,3 +32,4 @@ expect:
     cells: { policies.limit.definition: *bare }
     shows:
       messages: { confirmed: 80, dropped_by_limit: 30, drained: 50, dead_lettered: 0 }
+  other_damage: any

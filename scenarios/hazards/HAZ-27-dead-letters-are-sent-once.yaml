@@ -35,3 +35,4 @@ expect:
     id: HAZ-27
     rule: BRK-40
     cells: { policies.catch.definition.alternate-exchange: nobody, queues.orders.arguments.x-queue-type: classic }
+  other_damage: any

@@ -32,3 +32,4 @@ expect:
     cells: { policies.limit.definition: *bare }
     shows:
       messages: { confirmed: 20, dropped_by_delivery_limit: 20, dead_lettered: 0 }
+  other_damage: any

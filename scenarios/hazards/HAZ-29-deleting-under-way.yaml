@@ -25,3 +25,4 @@ expect:
     cells: { chaos.0.amqp.queue.delete.if_empty: false }
     shows:
       messages: { confirmed: 100, purged: 100, drained: 0 }
+  other_damage: any

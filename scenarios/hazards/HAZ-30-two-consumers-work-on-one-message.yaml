@@ -26,3 +26,4 @@ expect:
     id: HAZ-30
     outcome: duplicated
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     rule: MIR-33
     outcome: duplicated
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

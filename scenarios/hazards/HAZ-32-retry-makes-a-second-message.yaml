@@ -30,3 +30,4 @@ expect:
     outcome: duplicated
     messages: 25
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     rule: BRK-26
     outcome: duplicated
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

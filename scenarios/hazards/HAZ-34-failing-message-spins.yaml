@@ -24,3 +24,4 @@ expect:
     rule: BRK-32
     outcome: duplicated
     cells: { workloads.worker.consume.requeue: true }
+  other_damage: any

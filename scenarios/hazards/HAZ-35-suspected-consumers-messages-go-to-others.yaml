@@ -27,3 +27,4 @@ expect:
     rule: QQ-20
     outcome: duplicated
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

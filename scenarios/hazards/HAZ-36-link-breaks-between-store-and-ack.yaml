@@ -34,3 +34,4 @@ expect:
     rule: BRK-53
     outcome: duplicated
     cells: { workloads.worker.consume.dedupe: false }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     rule: MIR-38
     outcome: duplicated
     cells: { workloads.till.publish.confirms: false }
+  other_damage: any

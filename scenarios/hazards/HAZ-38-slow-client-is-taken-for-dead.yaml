@@ -25,3 +25,4 @@ expect:
     rule: BRK-48
     outcome: duplicated
     cells: { workloads.worker.consume.heartbeat: 2s }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     confirmed: 100
     cells: { workloads.worker.consume.dedupe: by_flag }
   messages: { delivered: 100, acked: 100 }
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     rule: BRK-50
     outcome: reordered
     cells: { queues.orders.arguments.x-single-active-consumer: false }
+  other_damage: any

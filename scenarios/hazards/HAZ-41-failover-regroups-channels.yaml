@@ -24,3 +24,4 @@ settle: 10s
 
 expect:
   hazard: { id: HAZ-41, rule: MIR-33, outcome: reordered }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     rule: NET-13
     outcome: reordered
     cells: { workloads.till.publish.routing_key: [all, some] }
+  other_damage: any

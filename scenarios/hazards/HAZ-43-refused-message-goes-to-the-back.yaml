@@ -26,3 +26,4 @@ expect:
     cells: { policies.limit.pattern: "^other$" }
     shows:
       causes: [{ hazard: HAZ-34, rule: QQ-23 }]
+  other_damage: any

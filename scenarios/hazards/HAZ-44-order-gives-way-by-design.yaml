@@ -25,3 +25,4 @@ expect:
     rule: BRK-40
     outcome: reordered
     cells: { workloads.till.publish.routing_key: [orders, waiting-room] }
+  other_damage: any

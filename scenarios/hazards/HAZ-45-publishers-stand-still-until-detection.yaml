@@ -27,3 +27,4 @@ expect:
     cells: { net_ticktime: 20s }
     shows:
       availability: { longest_without_confirm: { min: 15 } }
+  other_damage: any

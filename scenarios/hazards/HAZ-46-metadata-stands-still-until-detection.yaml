@@ -22,3 +22,4 @@ expect:
     cells: { net_ticktime: 20s }
     shows:
       timeline: [{ event: amqp_reply, method: queue.declare, text: timeout }]
+  other_damage: any

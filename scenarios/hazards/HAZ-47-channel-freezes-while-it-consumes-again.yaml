@@ -33,3 +33,4 @@ expect:
       timeline:
         - { event: consumer_cancelled, workload: worker, before: 60s, never: true }
         - { event: consumer_cancelled, workload: worker, after: 60s }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     id: HAZ-48
     rule: MIR-20
     cells: { policies.ha-all.definition.ha-sync-mode: manual }
+  other_damage: any

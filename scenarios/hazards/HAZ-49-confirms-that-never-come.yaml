@@ -35,3 +35,4 @@ expect:
     cells: { workloads.till.publish.confirm_timeout: never }
     shows:
       messages: { confirmed: "< published", nacked: 0, unconfirmed_lost: 0 }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     rule: QQ-13
     outcome: lost
     cells: { workloads.till.publish.confirm_timeout: never }
+  other_damage: any

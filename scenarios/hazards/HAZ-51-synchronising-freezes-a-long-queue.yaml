@@ -31,3 +31,4 @@ expect:
     cells: { policies.ha-all.definition.ha-sync-mode: automatic }
     shows:
       workloads: { till: { longest_without_confirm: { min: 5 } } }
+  other_damage: any

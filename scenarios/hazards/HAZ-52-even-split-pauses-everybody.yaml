@@ -24,3 +24,4 @@ expect:
     cells: { nodes: [rabbit1, rabbit2] }
     shows:
       at: [{ time: 16s, nodes: { rabbit1: paused, rabbit2: paused } }]
+  other_damage: any

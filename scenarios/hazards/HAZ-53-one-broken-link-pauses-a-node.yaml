@@ -24,3 +24,4 @@ expect:
       timeline: [{ event: node_paused, node: [rabbit1, rabbit2] }]
   timeline:
     - { event: node_paused, node: rabbit3, never: true }
+  other_damage: any

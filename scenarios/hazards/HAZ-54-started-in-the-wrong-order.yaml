@@ -25,3 +25,4 @@ expect:
       timeline:
         - { event: waiting_for_tables, node: rabbit1 }
         - { event: node_started, after: 12s, never: true }
+  other_damage: any

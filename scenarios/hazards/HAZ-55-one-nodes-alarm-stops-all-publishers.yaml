@@ -29,3 +29,4 @@ expect:
     cells: { workloads.worker: *shared }
     shows:
       workloads: { worker: { longest_without_delivery: { min: 10 } } }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     cells: { workloads.first.consume.heartbeat: 10s }
     shows:
       availability: { longest_without_delivery: { min: 15 } }
+  other_damage: any

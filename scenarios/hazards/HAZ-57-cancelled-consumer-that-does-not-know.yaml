@@ -27,3 +27,4 @@ expect:
     shows:
       messages: { delivered: 0, drained: { min: 30 } }
       at: [{ time: 12s, clients: { worker: cancelled } }]
+  other_damage: any

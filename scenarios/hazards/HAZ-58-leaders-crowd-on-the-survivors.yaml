@@ -28,3 +28,4 @@ expect:
     cells: { chaos.2: *looks-on }
     shows:
       at: [{ time: end, nodes: { rabbit1: running }, queues: { ha.left: { master: rabbit2 }, ha.right: { master: rabbit2 } } }]
+  other_damage: any

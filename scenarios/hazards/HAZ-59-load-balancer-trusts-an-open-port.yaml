@@ -31,3 +31,4 @@ expect:
     cells: { cluster_partition_handling: ignore }
     shows:
       at: [{ time: 18s, seen_by: rabbit1, queues: { ha.q: { messages_ready: 100 } } }]
+  other_damage: any

@@ -23,3 +23,4 @@ expect:
     cells: { chaos.2: { at: 20s, kill: rabbit3 } }
     shows:
       at: [{ time: 48s, partitions: { rabbit1: [rabbit2], rabbit2: [rabbit1] } }]
+  other_damage: any

@@ -22,3 +22,4 @@ expect:
     cells: { chaos.0: { at: 2s, reset: [rabbit1, rabbit2] } }
     shows:
       at: [{ time: end, partitions: { rabbit1: [rabbit2], rabbit2: [rabbit1] } }]
+  other_damage: any

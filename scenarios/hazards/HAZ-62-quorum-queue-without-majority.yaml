@@ -24,3 +24,4 @@ expect:
     cells: { nodes: [rabbit1, rabbit2, rabbit3] }
     shows:
       availability: { longest_without_confirm: { min: 14 } }
+  other_damage: any

@@ -36,3 +36,4 @@ expect:
     shows:
       at: [{ time: 34s, queues: { ha.q: { mirrors: [rabbit2], synchronised_mirrors: [] } } }]
       timeline: [{ event: sync_cancelled, queue: ha.q }]
+  other_damage: any

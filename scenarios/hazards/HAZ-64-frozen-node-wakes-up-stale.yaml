@@ -30,3 +30,4 @@ expect:
     shows:
       timeline: [{ event: queue_promoted, queue: ha.q }, { event: node_paused, never: true }]
       at: [{ time: 20s, seen_by: rabbit1, queues: { ha.q: { master: rabbit1 } } }]
+  other_damage: any

@@ -36,3 +36,4 @@ expect:
     rule: MIR-39
     outcome: lost
     cells: { workloads.slow.consume.arguments.x-cancel-on-ha-failover: false }
+  other_damage: any

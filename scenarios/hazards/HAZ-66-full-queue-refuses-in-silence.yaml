@@ -27,3 +27,4 @@ expect:
     outcome: lost
     messages: 30
     cells: { workloads.till.publish: *unsure }
+  other_damage: any

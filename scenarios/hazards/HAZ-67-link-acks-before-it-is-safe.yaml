@@ -34,3 +34,4 @@ expect:
     rule: BRK-53
     outcome: lost
     cells: [{ parameters.to-west.value.ack-mode: on-publish }, { parameters.to-west.value.ack-mode: no-ack }]
+  other_damage: any

@@ -32,3 +32,4 @@ expect:
     cells: { policies.dlx.definition: *bare }
     shows:
       messages: { confirmed: 50, rejected: 50, drained: 0 }
+  other_damage: any

@@ -33,3 +33,4 @@ expect:
     rule: MIR-30
     outcome: duplicated
     cells: { workloads.reader.consume.dedupe: false }
+  other_damage: any

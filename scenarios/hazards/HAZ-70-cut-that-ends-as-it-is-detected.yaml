@@ -30,3 +30,4 @@ expect:
     outcome: lost
     sometimes: true
     cells: { chaos.0.for: 8s }
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     shows:
       messages: { returned: { min: 1 } }
     sometimes: true
+  other_damage: any

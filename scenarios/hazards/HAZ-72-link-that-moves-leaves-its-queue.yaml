@@ -28,3 +28,4 @@ expect:
     cells: { config: {} }
     shows:
       messages: { drained_deliveries: { min: 300 } }
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
       at: [{ time: 75s, nodes: { rabbit1: booting } }]
       timeline: [{ event: waiting_for_global, node: rabbit1 }]
     sometimes: true
+  other_damage: any

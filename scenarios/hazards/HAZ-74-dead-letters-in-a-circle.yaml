@@ -24,3 +24,4 @@ expect:
     id: HAZ-74
     rule: BRK-40
     cells: { queues.retry.arguments.x-dead-letter-routing-key: work }
+  other_damage: any

@@ -33,3 +33,4 @@ expect:
     cells: { rabbitmq: "3.10" }
     shows:
       messages: { confirmed_lost: { min: 50 } }
+  other_damage: any

@@ -23,4 +23,5 @@ expect:
     shows:
       at:
         - { time: end, nodes: { rabbit3: down } }
+  other_damage: any
 # Reported by a user: https://github.com/helm/charts/issues/4519

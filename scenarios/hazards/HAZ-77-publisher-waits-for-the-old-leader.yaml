@@ -29,3 +29,4 @@ expect:
     id: HAZ-77
     rule: QQ-30
     cells: { rabbitmq: "4.0", workloads.shop.publish.watchdog: 1h }
+  other_damage: any

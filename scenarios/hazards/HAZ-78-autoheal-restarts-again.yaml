@@ -32,3 +32,4 @@ expect:
     cells: { cluster_partition_handling: autoheal }
     shows:
       timeline: [{ event: node_restarting, node: rabbit1, after: 70s }]
+  other_damage: any

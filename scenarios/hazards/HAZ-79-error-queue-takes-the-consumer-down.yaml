@@ -40,3 +40,4 @@ expect:
       workloads: { worker: { acked: "< 70" } }
       timeline:
         - { event: channel_closed, workload: worker, code: 404 }
+  other_damage: any

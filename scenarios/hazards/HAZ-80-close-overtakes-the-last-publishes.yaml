@@ -21,3 +21,4 @@ expect:
     id: HAZ-80
     rule: QQ-31
     cells: { rabbitmq: "3.12" }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     cells: { config.raft.wal_max_size_bytes: 536870912 }
     shows:
       messages: { confirmed: { max: 250 } }
+  other_damage: any

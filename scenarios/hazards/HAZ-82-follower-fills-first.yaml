@@ -34,3 +34,4 @@ expect:
     cells: { memory: 512MiB }
     shows:
       messages: { confirmed: { max: 80 } }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { config.raft.wal_max_size_bytes: 536870912 }
     shows:
       messages: { unreachable: 60 }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { config.consumer_timeout: 1800000 }
     shows:
       messages: { confirmed: { max: 260 } }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     cells: { workloads.resizer.consume.prefetch: 0 }
     shows:
       messages: { confirmed: { max: 350 } }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     cells: { disk.size: 1GB }
     shows:
       workloads: { shop: { confirmed: { max: 90 } } }
+  other_damage: any

@@ -26,3 +26,4 @@ expect:
     sometimes: true
     shows:
       messages: { unreachable: { min: 1 } }
+  other_damage: any

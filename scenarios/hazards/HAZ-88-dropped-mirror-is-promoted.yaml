@@ -27,3 +27,4 @@ settle: 15s
 
 expect:
   hazard: { id: HAZ-88, outcome: lost, sometimes: true }
+  other_damage: any

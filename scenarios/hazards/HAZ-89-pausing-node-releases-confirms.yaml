@@ -25,3 +25,4 @@ settle: 15s
 
 expect:
   hazard: { id: HAZ-89, outcome: lost }
+  other_damage: any

@@ -24,3 +24,4 @@ settle: 20s
 
 expect:
   hazard: { id: HAZ-90, outcome: lost }
+  other_damage: any

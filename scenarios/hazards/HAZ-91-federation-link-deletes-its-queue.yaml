@@ -30,3 +30,4 @@ expect:
     id: HAZ-91
     outcome: lost
     cells: { parameters.plant.value.resource-cleanup-mode: default }
+  other_damage: any

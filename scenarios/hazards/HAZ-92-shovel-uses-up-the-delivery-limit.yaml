@@ -31,3 +31,4 @@ expect:
     cells: { queues.outbound.arguments: {} }
     shows:
       messages: { confirmed: 12, dropped_by_delivery_limit: 7 }
+  other_damage: any

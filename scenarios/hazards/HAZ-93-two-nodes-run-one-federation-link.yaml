@@ -26,3 +26,4 @@ chaos:
 
 expect:
   hazard: { id: HAZ-93, outcome: lost }
+  other_damage: any

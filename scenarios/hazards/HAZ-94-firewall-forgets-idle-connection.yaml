@@ -23,3 +23,4 @@ expect:
     cells: { workloads.mailer.consume.heartbeat: 0s }
     shows:
       availability: { longest_without_delivery: { min: 20 } }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     cells: { policies.ha.definition.max-length: 10 }
     shows:
       messages: { confirmed: 50, delivered: 10 }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { policies.ha.definition.ha-sync-mode: automatic }
     shows:
       availability: { longest_without_delivery: { min: 50 } }
+  other_damage: any

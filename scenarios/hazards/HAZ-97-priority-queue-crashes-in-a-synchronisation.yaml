@@ -28,3 +28,4 @@ expect:
     outcome: lost
     messages: 1520
     cells: { policies.ha.definition.ha-promote-on-failure: always }
+  other_damage: any

@@ -23,3 +23,4 @@ expect:
     outcome: lost
     messages: 50
     cells: { queues.orders.arguments.x-queue-version: 2 }
+  other_damage: any

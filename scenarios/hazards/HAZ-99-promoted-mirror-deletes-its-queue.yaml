@@ -28,3 +28,4 @@ expect:
     outcome: lost
     messages: { min: 50 }
     cells: { rabbitmq: "3.10" }
+  other_damage: any

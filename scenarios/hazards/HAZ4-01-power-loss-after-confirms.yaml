@@ -23,3 +23,4 @@ matrix:
 expect:
   hazard: { id: HAZ4-1, rule: C4-4, outcome: lost, messages: 100, confirmed: 100, cells: { queues.orders.arguments.x-queue-type: classic } }
   messages: { confirmed: 100 }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     messages: "> 150"
     confirmed: 0
     cells: { workloads.till.publish: *unsure }
+  other_damage: any

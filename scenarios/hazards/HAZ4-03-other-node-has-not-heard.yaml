@@ -25,3 +25,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-3, rule: K-6, outcome: lost, messages: 1, confirmed: 1, cells: { chaos.1.via: rabbit3 } }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
   hazard: { id: HAZ4-4, rule: K-32, outcome: lost, messages: 100, confirmed: 100, cells: { workloads.office.publish.via: rabbit3 } }
   workloads: { shop: { confirmed: 100 } }
   queues: { archive: { drained: 100 } }
+  other_damage: any

@@ -35,3 +35,4 @@ expect:
     messages: "> 50"
     cells: { queues.billing.arguments.x-queue-type: classic }
   messages: { confirmed: 300 }
+  other_damage: any

@@ -37,3 +37,4 @@ expect:
         - { event: connection_lost, workload: clerk, code: 541, count: { min: 2, max: 3 } }
       workloads: { clerk: { longest_without_delivery: "> 70" } }
   messages: { confirmed_lost: 0 }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
         - { event: amqp_reply, method: queue.declare, code: 541, after: 39s, before: 41s }
   timeline:
     - { event: operator, on: rabbit3, exit: 69 }
+  other_damage: any

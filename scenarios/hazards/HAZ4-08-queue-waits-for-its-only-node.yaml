@@ -31,3 +31,4 @@ expect:
       timeline:
         - { event: channel_closed, workload: clerk, code: 404, before: 70s, never: true }
         - { event: channel_closed, workload: clerk, code: 404, after: 70s, before: 75s }
+  other_damage: any

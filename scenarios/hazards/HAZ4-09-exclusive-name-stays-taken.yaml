@@ -29,3 +29,4 @@ expect:
       timeline:
         - { event: channel_closed, workload: service, code: 405, count: "> 15" }
   at: [{ time: end, clients: { service: connected } }]
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
     shows:
       messages: { delivered: 0, drained: 100 }
       at: [{ time: before_drain, clients: { clerk: cancelled } }]
+  other_damage: any

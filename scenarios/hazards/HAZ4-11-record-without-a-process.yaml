@@ -27,3 +27,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-11, rule: C4-14, outcome: lost, messages: 100, confirmed: 0, cells: { chaos.2.amqp: *look } }
+  other_damage: any

@@ -27,3 +27,4 @@ matrix:
 expect:
   hazard: { id: HAZ4-12, rule: C4-13, outcome: lost, messages: 200, confirmed: 200, cells: { chaos.1.amqp: *tidy } }
   messages: { confirmed: 200 }
+  other_damage: any

@@ -23,3 +23,4 @@ expect:
       at:
         - { time: 100s, members: { rabbit1: [rabbit1, rabbit2] } }
         - { time: end, members: { rabbit1: [rabbit1, rabbit2, rabbit3] } }
+  other_damage: any

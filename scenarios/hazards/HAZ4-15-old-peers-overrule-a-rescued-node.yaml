@@ -26,3 +26,4 @@ matrix:
 expect:
   hazard: { id: HAZ4-15, rule: K-19, outcome: stuck, messages: 100, confirmed: 100, cells: { chaos.2.rabbitmqctl: force_standalone_khepri_boot } }
   messages: { confirmed: 100 }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
       at:
         - { time: 300s, nodes: { rabbit1: booting } }
         - { time: end, nodes: { rabbit1: down } }
+  other_damage: any

@@ -32,3 +32,4 @@ expect:
     cells: { chaos.3.at: 20s }
     shows: { messages: { redelivered: 100 } }
   messages: { delivered: 100, confirmed_lost: 0 }
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
         - { event: amqp_reply, node: rabbit1, code: 541 }
   timeline:
     - { event: amqp_reply, node: rabbit3, code: 200 }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
       queues: { archive: { drained: 100 } }
   timeline:
     - { event: amqp_reply, method: queue.bind, code: 541 }
+  other_damage: any

@@ -22,3 +22,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-20, rule: C4-22, outcome: lost, messages: 100, confirmed: 100, cells: { chaos.0.rabbitmqctl: *mirrors } }
+  other_damage: any

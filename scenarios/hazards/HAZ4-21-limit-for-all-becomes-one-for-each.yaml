@@ -28,3 +28,4 @@ expect:
     rule: B4-8
     cells: { config: *denied }
     shows: { messages: { delivered: 20 } }
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     cells: { queues.orders.arguments.x-queue-type: classic }
     shows:
       at: [{ time: before_drain, queues: { orders: { messages_unacknowledged: 10 } } }]
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
       at:
         - { time: 300s, nodes: { rabbit3: booting } }
         - { time: end, nodes: { rabbit3: down } }
+  other_damage: any

@@ -38,3 +38,4 @@ expect:
   any_of:
     - at: [{ time: end, members: { rabbit1: [rabbit1, rabbit2] } }]
     - at: [{ time: end, members: { rabbit1: [rabbit1, rabbit2, rabbit3], rabbit3: [rabbit1, rabbit2, rabbit3] } }]
+  other_damage: any

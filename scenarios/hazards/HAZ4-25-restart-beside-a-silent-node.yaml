@@ -29,3 +29,4 @@ expect:
     cells: { net_ticktime: 60s }
     shows:
       availability: { longest_without_confirm: { min: 30 } }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { rabbitmq: "4.1" }
   timeline:
     - { event: consumer_cancelled, never: true }
+  other_damage: any

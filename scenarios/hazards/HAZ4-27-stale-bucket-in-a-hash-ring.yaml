@@ -32,3 +32,4 @@ expect:
     id: HAZ4-27
     rule: B4-18
     cells: { rabbitmq: "4.3.5" }
+  other_damage: any

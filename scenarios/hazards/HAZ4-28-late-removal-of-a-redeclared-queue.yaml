@@ -21,3 +21,4 @@ chaos:
 
 expect:
   hazard: { id: HAZ4-28, rule: K-39 }
+  other_damage: any

@@ -19,3 +19,4 @@ chaos:
 
 expect:
   hazard: { id: HAZ4-29, rule: K-40 }
+  other_damage: any

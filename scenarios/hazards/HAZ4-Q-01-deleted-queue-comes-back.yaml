@@ -24,4 +24,5 @@ settle: 30s
 
 expect:
   hazard: { id: HAZ4-Q-1, rule: Q4-40, outcome: lost, messages: 20, confirmed: 20 }
+  other_damage: any
 # Reported by a user: https://github.com/rabbitmq/rabbitmq-server/issues/12366

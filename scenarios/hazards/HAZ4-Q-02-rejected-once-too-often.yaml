@@ -36,3 +36,4 @@ expect:
     cells: { policies.limit.definition: *bare }
     shows:
       messages: { confirmed: 20, delivered: 420, dropped_by_delivery_limit: 20, dead_lettered: 0 }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { policies.limit.definition.overflow: drop-head }
     shows:
       workloads: { alarms: { confirmed: 10, dropped_by_limit: 10 }, letters: { dropped_by_limit: 0 } }
+  other_damage: any

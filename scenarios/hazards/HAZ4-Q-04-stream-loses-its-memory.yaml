@@ -22,3 +22,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-4, rule: S4-2, outcome: lost, cells: { queues.orders.arguments.x-queue-type: stream } }
+  other_damage: any

@@ -22,3 +22,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-5, rule: S4-3, outcome: lost, cells: { workloads.shop.publish.confirms: false } }
+  other_damage: any

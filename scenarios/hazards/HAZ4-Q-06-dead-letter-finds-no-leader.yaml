@@ -31,3 +31,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-6, outcome: lost, cells: { policies.overdue.definition: *once } }
+  other_damage: any

@@ -37,3 +37,4 @@ expect:
     cells: { chaos.1.amqp: *purge }
     shows:
       messages: { confirmed: 50, purged: 50, drained: "< 50" }
+  other_damage: any

@@ -23,3 +23,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-8, rule: S4-15, outcome: missed, cells: { queues.events.arguments.x-max-length-bytes: 200000 } }
+  other_damage: any

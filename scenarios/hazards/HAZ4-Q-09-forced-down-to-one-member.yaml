@@ -25,3 +25,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-9, outcome: lost, cells: { queues.orders.arguments.x-quorum-initial-group-size: 3 } }
+  other_damage: any

@@ -23,3 +23,4 @@ expect:
   hazard: { id: HAZ4-Q-10, shows: { messages: { unroutable: "> 0" } } }
   workloads:
     shop: { calls: 200, calls_failed: { min: 3, max: 10 } }
+  other_damage: any

@@ -24,3 +24,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-20, rule: Q4-32, outcome: duplicated, messages: 10, cells: { chaos.0.for: 120s } }
+  other_damage: any

@@ -20,3 +20,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-21, rule: Q4-30, outcome: duplicated, cells: { workloads.worker.consume.prefetch: 100 } }
+  other_damage: any

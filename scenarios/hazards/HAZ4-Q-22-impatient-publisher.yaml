@@ -23,3 +23,4 @@ matrix:
 expect:
   messages: { confirmed_lost: 0 }
   hazard: { id: HAZ4-Q-22, rule: CLI-19, outcome: duplicated, cells: { workloads.till.publish.confirm_timeout: 5s } }
+  other_damage: any

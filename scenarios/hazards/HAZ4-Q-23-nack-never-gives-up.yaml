@@ -34,3 +34,4 @@ expect:
     shows:
       workloads: { worker: { delivered: { min: 1000 } } }
       messages: { dropped_by_delivery_limit: 0 }
+  other_damage: any

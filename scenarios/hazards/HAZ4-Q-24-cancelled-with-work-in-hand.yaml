@@ -27,3 +27,4 @@ expect:
     cells: { workloads.old.consume.client: spring }
     shows:
       at: [{ time: 6s, queues: { orders: { messages_unacknowledged: "> 0" } } }]
+  other_damage: any

@@ -31,3 +31,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-25, rule: QQ-25, outcome: duplicated, cells: { workloads.clerk.consume.dedupe: false } }
+  other_damage: any

@@ -23,3 +23,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-26, rule: S4-11, outcome: duplicated, cells: { workloads.ledger.consume.track_offset: false } }
+  other_damage: any

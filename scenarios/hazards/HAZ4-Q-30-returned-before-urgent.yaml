@@ -28,3 +28,4 @@ expect:
     cells: { workloads.postman.consume.prefetch: 100 }
     shows:
       queues: { post: { ahead_of_urgent: "> 50" } }
+  other_damage: any

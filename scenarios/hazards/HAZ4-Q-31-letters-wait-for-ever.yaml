@@ -27,3 +27,4 @@ expect:
     cells: { workloads.alarm.publish.routing_key: post }
     shows:
       workloads: { letter: { published: "> 25", drained: "= published" } }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     cells: { policies.retry.definition.delayed-retry-type: all }
     shows:
       messages: { redelivered: "> 0" }
+  other_damage: any

@@ -26,3 +26,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-40, rule: Q4-33, outcome: stuck, messages: 10, confirmed: 10, cells: { chaos.1.at: 10s } }
+  other_damage: any

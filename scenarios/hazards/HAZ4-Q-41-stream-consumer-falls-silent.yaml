@@ -28,3 +28,4 @@ expect:
     cells: { workloads.ledger.consume.watchdog: 5m }
     shows:
       workloads: { ledger: { longest_without_delivery: { min: 30 } } }
+  other_damage: any

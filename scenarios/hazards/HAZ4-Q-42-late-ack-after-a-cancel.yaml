@@ -28,3 +28,4 @@ expect:
     cells: { workloads.worker.consume.resubscribe: false }
     shows:
       timeline: [{ event: connection_lost, workload: worker }]
+  other_damage: any

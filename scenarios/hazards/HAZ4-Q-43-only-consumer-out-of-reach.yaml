@@ -30,3 +30,4 @@ expect:
     cells: { config.consumer_disconnected_timeout: 60000 }
     shows:
       availability: { longest_without_delivery: "> 59" }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     cells: { net_ticktime: 60s }
     shows:
       availability: { longest_without_confirm: { min: 44 } }
+  other_damage: any

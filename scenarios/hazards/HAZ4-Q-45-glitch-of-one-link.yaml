@@ -27,3 +27,4 @@ expect:
     cells: { chaos.0.for: 8s }
     shows:
       workloads: { till: { longest_without_confirm: "> 12" }, shop: { longest_without_confirm: "< 1" } }
+  other_damage: any

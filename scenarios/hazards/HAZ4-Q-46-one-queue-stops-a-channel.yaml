@@ -28,3 +28,4 @@ expect:
     cells: { workloads.shop.publish.routing_key: [log, orders] }
     shows:
       availability: { longest_without_confirm: "> 55" }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     shows:
       availability: { longest_without_confirm: "> 24" }
       timeline: [{ event: amqp_reply, method: queue.declare, code: 541 }]
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     cells: { queues.events.arguments.x-initial-cluster-size: 2 }
     shows:
       workloads: { ledger: { delivered: 0 } }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { config.deprecated_features.permit.global_qos: false }
     shows:
       at: [{ time: 5s, queues: { a: { messages_unacknowledged: 10 }, b: { messages_unacknowledged: 10 }, c: { messages_unacknowledged: 10 } } }]
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     cells: { queues.orders.arguments.x-single-active-consumer: false }
     shows:
       workloads: { first: { delivered: "> 0" }, second: { delivered: "> 0" } }
+  other_damage: any

@@ -31,3 +31,4 @@ expect:
     cells: { workloads.billing.service.publish.routing_key: invoices }
     shows:
       at: [{ time: 20s, queues: { orders: { messages_unacknowledged: "> 50" } } }]
+  other_damage: any

@@ -29,3 +29,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-52, rule: S4-3, outcome: lost, cells: { workloads.shop.publish.confirm_timeout: 1m } }
+  other_damage: any

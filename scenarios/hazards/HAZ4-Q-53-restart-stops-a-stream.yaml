@@ -24,3 +24,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-53, outcome: stuck, cells: { queues.events.arguments.x-initial-cluster-size: 2 } }
+  other_damage: any

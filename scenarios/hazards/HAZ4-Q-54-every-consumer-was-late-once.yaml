@@ -27,3 +27,4 @@ expect:
     rule: Q4-31
     outcome: stuck
     cells: { workloads.worker.consume.resubscribe: false }
+  other_damage: any

@@ -29,3 +29,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-55, outcome: lost, cells: { queues.events.arguments.x-initial-cluster-size: 2 } }
+  other_damage: any

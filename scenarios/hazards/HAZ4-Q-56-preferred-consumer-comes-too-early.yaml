@@ -29,3 +29,4 @@ expect:
     rule: Q4-34
     outcome: stuck
     cells: { workloads.preferred.consume.arguments.x-priority: 10 }
+  other_damage: any

@@ -26,3 +26,4 @@ matrix:
 
 expect:
   hazard: { id: HAZ4-Q-57, rule: S4-26, outcome: lost, cells: { rabbitmq: "3.13" } }
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     cells: { queues.exports.arguments.x-expires: 30000 }
     shows:
       messages: { confirmed_lost: { min: 20 } }
+  other_damage: any

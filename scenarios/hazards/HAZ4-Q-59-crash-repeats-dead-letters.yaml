@@ -28,3 +28,4 @@ expect:
     cells: { queues.delay.arguments.x-quorum-initial-group-size: 1 }
     shows:
       messages: { duplicated: 20 }
+  other_damage: any

@@ -19,3 +19,4 @@ chaos:
 
 expect:
   hazard: { id: HAZ4-Q-60, rule: S4-38 }
+  other_damage: any

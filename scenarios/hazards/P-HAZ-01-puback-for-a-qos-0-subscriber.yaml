@@ -19,3 +19,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-1, rule: MQ-9, outcome: lost, cells: { workloads.device.consume.qos: 0 } }
+  other_damage: any

@@ -24,3 +24,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-2, rule: MQ-6, shows: { outage: "> 30s" }, cells: { queues.readings.type: classic } }
+  other_damage: any

@@ -24,3 +24,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-3, rule: MJ-4, outcome: lost, cells: { workloads.sensor.publish.clean_session: false } }
+  other_damage: any

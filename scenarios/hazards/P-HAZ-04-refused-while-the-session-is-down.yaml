@@ -20,3 +20,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-4, rule: MQ-6, outcome: lost, cells: { workloads.app.publish.republish_unconfirmed: false } }
+  other_damage: any

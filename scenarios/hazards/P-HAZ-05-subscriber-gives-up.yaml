@@ -20,3 +20,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-5, rule: MQ-11, shows: { outage: "> 30s" }, cells: { workloads.device.consume.reconnect_when_refused: false } }
+  other_damage: any

@@ -19,3 +19,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-6, rule: MQ-4, outcome: lost, cells: { workloads.device.consume.session_expiry: 5s } }
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     cells: { workloads.second.consume.client_id: device }
     shows:
       workloads: { first: { longest_without_delivery: { min: 0.5 } } }
+  other_damage: any

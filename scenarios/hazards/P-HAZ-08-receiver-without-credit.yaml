@@ -23,3 +23,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-8, rule: A1-16, shows: { outage: "> 30s" }, cells: { queues.orders.type: classic } }
+  other_damage: any

@@ -22,3 +22,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-9, rule: SP-3, outcome: lost, cells: { queues.orders.type: classic } }
+  other_damage: any

@@ -27,3 +27,4 @@ matrix:
 
 expect:
   hazard: { id: P-HAZ-10, rule: SP-4, shows: { lost: "> 0" }, cells: { workloads.warehouse.consume.ack: client } }
+  other_damage: any

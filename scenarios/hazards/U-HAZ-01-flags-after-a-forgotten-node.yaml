@@ -25,3 +25,4 @@ matrix:
 
 expect:
   hazard: { id: U-HAZ-1, rule: U-35, outcome: lost, cells: { chaos.2.rabbitmqctl: forget_cluster_node rabbit3 } }
+  other_damage: any

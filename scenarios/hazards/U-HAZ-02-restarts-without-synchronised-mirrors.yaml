@@ -27,3 +27,4 @@ expect:
     outcome: stuck
     messages: 100
     cells: { policies.ha.definition.ha-sync-mode: manual }
+  other_damage: any

@@ -27,3 +27,4 @@ matrix:
 
 expect:
   hazard: { id: U-HAZ-3, outcome: lost, messages: 100, cells: { queues.orders.type: classic } }
+  other_damage: any

@@ -23,3 +23,4 @@ matrix:
 
 expect:
   hazard: { id: U-HAZ-4, outcome: lost, cells: { queues.orders.type: classic } }
+  other_damage: any

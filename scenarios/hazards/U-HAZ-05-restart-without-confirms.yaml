@@ -24,3 +24,4 @@ expect:
     cells: { queues.jobs.type: classic }
     shows:
       messages: { unconfirmed_lost: "> 50" }
+  other_damage: any

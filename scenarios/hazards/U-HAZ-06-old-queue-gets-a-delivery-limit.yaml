@@ -26,3 +26,4 @@ expect:
     cells: { chaos.0.to: "4.2" }
     shows:
       messages: { dropped_by_delivery_limit: 5 }
+  other_damage: any

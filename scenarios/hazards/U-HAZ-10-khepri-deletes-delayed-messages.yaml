@@ -27,3 +27,4 @@ expect:
     id: U-HAZ-10
     rule: DM-8
     cells: { chaos.0.at: 10s }
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
     rule: Q4-40
     shows:
       messages: { confirmed_lost: 20 }
+  other_damage: any

@@ -35,3 +35,4 @@ expect:
     cells: { chaos.0.rabbitmqctl: list_feature_flags }
     shows:
       at: [{ time: end, nodes: { rabbit1: down } }]
+  other_damage: any

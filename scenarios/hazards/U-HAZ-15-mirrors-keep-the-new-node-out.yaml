@@ -26,3 +26,4 @@ expect:
     cells: { chaos.0.rabbitmqctl: list_policies }
     shows:
       at: [{ time: end, nodes: { rabbit1: down } }]
+  other_damage: any

@@ -23,3 +23,4 @@ expect:
     cells: { workloads.worker.consume.declare.durable: false }
     shows:
       timeline: [{ event: connection_lost, workload: worker, code: 541 }]
+  other_damage: any

@@ -21,3 +21,4 @@ expect:
     cells: { chaos.0.rabbitmqctl: enable_feature_flag --opt-in khepri_db }
     shows:
       at: [{ time: end, nodes: { rabbit1: down } }]
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     cells: { chaos.1.rabbitmqctl: enable_feature_flag all }
     shows:
       at: [{ time: end, running: { rabbit1: [rabbit1, rabbit2] } }]
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { chaos.1.throttle.bandwidth: 100kbit }
     shows:
       availability: { longest_without_confirm: "> 10" }
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
     cells: { chaos.0.to: "4.0" }
     shows:
       availability: { longest_without_delivery: "> 20" }
+  other_damage: any

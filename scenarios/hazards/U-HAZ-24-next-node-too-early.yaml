@@ -27,3 +27,4 @@ expect:
     cells: { chaos.1.drain: false }
     shows:
       availability: { longest_without_confirm: "> 2" }
+  other_damage: any

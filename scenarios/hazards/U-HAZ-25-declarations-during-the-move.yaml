@@ -24,3 +24,4 @@ expect:
     cells: { chaos.0.rabbitmqctl: enable_feature_flag khepri_db }
     shows:
       workloads: { sessions: { longest_declaration: "> 0.2" } }
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     cells: { chaos.1.at: 5200ms }
     shows:
       timeline: [{ event: operator, command: enable_feature_flag khepri_db, fails: true }]
+  other_damage: any

@@ -25,3 +25,4 @@ expect:
     cells: { workloads.till.publish.frame_max: 4096B }
     shows:
       messages: { skipped_while_disconnected: "> 300" }
+  other_damage: any

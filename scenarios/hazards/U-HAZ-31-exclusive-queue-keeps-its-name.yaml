@@ -23,3 +23,4 @@ expect:
     cells: { metadata_store: khepri }
     shows:
       timeline: [{ event: channel_closed, workload: screen, code: 405 }]
+  other_damage: any

@@ -24,3 +24,4 @@ expect:
     cells: { chaos.0.to: "4.3" }
     shows:
       at: [{ time: end, nodes: { rabbit3: down } }]
+  other_damage: any

@@ -21,3 +21,4 @@ matrix:
 
 expect:
   hazard: { id: U-HAZ-34, rule: U-36, outcome: stuck, messages: 20, cells: { chaos.1.to: "4.0" } }
+  other_damage: any

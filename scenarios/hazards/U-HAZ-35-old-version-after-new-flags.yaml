@@ -23,3 +23,4 @@ expect:
     cells: { chaos.1.rabbitmqctl: enable_feature_flag all }
     shows:
       at: [{ time: end, nodes: { rabbit3: down } }]
+  other_damage: any

@@ -21,3 +21,4 @@ matrix:
 
 expect:
   hazard: { id: U-HAZ-37, rule: U-41, outcome: lost, messages: 100, confirmed: 100, cells: { chaos.1.to: "4.2" } }
+  other_damage: any

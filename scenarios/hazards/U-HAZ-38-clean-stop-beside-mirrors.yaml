@@ -27,3 +27,4 @@ matrix:
 expect:
   hazard:
     { id: U-HAZ-38, rule: U-41, outcome: lost, confirmed: 100, cells: { chaos.0.rabbitmqctl: list_policies } }
+  other_damage: any

@@ -22,3 +22,4 @@ expect:
     cells: { chaos.1.to: "3.13" }
     shows:
       at: [{ time: end, nodes: { rabbit1: booting } }]
+  other_damage: any

@@ -22,3 +22,5 @@ settle: 1s
 expect:
   messages: { confirmed_lost: 0, drained: "> 17900" }
   at: [{ time: end, partitions: { rabbit1: [rabbit2, rabbit3] } }]
+  not_recovered: any
+  ends: partitioned

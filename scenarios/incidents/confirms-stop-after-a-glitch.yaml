@@ -22,3 +22,6 @@ expect:
   # 20 orders are unconfirmed, which is the shop's limit.
   workloads: { shop: { published: { min: 30000, max: 30100 }, longest_without_confirm: "> 1790" } }
   at: [{ time: 20m, nodes: { rabbit1: running, rabbit2: running, rabbit3: running } }]
+  unconfirmed: any
+  not_recovered: any
+  ends: partitioned

@@ -18,3 +18,4 @@ settle: 1s
 expect:
   messages: { held_back: "> 17900" }
   at: [{ time: 30m, queues: { orders: { messages_unacknowledged: 50 } }, clients: { hung-warehouse: connected } }]
+  stuck: any

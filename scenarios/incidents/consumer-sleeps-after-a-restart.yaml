@@ -21,3 +21,4 @@ settle: 1s
 expect:
   messages: { confirmed_lost: 0, drained: "> 17900" }
   at: [{ time: before_drain, clients: { warehouse: cancelled } }]
+  not_recovered: any

@@ -20,3 +20,4 @@ settle: 1s
 expect:
   at: [{ time: 20m, nodes: { rabbit1: paused, rabbit2: paused, rabbit3: paused } }]
   workloads: { shop: { longest_without_confirm: { min: 1190, max: 1230 } } }
+  unconfirmed: any

@@ -19,3 +19,5 @@ expect:
   # 10 deliveries/s for 30 min.
   workloads: { new-warehouse: { delivered: "> 17000", acked: 0 } }
   messages: { confirmed_lost: 0 }
+  stuck: any
+  not_recovered: any

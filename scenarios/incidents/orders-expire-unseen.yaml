@@ -20,3 +20,4 @@ expect:
   # The last minute's orders are still in the queue.
   messages: { expired: { min: 17300, max: 17500 } }
   at: [{ time: 30m, queues: { orders: { messages_ready: { min: 500, max: 700 } } } }]
+  stuck: any

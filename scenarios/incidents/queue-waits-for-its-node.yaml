@@ -20,3 +20,5 @@ settle: 1s
 expect:
   messages: { nacked: "> 17900" }
   at: [{ time: 20m, nodes: { rabbit1: stopped, rabbit2: running, rabbit3: running } }]
+  not_recovered: any
+  ends: queue_down

@@ -22,3 +22,5 @@ expect:
   messages: { confirmed_lost: 0, unconfirmed_lost: "> 5200" }
   refused: "> 12700"
   workloads: { shop: { confirmed: { min: 5990, max: 6010 } }, warehouse: { delivered: { min: 5990, max: 6010 } } }
+  not_recovered: any
+  ends: queue_down

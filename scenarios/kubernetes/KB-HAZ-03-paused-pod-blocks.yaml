@@ -35,3 +35,4 @@ expect:
   any_of:
     - at: [{ time: end, nodes: { rabbitmq-0: paused, rabbitmq-1: down, rabbitmq-2: down } }]
     - at: [{ time: end, nodes: { rabbitmq-0: running, rabbitmq-1: running, rabbitmq-2: running } }]
+  other_damage: any

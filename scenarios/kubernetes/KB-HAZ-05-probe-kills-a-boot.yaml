@@ -32,3 +32,4 @@ expect:
   any_of:
     - at: [{ time: end, nodes: { rabbitmq-2: [booting, down] } }]
     - at: [{ time: end, nodes: { rabbitmq-0: running, rabbitmq-1: running, rabbitmq-2: running } }]
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
   any_of:
     - timeline: [{ event: pod_state, node: rabbitmq-0, state: terminating, never: true }]
     - at: [{ time: end, nodes: { rabbitmq-0: running, rabbitmq-1: running, rabbitmq-2: running } }]
+  other_damage: any

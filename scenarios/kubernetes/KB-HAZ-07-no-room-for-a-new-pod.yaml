@@ -31,3 +31,4 @@ expect:
       timeline: [{ event: pod_state, node: rabbitmq-1, state: restarting, after: 300s }]
   any_of:
     - timeline: [{ event: pod_state, node: rabbitmq-4, state: waiting }]
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     cells: { nodes.preStop: "rabbitmq-upgrade await_online_quorum_plus_one -t 604800; rabbitmq-upgrade drain" }
     shows:
       timeline: [{ event: pod_state, node: rabbitmq-2, state: gone, never: true }]
+  other_damage: any

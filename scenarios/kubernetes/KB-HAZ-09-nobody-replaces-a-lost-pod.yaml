@@ -28,3 +28,4 @@ expect:
     cells: { chaos.1.kubectl: cordon d }
     shows:
       timeline: [{ event: pod_state, node: rabbitmq-2, state: gone, never: true }]
+  other_damage: any

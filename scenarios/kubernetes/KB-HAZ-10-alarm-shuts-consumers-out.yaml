@@ -28,3 +28,4 @@ expect:
     cells: { nodes.readinessProbe: { httpGet: { path: /api/health/checks/local-alarms, port: 15672 }, periodSeconds: 30 } }
     shows:
       messages: { delivered: 0 }
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     cells: { chaos.2.kubectl: uncordon machine-2 }
     shows:
       timeline: [{ event: pod_state, node: rabbitmq-2, state: ready, never: true }]
+  other_damage: any

@@ -30,3 +30,4 @@ expect:
     cells: { nodes.replicas: 2 }
     shows:
       timeline: [{ event: node_paused, node: rabbitmq-0 }]
+  other_damage: any

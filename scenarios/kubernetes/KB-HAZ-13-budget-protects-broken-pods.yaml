@@ -31,3 +31,4 @@ expect:
     cells: { nodes.podDisruptionBudget.unhealthyPodEvictionPolicy: IfHealthyBudget }
     shows:
       timeline: [{ event: eviction_refused, node: rabbitmq-2 }]
+  other_damage: any

@@ -31,3 +31,4 @@ expect:
     cells: { nodes.readinessProbe: { exec: { command: rabbitmq-diagnostics -q ping }, timeoutSeconds: 10 } }
     shows:
       availability: { longest_without_confirm: ">= 5" }
+  other_damage: any

@@ -27,3 +27,4 @@ expect:
     cells: { chaos.0.kubectl: delete pvc data-rabbitmq-0 }
     shows:
       at: [{ time: end, members: { rabbitmq-0: [rabbitmq-0] } }]
+  other_damage: any

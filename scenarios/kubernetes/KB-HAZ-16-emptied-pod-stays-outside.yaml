@@ -29,3 +29,4 @@ expect:
     cells: { rabbitmq: "3.13" }
     shows:
       at: [{ time: end, members: { rabbitmq-2: [rabbitmq-2] } }]
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
     cells: { nodes.volumes: emptyDir }
     shows:
       messages: { confirmed_lost: { min: 1 } }
+  other_damage: any

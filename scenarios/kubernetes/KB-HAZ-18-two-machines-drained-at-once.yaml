@@ -31,3 +31,4 @@ expect:
     cells: { nodes.podDisruptionBudget: null }
     shows:
       availability: { longest_without_confirm: ">= 5" }
+  other_damage: any

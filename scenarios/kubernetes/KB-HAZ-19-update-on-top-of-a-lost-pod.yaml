@@ -29,3 +29,4 @@ expect:
     cells: { nodes.podManagementPolicy: Parallel }
     shows:
       timeline: [{ event: pod_state, node: rabbitmq-2, state: terminating }]
+  other_damage: any

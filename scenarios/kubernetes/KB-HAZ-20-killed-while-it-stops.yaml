@@ -30,3 +30,4 @@ expect:
     cells: { nodes.terminationGracePeriodSeconds: 10 }
     shows:
       messages: { confirmed_lost: { min: 1 } }
+  other_damage: any

@@ -29,3 +29,4 @@ expect:
     cells: { chaos.1.kubectl: uncordon machine-0 }
     shows:
       at: [{ time: end, nodes: { rabbitmq-1: down, rabbitmq-2: down } }]
+  other_damage: any

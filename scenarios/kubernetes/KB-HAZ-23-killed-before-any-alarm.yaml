@@ -28,3 +28,4 @@ expect:
     shows:
       timeline:
         - { event: node_killed }
+  other_damage: any

@@ -48,3 +48,4 @@ expect:
     - at: [{ time: end, queues: { ha.q: { state: [down, stopped] } } }]
   sometimes:
     timeline: [{ event: autoheal_winner, count: { min: 2 } }]
+  ends: [healthy, partitioned, queue_down]

@@ -55,3 +55,4 @@ expect:
     - { event: node_restarting, node: rabbit1, by: [rabbit2, rabbit3], count: 1 }
     - { event: message_lost, hazard: HAZ-8, count: { min: 240 } }
     - { event: message_duplicated, hazard: HAZ-12, count: { min: 100 } }
+  lost: any

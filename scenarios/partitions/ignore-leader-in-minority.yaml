@@ -73,3 +73,4 @@ expect:
     - { event: node_paused, never: true }
     - { event: node_stopped, never: true }
     - { event: message_duplicated, hazard: HAZ-12, count: 300 }
+  ends: partitioned

@@ -31,3 +31,5 @@ expect:
   timeline:
     - { event: connection_lost, never: true }
     - { event: consumer_cancelled, workload: warehouse, count: 1 }
+  stuck: any
+  not_recovered: any

@@ -52,3 +52,5 @@ expect:
     - { event: autoheal_winner, before: 38s, never: true }
     - { event: autoheal_winner, after: 38s }
     - { event: node_paused, never: true }
+  lost: any
+  stuck: any

@@ -65,3 +65,5 @@ expect:
         - time: end
           partitions: { rabbit1: [rabbit2, rabbit3], rabbit2: [rabbit1, rabbit3], rabbit3: [rabbit1, rabbit2] }
           running: { rabbit1: [rabbit1], rabbit2: [rabbit2], rabbit3: [rabbit3] }
+  stuck: any
+  ends: partitioned

@@ -72,3 +72,4 @@ expect:
       timeline:
         - { event: node_paused, node: rabbit3, never: true }
         - { event: queue_promoted, node: rabbit3, before: 14.4s }
+  stuck: any

@@ -79,3 +79,7 @@ expect:
         - { time: 25s, nodes: { rabbit1: running, rabbit2: paused } }
         - { time: end, queues: { ha.q: { state: [down, stopped] } } }
       timeline: [{ event: queue_promoted, node: rabbit3, before: 14.4s }]
+  stuck: any
+  unconfirmed: any
+  not_recovered: any
+  ends: [healthy, queue_down]

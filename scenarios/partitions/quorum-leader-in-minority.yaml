@@ -32,3 +32,5 @@ expect:
   timeline:
     - { event: queue_promoted, queue: orders, node: [rabbit2, rabbit3], count: 1, after: 13s, before: 20s }
     - { event: message_duplicated, hazard: HAZ-35, count: 10 }
+  not_recovered: any
+  ends: partitioned

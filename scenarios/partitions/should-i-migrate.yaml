@@ -28,3 +28,8 @@ expect:
   messages: { published: { min: 2590 }, confirmed: { min: 1690 }, waiting_twice: 0 }
   at:
     - { time: end, nodes: { rabbit1: running, rabbit2: running, rabbit3: running } }
+  lost: any
+  stuck: any
+  ends: [queue_down, partitioned]
+  unconfirmed: any
+  not_recovered: any

@@ -40,3 +40,8 @@ expect:
   at:
     - { time: 5s, queues: { orders: { leader: rabbit1, synchronised_mirrors: [rabbit2, rabbit3] } } }
   messages: { confirmed: { min: 20 } }
+  stuck: any
+  not_recovered: any
+  ends: [partitioned, healthy, queue_down]
+  lost: any
+  unconfirmed: any

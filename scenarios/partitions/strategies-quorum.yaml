@@ -36,3 +36,4 @@ matrix:
 expect:
   lost: 0
   messages: { confirmed: { min: 200 } }
+  ends: [partitioned, healthy]

@@ -58,3 +58,4 @@ expect:
     - { event: queue_promoted, node: rabbit2, synchronised: true, count: 1, before: 14.9s }
     - { event: partition_detected, before: 38s, never: true }
     - { event: partition_detected, count: 2, after: 38s }
+  ends: partitioned

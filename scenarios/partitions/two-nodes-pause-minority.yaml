@@ -75,3 +75,5 @@ expect:
     # That can hit "apart-right", "waiting-right" or both. In 12 runs on a real 3.10 cluster, it hit each of them once.
     - messages: { confirmed: 630, drained: { min: 490, max: 590 } }
       workloads: { window-left: { confirmed_lost: 0 }, apart-left: { confirmed_lost: 0 }, waiting-left: { confirmed_lost: 0 } }
+  unconfirmed: any
+  lost: any

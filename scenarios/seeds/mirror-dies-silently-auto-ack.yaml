@@ -37,3 +37,4 @@ expect:
     - messages: { confirmed_lost: 0, delivered: 100, redelivered: 100 }
   timeline:
     - { event: nodedown, peer: rabbit3, count: 2, after: 12.8s, before: 14.4s }
+  other_damage: any

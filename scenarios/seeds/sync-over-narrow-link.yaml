@@ -34,3 +34,4 @@ expect:
     - { event: queue_promoted, queue: ha.q, node: rabbit2, synchronised: false, count: 1 }
   at:
     - { time: 30s, queues: { ha.q: { state: running } } }
+  other_damage: any

@@ -28,3 +28,4 @@ expect:
     - { time: 14s, queues: { screen: { messages_ready: { min: 10 } }, kept: { messages_ready: 0 } } }
     - { time: 17s, queues: { screen: absent, kept: { messages_ready: { min: 20 } } }, clients: { temporary: disconnected } }
     - { time: 50s, queues: { screen: { state: running }, kept: { messages_ready: 0 } }, clients: { temporary: connected, permanent: connected } }
+  other_damage: any

@@ -35,3 +35,4 @@ expect:
   timeline:
     - { event: queue_promoted, queue: Queue1, node: rabbit2, synchronised: true, count: 1, after: 9.8s, before: 11.9s }
     - { event: message_duplicated, hazard: HAZ-12, count: 5 }
+  other_damage: any

@@ -56,6 +56,7 @@ chaos:
   - { at: 10500ms, kill: mq1, for: 15s }
 
 expect:
-  work: { processed_repeatedly: { min: 15 } }
+  duplicates: { min: 15 }
   workloads:
     sms: { delivered: { min: 300 } } # for 45 parcels
+  lost: any

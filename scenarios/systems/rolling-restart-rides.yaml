@@ -51,6 +51,6 @@ chaos:
   - { at: 10s, rolling_restart: [mq1, mq2, mq3], pause: 5s }
 
 expect:
-  work: { processed_repeatedly: { min: 50 } }
+  duplicates: { min: 50 }
   workloads:
     rider-api: { calls_timed_out: { min: 3 } }

@@ -79,4 +79,5 @@ chaos:
   - { at: 10500ms, dependency_down: [assessment, fraud-check, archive], for: 20s }
 
 expect:
-  work: { gone: { min: 28, max: 30 }, parked: { min: 28, max: 30 } } # 20 s of claims each
+  dropped: { min: 28, max: 30 }
+  parked: { min: 28, max: 30 } # 20 s of claims each

@@ -66,4 +66,5 @@ chaos:
   - { at: 12100ms, kill: mq1, for: 15s }
 
 expect:
-  work: { gone: 0, processed_repeatedly: 0, waiting: 0 }
+  duplicates: 0
+  processed: "= total"

@@ -63,4 +63,8 @@ chaos:
   - { at: 10s, partition: [mq1], for: 35s }
 
 expect:
-  work: { gone: { min: 50 } }
+  sometimes: { lost: { min: 50 } }
+  lost: any
+  ends: [healthy, queue_down, partitioned]
+  stuck: any
+  not_recovered: any

@@ -23,3 +23,4 @@ chaos:
 # Every bundled scenario states what it shows.
 expect:
   lost: { min: 1 }
+  ends: [healthy, partitioned]

@@ -40,3 +40,7 @@ expect:
   timeline:
     - { event: node_paused, never: true }
     - { event: autoheal_winner, count: { min: 1 } }
+  lost: any
+  stuck: any
+  not_recovered: any
+  ends: [degraded, healthy, queue_down]

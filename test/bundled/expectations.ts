@@ -41,7 +41,7 @@ export function testExpectations(file: BundledFile): void {
 
 function countExpectations({ expect: expected }: Scenario): number {
   if (expected === null) return 0;
-  const { messages, work = [], scorecard = [], at, timeline, anyOf, hazard, guarantee } = expected;
-  const all = [...messages, ...work, ...scorecard, ...at, ...timeline, ...anyOf, hazard, guarantee];
+  const { messages, outcomes = [], scorecard = [], at, timeline, anyOf, hazard, guarantee } = expected;
+  const all = [...messages, ...outcomes, ...scorecard, ...at, ...timeline, ...anyOf, hazard, guarantee];
   return all.filter(Boolean).length;
 }

@@ -41,8 +41,11 @@ test.each([
   expect(listWarnings(SETUP + lines)).toEqual([]);
 });
 
-test('every command shows the warning', async () => {
-  const file = fileWith('idle.yaml', `name: idle\n${SETUP}expect: { messages: { nacked: 0 } }`);
+test('every command shows the warning, and those that judge a run fail', async () => {
+  const file = fileWith(
+    'idle.yaml',
+    `name: idle\nrabbitmq: "4.2"\n${SETUP}expect: { messages: { nacked: 0 } }`,
+  );
   const running = ['--jobs', '1', '--no-remedies'];
   const codes: number[] = [];
   for (const words of [['check'], ['run', '--report', 'none', ...running], ['test', ...running]]) {
@@ -50,8 +53,6 @@ test('every command shows the warning', async () => {
     expect(out + err).toContain('cannot fail');
     codes.push(code);
   }
-  expect(codes).toEqual([0, 0, 0]);
-  expect((await verify(file, { seeds: 1 })).warnings.join()).toContain(
-    'line 8: this expectation cannot fail',
-  );
+  expect(codes).toEqual([0, 1, 1]);
+  expect((await verify(file, { seeds: 1 })).failures).toMatchObject([{ gap: 'idle_expectation' }]);
 });

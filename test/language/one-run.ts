@@ -4,14 +4,15 @@ import { simulate } from '../../sim/core/engine/simulate.ts';
 import type { ScenarioRun } from '../../sim/core/experiments/engine-types.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { inspectText, loadText } from '../../sim/core/scenario/load.ts';
+import type { Scenario } from '../../sim/core/scenario/model.ts';
 import { ScenarioError } from '../../sim/core/scenario/problem.ts';
 import { type DataMap, toMap } from '../../sim/core/scenario/text/document.ts';
 
-/** The run of a text with a single scenario. */
+/** The run of a text with a single scenario. Each tests one behaviour, so only its written expectations count. */
 export function runText(text: string): ScenarioRun {
   const [scenario] = loadText('language.yaml', `name: language\n${text}`);
   if (scenario === undefined) throw new Error('a text without a scenario');
-  return simulate(scenario, { seed: scenario.seed });
+  return simulate(checkOnlyWritten(scenario), { seed: scenario.seed });
 }
 
 export function simulateResult(text: string): RunResult {
@@ -62,3 +63,11 @@ export function listTimes(result: RunResult, event: string, fields: Fields = {})
 }
 
 export const threeNodes = 'nodes: [rabbit1, rabbit2, rabbit3]\nnet_ticktime: 8s\nqueues: [{ name: q }]\n';
+
+/** The scenario as with `other_damage: any`, unless it is strict. */
+export function checkOnlyWritten(scenario: Scenario): Scenario {
+  const { expect } = scenario;
+  return expect?.otherDamage === 'fails'
+    ? { ...scenario, expect: { ...expect, otherDamage: 'any' } }
+    : scenario;
+}

@@ -42,7 +42,7 @@ workloads:
   - { name: till, publish: { routing_key: ${key}, via: mq1, rate: 2/s, stop: 30s, confirms: true } }
   - { name: packer, count: 2, consume: { queue: orders, prefetch: 1, ${consume} } }
 chaos: [${chaos}]
-${expects && `expect: { ${expects} }`}
+${expects && `expect: { ${expects}, other_damage: any }`}
 `;
   return simulate(loadText('shop.yaml', text)[0]!, { seed: 1, forReport: true }).report!('');
 }

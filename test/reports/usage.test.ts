@@ -57,7 +57,7 @@ test('expect bounds the figures of a node, with units', () => {
     b: { peak_disk_bytes: { min: 100MB, max: 0.2GiB }, alarm_count: 0 }
     rabbit@a: { peak_memory_bytes: "< 64MiB" }`);
   expect(result.failures).toMatchObject([{ line: 11, expected: 'a: peak_memory_bytes < 67108864' }]);
-  expect(result.expectations).toMatchObject({ held: 2, failed: 1 });
+  expect(result.expectations).toMatchObject({ held: 3, failed: 1 });
   expect(() => runScenario('expect: { resources: { b: { disk_bytes: "< 2gigs" } } }')).toThrow(
     /expected a size/,
   );

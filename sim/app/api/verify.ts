@@ -111,7 +111,7 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const set = findSet('failed') ?? findSet('incomplete') ?? sets[0]!;
   const { status, subject } = set;
   const { counts, survival } = set.seeds;
-  const written = set.seeds.strictRuns.flatMap(({ failedColumns }) => failedColumns);
+  const written = set.seeds.checkedRuns.flatMap(({ failedColumns }) => failedColumns);
   const isOfGrid = set.shown!.verdict === 'passed' || survival?.outweighs(written) === true;
   const ofGrid = isOfGrid ? (survival?.shown ?? null) : null;
   const first = ofGrid?.run.result ?? set.shown!;

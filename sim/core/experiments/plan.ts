@@ -1,5 +1,6 @@
 /** Plans the runs of a command: each file, each cell of its matrix, each seed. */
 import type { Scalar } from '../analysis/result/result.ts';
+import { NOTHING_NAMED } from '../scenario/expect-model.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
 import { toPrintable } from '../output/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
@@ -49,9 +50,10 @@ export function planRuns(
 /** The runs of `test`, `verify` and the matchers.  Grids and varied faults have many runs, so they keep `baseSeeds`. */
 export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): readonly PlannedSet[] {
   return planRuns(files, wanted).map((plan) => {
-    const { scenario } = plan;
+    // Without `expect`, a check passes only if nothing goes wrong.
+    const scenario = plan.scenario.expect ? plan.scenario : { ...plan.scenario, expect: NOTHING_NAMED };
     const usual = listFaults(scenario).length > 0 ? SEEDS_WITH_FAULT : 1;
-    return { ...plan, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
+    return { ...plan, scenario, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
   });
 }
 

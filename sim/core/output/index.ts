@@ -162,8 +162,8 @@ export { describeVerdict } from './checks/describe-verdict.ts';
 export { findWorseClaim } from './scorecard/worse-claim.ts';
 export { collectWarnings } from './notes/file-warnings.ts';
 export {
-  type StrictRun,
-  toStrictRun,
+  type CheckedRunSummary,
+  summariseChecks,
   acceptServices,
   chooseLimit,
   type ExpectChange,
@@ -171,5 +171,4 @@ export {
   formatExpectEntry,
 } from './checks/accepting-line.ts';
 export { describeBlindSpots } from './notes/blind-spot-caveats.ts';
-export { Overlooked } from './checks/overlooked.ts';
 export { StepRemarks } from './notes/step-remarks.ts';

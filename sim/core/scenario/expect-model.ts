@@ -15,7 +15,7 @@ import type {
   ProofGapKind,
   ServiceMeasure,
   UnavoidableHazardName,
-  WorkMetric,
+  OutcomeCount,
 } from './results.ts';
 import type { TimelineEventName } from './events/event-table.ts';
 
@@ -29,10 +29,10 @@ export interface Expectations extends ExpectBlock {
   /** Further blocks that some seed must satisfy, each possibly by a different seed. Absent if there are none. */
   readonly otherSometimes?: readonly ExpectBlock[];
   readonly hazard?: HazardExpectation;
-  /** Present under `strict`. `written` is the whole of `expect` as data, from which an accepting line is made. */
-  readonly strictness?: { readonly written: FieldTable };
-  /** The columns that may have `any` value. Absent if there are none. */
-  readonly openColumns?: readonly ColumnExpectation['column'][];
+  /** The whole of `expect` as data, from which an accepting line is made. */
+  readonly written: FieldTable;
+  /** What happens to damage that is not named: it fails, and under `strict` so do waits, duplicates and refusals. */
+  readonly otherDamage: 'strict' | 'fails' | 'any';
   readonly allowedGaps?: readonly ProofGapKind[];
   readonly allowedCoverageGaps?: readonly AllowedCoverageGap[];
   /** Present under `survives`, which no single run can judge. */
@@ -97,7 +97,9 @@ export interface ExpectBlock {
   readonly causes?: readonly CauseExpectation[];
   readonly series?: readonly SeriesExpectation[];
   readonly resources?: readonly ResourceExpectation[];
-  readonly work?: readonly WorkExpectation[];
+  readonly outcomes?: readonly OutcomeLimit[];
+  /** The columns that may have `any` value. Absent if there are none. */
+  readonly openColumns?: readonly ColumnExpectation['column'][];
   readonly guarantee?: { readonly name: Guarantee; readonly line: number };
   readonly scorecard?: readonly ColumnExpectation[];
   readonly services?: readonly ServiceExpectation[];
@@ -118,11 +120,18 @@ export type ColumnExpectation = { readonly line: number } & (
   | { readonly column: 'ends'; readonly anyOf: readonly ClusterEnding[] }
 );
 
-/** Bounds on the result's `work`, overall or of one consuming workload. */
-export interface WorkExpectation {
-  readonly consumer: string | null;
-  readonly figures: readonly MetricExpectation<WorkMetric>[];
+/** A limit on an outcome of a queue or a workload, or on a total. `bounds` is empty for `any`. */
+export interface OutcomeLimit extends MetricExpectation {
+  /** Null for the whole run. */
+  readonly subject: { readonly of: 'queue' | 'workload'; readonly name: string } | null;
+  /** Its place in the block. */
+  readonly path: readonly string[];
+  /** Present if `figure`, and any that a bound names, stands for a sum of counts. */
+  readonly sums?: Readonly<Record<string, OutcomeSum>>;
 }
+
+/** The sign of each count in a sum. */
+export type OutcomeSum = Readonly<Partial<Record<OutcomeCount, 1 | -1>>>;
 
 /** Bounds on the result's `resources` of one node. */
 export interface ResourceExpectation {
@@ -269,3 +278,19 @@ export interface TimelineExpectation {
 }
 
 export type { AvailabilityMetric, MessageMetric, TimelineEventName };
+
+/** What `test` and the matchers expect of a scenario without `expect`: that nothing goes wrong. */
+export const NOTHING_NAMED: Expectations = {
+  line: 1,
+  written: {},
+  otherDamage: 'fails',
+  messages: [],
+  availability: [],
+  workloads: [],
+  queues: [],
+  at: [],
+  timeline: [],
+  anyOf: [],
+  allReached: false,
+  sometimes: null,
+};

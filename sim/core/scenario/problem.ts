@@ -123,6 +123,9 @@ export type Warning = Omit<Problem, 'kind' | 'fault'> & {
   readonly preventsBoot?: boolean;
   /** The field is unknown, but a later release of the operator may define it. */
   readonly isForLaterOperator?: true;
+
+  /** Present for an expectation that holds in any run, and so fails the check. */
+  readonly cannotFail?: true;
   /** RabbitMQ refuses this part of the imported definitions, so a strict check fails. */
   readonly isRefused?: true;
 };

@@ -23,7 +23,7 @@ const ofMessages = {
   waiting_twice:
     'republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates',
   confirmed_lost:
-    'confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: `work.gone` has those, too',
+    'confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped`',
   unconfirmed_lost: 'the same for messages without a confirm, including nacked ones',
   unreachable:
     'the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run',
@@ -135,11 +135,40 @@ export const countLabels = {
   parked: 'messages left in a queue that nobody consumes, such as a dead-letter queue',
   refused: 'messages that were nacked, returned, blocked or never sent, and calls that failed',
   duplicates: 'messages that were processed more than once',
-  not_recovered:
-    'clients that cannot work at the end, even if others have taken over their work; `strict` does not imply 0',
+  not_recovered: 'clients that cannot work at the end, even if others have taken over their work',
 };
 export type ExpectedCount = keyof typeof countLabels;
 export const expectedCounts = Object.keys(countLabels) as readonly ExpectedCount[];
+
+/** The outcomes that a queue and a workload take. Their `unroutable` is a counter of the broker. */
+export const scopedOutcomes = [
+  'lost',
+  'dropped',
+  'stuck',
+  'unconfirmed',
+  'parked',
+  'refused',
+  'duplicates',
+] as const;
+
+/** The counts that outcomes are part of. A message counts once for each subscriber. */
+export const totalLabels = {
+  total:
+    'messages that were due, whatever became of them. With fan-out, each counts once for each subscriber',
+  processed: 'those of them that were processed, once or more often',
+};
+
+/**
+ * What a limit on outcomes can add up. `queued` messages wait safely for their consumers, and `stored` ones are in a
+ * scenario without any. `poison` is a part of `parked`, and `intended` is no part of `total`.
+ */
+export type OutcomeCount =
+  | (typeof scopedOutcomes)[number]
+  | keyof typeof totalLabels
+  | 'queued'
+  | 'stored'
+  | 'poison'
+  | 'intended';
 
 /** The ways in which a run can prove less than it seems to. */
 export const proofGapKinds = [
@@ -149,6 +178,8 @@ export const proofGapKinds = [
   'idle_fault',
   'idle_policy',
   'refused_definition',
+  'idle_expectation',
+  'no_version',
 ] as const;
 export type ProofGapKind = (typeof proofGapKinds)[number];
 

@@ -1450,17 +1450,6 @@ interface DefinedChaos {
   readonly cut_off?: DefinedLinksBetween;
 }
 
-interface DefinedExpectAllow {
-  /** these bindings only, each as `DESTINATION:KEY` */
-  readonly idle_binding?: string | ReadonlyArray<string>;
-  /** these settings only, as the failure names them */
-  readonly ineffective_setting?: string | ReadonlyArray<string>;
-  /** these queues only */
-  readonly shared_queue?: string | ReadonlyArray<string>;
-  /** these risks only, each as `KIND:QUEUE` or `KIND:CLIENT` */
-  readonly risk?: string | ReadonlyArray<string>;
-}
-
 interface DefinedExpectLost {
   readonly min?: number | string;
   readonly max?: number | string;
@@ -1549,7 +1538,7 @@ interface DefinedExpectMessages {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: `work.gone` has those, too */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
@@ -1641,7 +1630,7 @@ interface DefinedExpectWorkloads {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: `work.gone` has those, too */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
@@ -1717,10 +1706,26 @@ interface DefinedExpectWorkloads {
   readonly declarations?: number | string | DefinedExpectLost;
   /** the longest wait for such a reply, in seconds */
   readonly longest_declaration?: number | string | DefinedExpectLost;
-  /** messages that were due to this consumer and that it did not process, including those that never arrived */
-  readonly unprocessed?: number | string | DefinedExpectLost;
+  /** messages that a failure destroyed unprocessed, without their publisher being told */
+  readonly lost?: number | string | DefinedExpectLost;
+  /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */
+  readonly dropped?: number | string | DefinedExpectLost;
+  /** messages that still wait at the end, and that a longer run would not process */
+  readonly stuck?: number | string | DefinedExpectLost;
+  /** messages that were sent, but neither confirmed nor processed */
+  readonly unconfirmed?: number | string | DefinedExpectLost;
+  /** messages left in a queue that nobody consumes, such as a dead-letter queue */
+  readonly parked?: number | string | DefinedExpectLost;
+  /** messages that were nacked, returned, blocked or never sent, and calls that failed */
+  readonly refused?: number | string | DefinedExpectLost;
   /** messages whose work this consumer did more than once, including repeats from upstream */
   readonly duplicates?: number | string | DefinedExpectLost;
+  /** messages that were due, whatever became of them. With fan-out, each counts once for each subscriber */
+  readonly total?: number | string | DefinedExpectLost;
+  /** those of them that were processed, once or more often */
+  readonly processed?: number | string | DefinedExpectLost;
+  /** messages that were due to this consumer and that it did not process, including those that never arrived */
+  readonly unprocessed?: number | string | DefinedExpectLost;
   /** the longest wait of this workload, such as `"< 30s"` */
   readonly outage?: number | string | DefinedExpectLost;
 }
@@ -1760,7 +1765,7 @@ interface DefinedExpectQueues {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: `work.gone` has those, too */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
@@ -1812,6 +1817,20 @@ interface DefinedExpectQueues {
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
   /** the maximum time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_max?: number | string | DefinedExpectLost;
+  /** messages that a failure destroyed unprocessed, without their publisher being told */
+  readonly lost?: number | string | DefinedExpectLost;
+  /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */
+  readonly dropped?: number | string | DefinedExpectLost;
+  /** messages that still wait at the end, and that a longer run would not process */
+  readonly stuck?: number | string | DefinedExpectLost;
+  /** messages that were sent, but neither confirmed nor processed */
+  readonly unconfirmed?: number | string | DefinedExpectLost;
+  /** messages left in a queue that nobody consumes, such as a dead-letter queue */
+  readonly parked?: number | string | DefinedExpectLost;
+  /** messages that were nacked, returned, blocked or never sent, and calls that failed */
+  readonly refused?: number | string | DefinedExpectLost;
+  /** messages that were processed more than once */
+  readonly duplicates?: number | string | DefinedExpectLost;
 }
 
 interface DefinedExpectResources {
@@ -1955,6 +1974,17 @@ interface DefinedExpectCauses {
   readonly never?: true;
 }
 
+interface DefinedExpectAccept {
+  /** these bindings only, each as `DESTINATION:KEY` */
+  readonly idle_binding?: string | ReadonlyArray<string>;
+  /** these settings only, as the failure names them */
+  readonly ineffective_setting?: string | ReadonlyArray<string>;
+  /** these queues only */
+  readonly shared_queue?: string | ReadonlyArray<string>;
+  /** these risks only, each as `KIND:QUEUE` or `KIND:CLIENT` */
+  readonly risk?: string | ReadonlyArray<string>;
+}
+
 interface DefinedExpectUnderFaultsKill {
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
@@ -1972,7 +2002,7 @@ interface DefinedExpectUnderFaultsKill {
   readonly refused?: number | string | DefinedExpectLost;
   /** messages that were processed more than once */
   readonly duplicates?: number | string | DefinedExpectLost;
-  /** clients that cannot work at the end, even if others have taken over their work; `strict` does not imply 0 */
+  /** clients that cannot work at the end, even if others have taken over their work */
   readonly not_recovered?: number | string | DefinedExpectLost;
   /** the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s */
   readonly outage?: number | string | DefinedExpectLost;
@@ -2062,23 +2092,26 @@ interface DefinedExpectAnyOf {
   readonly refused?: number | string | DefinedExpectLost;
   /** messages that were processed more than once */
   readonly duplicates?: number | string | DefinedExpectLost;
-  /** clients that cannot work at the end, even if others have taken over their work; `strict` does not imply 0 */
+  /** clients that cannot work at the end, even if others have taken over their work */
   readonly not_recovered?: number | string | DefinedExpectLost;
   /** the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s */
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** messages that were due, whatever became of them. With fan-out, each counts once for each subscriber */
+  readonly total?: number | string | DefinedExpectLost;
+  /** those of them that were processed, once or more often */
+  readonly processed?: number | string | DefinedExpectLost;
   /** `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
-  /** counts for the whole run of whether each message was processed, and how often */
   readonly work?: DefinedExpectWork;
-  /** message counts for the whole run */
+  /** the broker's counters for the whole run */
   readonly messages?: DefinedExpectMessages;
   /** latencies, and periods in which no client got anything */
   readonly availability?: DefinedExpectAvailability;
-  /** the same metrics per workload, by name */
+  /** outcomes and counters of workloads, by name */
   readonly workloads?: { readonly [key: string]: DefinedExpectWorkloads };
-  /** the same metrics per queue, by name */
+  /** outcomes and counters of queues, by name */
   readonly queues?: { readonly [key: string]: DefinedExpectQueues };
   /** memory and disk per node, in bytes or with a unit, such as `"< 1.5GiB"` */
   readonly resources?: { readonly [key: string]: DefinedExpectResources };
@@ -2112,10 +2145,6 @@ interface DefinedExpectHazard {
 }
 
 interface DefinedExpect {
-  /** every column that is not named must be 0 (except `not_recovered`), the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column (default: false) */
-  readonly strict?: boolean;
-  /** what a strict check may leave untested */
-  readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | DefinedExpectAllow>;
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */
@@ -2132,23 +2161,26 @@ interface DefinedExpect {
   readonly refused?: number | string | DefinedExpectLost;
   /** messages that were processed more than once */
   readonly duplicates?: number | string | DefinedExpectLost;
-  /** clients that cannot work at the end, even if others have taken over their work; `strict` does not imply 0 */
+  /** clients that cannot work at the end, even if others have taken over their work */
   readonly not_recovered?: number | string | DefinedExpectLost;
   /** the longest time in which a client could not work, such as `"< 30s"`; 0 allows waits below 0.5 s */
   readonly outage?: number | string | DefinedExpectLost;
   /** the state of the cluster when the run ends, or its worst if several apply; a list allows any of its states */
   readonly ends?: 'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any' | ReadonlyArray<'healthy' | 'degraded' | 'node_down' | 'partitioned' | 'queue_down' | 'cluster_down' | 'any'>;
+  /** messages that were due, whatever became of them. With fan-out, each counts once for each subscriber */
+  readonly total?: number | string | DefinedExpectLost;
+  /** those of them that were processed, once or more often */
+  readonly processed?: number | string | DefinedExpectLost;
   /** `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
-  /** counts for the whole run of whether each message was processed, and how often */
   readonly work?: DefinedExpectWork;
-  /** message counts for the whole run */
+  /** the broker's counters for the whole run */
   readonly messages?: DefinedExpectMessages;
   /** latencies, and periods in which no client got anything */
   readonly availability?: DefinedExpectAvailability;
-  /** the same metrics per workload, by name */
+  /** outcomes and counters of workloads, by name */
   readonly workloads?: { readonly [key: string]: DefinedExpectWorkloads };
-  /** the same metrics per queue, by name */
+  /** outcomes and counters of queues, by name */
   readonly queues?: { readonly [key: string]: DefinedExpectQueues };
   /** memory and disk per node, in bytes or with a unit, such as `"< 1.5GiB"` */
   readonly resources?: { readonly [key: string]: DefinedExpectResources };
@@ -2160,10 +2192,15 @@ interface DefinedExpect {
   readonly series?: ReadonlyArray<DefinedExpectSeries>;
   /** why messages were lost, duplicated, reordered or stuck */
   readonly causes?: ReadonlyArray<DefinedExpectCauses>;
-  /** also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off. `any_proxy`: each proxy is killed and loses power. Implies `strict` */
+  /** checks only what is written, and allows all other damage and gaps */
+  readonly other_damage?: 'any';
+  /** also fails on waits, duplicates and refusals that are not named, and on every gap (default: false) */
+  readonly strict?: boolean;
+  /** the gaps, risks and hazards that do not fail the check */
+  readonly accept?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept>;
+  readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept>;
+  /** also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off. `any_proxy`: each proxy is killed and loses power */
   readonly survives?: 'any_node' | 'any_zone' | 'any_proxy' | ReadonlyArray<'any_node' | 'any_zone' | 'any_proxy'>;
-  /** the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives` */
-  readonly accept?: 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | ReadonlyArray<'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause'>;
   /** the limits for the faults that `survives` adds, in place of the upper limits in `expect` */
   readonly under_faults?: DefinedExpectUnderFaults;
   /** by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange */

@@ -23,6 +23,7 @@ const killed = fileWith(
 ${cluster.replace('via: rabbit1', 'via: rabbit2')}chaos:
   - { at: 10s, kill: rabbit1 }
 expect:
+  other_damage: any
   messages: { confirmed_lost: 0 }
   timeline:
     - { event: queue_promoted, queue: ha.orders, count: 1 }
@@ -138,7 +139,7 @@ test('a repair that waits for an event that never comes is reported, and does no
     '--set',
     `chaos=[${down}, ${row}]`,
     '--set',
-    'expect={}',
+    'expect={ other_damage: any }',
     '--details',
   ]);
   expect(code).toBe(0);

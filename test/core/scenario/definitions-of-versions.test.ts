@@ -257,7 +257,7 @@ test('a shovel from definitions works in its own virtual host', () => {
     `workloads:
   - { name: p, publish: { vhost: shop, user: till, routing_key: orders, rate: 10/s, messages: 5, stop: 2s } }
   - { name: c, consume: { vhost: shop, user: till, queue: b } }
-expect: { at: [{ time: end, queues: { shop/orders: { messages_ready: 0 } } }] }
+expect: { other_damage: any, at: [{ time: end, queues: { shop/orders: { messages_ready: 0 } } }] }
 `,
   );
   const { result } = simulate(scenario);

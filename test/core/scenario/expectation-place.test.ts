@@ -36,6 +36,7 @@ function wordAt(line: number, column: number): string {
 const [scenario] = loadText('places.yaml', text);
 const judgement = judge(scenario!.expect, {
   work: NO_WORK,
+  byPublisher: {},
   scorecard: createRuns({})[0]!,
   listSeries: () => ({ duplicates: [], lost: [], duplicated: [], redelivered: [], unconfirmed: [] }),
   durationUs: 60_000_000,

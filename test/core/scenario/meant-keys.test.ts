@@ -159,11 +159,11 @@ test.each(['queues:\n  - name: q\n    type: quorum\n    type: stream', 'queues: 
 
 test.each(
   ['lost', 'dropped', 'stuck', 'parked'].flatMap((column) =>
-    ['LIMITS', 'under_faults: { LIMITS }', 'under_faults: { kill: { LIMITS } }', 'any_of: [{ LIMITS }]'].map(
-      (block) => block.replace('LIMITS', `workloads: { c: { ${column}: 0 } }`),
+    ['under_faults: { LIMITS }', 'under_faults: { kill: { LIMITS } }'].map((block) =>
+      block.replace('LIMITS', `workloads: { c: { ${column}: 0 } }`),
     ),
   ),
-)('a column under a workload points to "unprocessed": %s', (block) => {
+)('under added faults, a column of a workload points to "unprocessed": %s', (block) => {
   const setup = 'queues: [{ name: q }]\nworkloads: [{ name: c, consume: { queue: q } }]';
   expect(reported(`${head}${setup}\nexpect: { survives: any_node, ${block} }\n`)[0]).toContain(
     'write "unprocessed"',

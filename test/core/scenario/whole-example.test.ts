@@ -198,7 +198,9 @@ expect: { at: [{ time: end, nodes: { a: down }, queues: { q: { master: [a, b] } 
   expect(full).toContain('{ event: nodedown, node: rabbit@a }');
   const bare = (text: string): unknown =>
     JSON.parse(
-      JSON.stringify(loaded(text), (key, value) => (key === 'source' || key === 'text' ? undefined : value)),
+      JSON.stringify(loaded(text), (key, value) =>
+        ['source', 'text', 'written'].includes(key) ? undefined : value,
+      ),
     );
   expect(bare(full)).toEqual(bare(short));
 });

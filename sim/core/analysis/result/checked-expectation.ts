@@ -16,6 +16,10 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly held: boolean;
   /** Present if the expectation has not held only because the run leaves its count in doubt. */
   readonly isUndecided?: true;
+  /** Present if the file does not spell it out. */
+  readonly impliedBy?: 'default' | 'strict';
+  /** For a failed upper limit that is no column: the value that a higher limit has to allow. */
+  readonly exceededWith?: number;
   /** The field of `result.messages` or `result.availability` beside which the report shows the expectation. */
   readonly figure?: string;
   /** The column of the scorecard that the expectation is about. */

@@ -50,6 +50,8 @@ export interface Failure {
   readonly origins?: readonly string[];
   /** Under `strict`: what the run did not test, if this is the failure. */
   readonly gap?: ProofGapKind;
+  /** Present if no expectation is written for it, and it fails by the rule for passing. */
+  readonly by_default?: true;
   /** The limit that ended the run early, if this is the failure. */
   readonly limit?: LimitName;
   /** A fault did not happen, because no node had its role, or two did. */

@@ -6,7 +6,7 @@ export { listWindowEdgesUs } from './expectations/expect-series.ts';
 export type { Judgement } from './expectations/expectations.ts';
 export { type AllowedDamage, failoverCosts, judgeDamage } from './expectations/judge-damage.ts';
 export { judgeSeeds, keepForSeeds, type SeedsExpectation } from './expectations/judge-seeds.ts';
-export { keepStrictLimits, listForbiddenGaps } from './expectations/strict.ts';
+export { keepRule } from './expectations/passing-rule.ts';
 export { listStandingAlarms, Timeline } from './expectations/timeline.ts';
 export { listCauses, type RecordedProblem, selectAdverse, selectColumn } from './problems/problem.ts';
 export {

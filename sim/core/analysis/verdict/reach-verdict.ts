@@ -2,9 +2,8 @@
 import type { SettledFacts } from '../why/settle-facts.ts';
 import { collectEvidence } from './expectations/evidence.ts';
 import { measureCoverage, type MeasuredCoverage } from './setup-notes/setup-coverage.ts';
-import { measureProof } from './setup-notes/proof.ts';
+import { measureProof, listGapsOfCheck } from './setup-notes/proof.ts';
 import { judge, type JudgedRun } from './expectations/expectations.ts';
-import { noteOmissions } from './expectations/omissions.ts';
 import type { NoteMoments } from './setup-notes/moments.ts';
 import { isRepair, listRunNotes, noteWaitingSteps } from './setup-notes/of-run.ts';
 import type { Note } from './notes/note.ts';
@@ -40,7 +39,7 @@ export function reachVerdict(
   const notes = listRunNotes(performed, metrics, history, noteMoments, atEnd, facts);
   const proof = measureProof(performed, metrics, history, notes, atEnd && facts);
   const evidence = collectEvidence(metrics, atEnd ?? NOTHING_SEEN, {
-    gaps: proof.gaps,
+    gaps: listGapsOfCheck(scenario, metrics, proof.gaps),
     flows,
     resources: facts.resources,
     timeline: timeline.events,
@@ -50,13 +49,13 @@ export function reachVerdict(
   });
   const hasCoverage = scenario.expect !== null && facts.brokenOff === null;
   const judgement = judge(scenario.expect, evidence);
-  const omissions = facts.brokenOff === null ? noteOmissions(scenario, judgement.checked, evidence) : [];
+
   return {
     judgement,
     moreFailures: listOtherFailures(facts),
     proof,
     stepOutcomes: facts.steps.map((step) => judgeStep(step, scenario)),
-    notes: [...notes, ...noteMissedSteps(facts), ...omissions],
+    notes: [...notes, ...noteMissedSteps(facts)],
     ...(hasCoverage && {
       coverage: {
         ...measureCoverage(scenario, flows, metrics, notes, facts, history),

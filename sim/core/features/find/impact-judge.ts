@@ -363,7 +363,7 @@ export class ImpactJudge {
 
   judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
     return failures
-      .filter(({ gap }) => gap === undefined)
+      .filter((failure) => failure.gap === undefined && failure.by_default === undefined)
       .filter(
         ({ line, expected }) =>
           this.usual?.failures.some((known) => known.line === line && known.expected === expected) !== true,

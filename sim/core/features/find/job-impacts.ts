@@ -5,16 +5,16 @@ import { classifyGroup, type JobOutcome } from '../../analysis/result/job-outcom
 import { rateGroup } from '../../analysis/result/ordering.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import type { WorkMetric } from '../../scenario/results.ts';
+import type { ExpectedCount } from '../../scenario/results.ts';
 import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';
 
 /** Refused jobs are no weakness, because their publishers know of them. */
-const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, WorkMetric]>> = {
-  lost: ['lost_unprocessed', 'gone'],
-  dropped: ['dropped', 'gone'],
-  stuck: ['unfinished', 'unfinished'],
-  circling: ['unfinished', 'unfinished'],
-  parked: ['parked', 'parked_healthy'],
+const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, ExpectedCount]>> = {
+  lost: ['lost_unprocessed', 'lost'],
+  dropped: ['dropped', 'dropped'],
+  stuck: ['unfinished', 'stuck'],
+  circling: ['unfinished', 'stuck'],
+  parked: ['parked', 'parked'],
 };
 
 /** One impact for each way in which the jobs of `groups` ended badly. */
@@ -46,7 +46,7 @@ export function listJobImpacts(
       messages: countJobs(own),
       queues,
       publishers: [...new Set(own.flatMap(({ publishers }) => publishers))],
-      expect: { work: { [metric]: '> 0' } },
+      expect: { [metric]: '> 0' },
     };
   });
 }

@@ -248,7 +248,7 @@ export function draftUnminimisedFiles(
         seed: scenario.seed,
         seeds: 1,
         ...draft,
-        ...(impact.kind !== 'expectation' && { expect: impact.expect }),
+        ...(impact.kind !== 'expectation' && { expect: { ...impact.expect, other_damage: 'any' } }),
       },
       [
         describeOrigin(placed),
@@ -322,7 +322,11 @@ function* buildReproductionFile(
 /** The expectations that detect the impact. For a failed expectation, the draft already has them. */
 function draftExpectations({ kind, expect }: JudgedImpact, shown: number): Draft {
   if (kind === 'expectation') return shown === SEEDS ? {} : { seeds: SEEDS };
-  return shown === SEEDS ? { expect } : { seeds: SEEDS, expect: { sometimes: expect } };
+  // The scenario demonstrates this weakness, whatever else goes wrong in it.
+  const rest = { other_damage: 'any' };
+  return shown === SEEDS
+    ? { expect: { ...expect, ...rest } }
+    : { seeds: SEEDS, expect: { sometimes: expect, ...rest } };
 }
 
 /** A short form for descriptions: at most 300 characters. */

@@ -19,8 +19,8 @@ import {
   DrawableRuns,
   toDrawnRun,
   describeSeedChecks,
-  type StrictRun,
-  toStrictRun,
+  type CheckedRunSummary,
+  summariseChecks,
 } from '../../output/index.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
@@ -51,7 +51,7 @@ export class SeedSet {
   refused = 0;
   readonly failing: FailingSeed[] = [];
   /** Empty unless the check is strict. */
-  readonly strictRuns: StrictRun[] = [];
+  readonly checkedRuns: CheckedRunSummary[] = [];
   /** What the first run shows about the setup; null unless the check is strict. */
   setup: SetupEvidence | null = null;
   /** Set once all seeds have run, if the scenario expects `survives`. */
@@ -104,8 +104,8 @@ export class SeedSet {
     this.counts[verdict] += 1;
     this.firstRun ??= run;
     this.judgements.push(keepForSeeds(run.judgement));
-    if (this.plan.scenario.expect?.strictness) this.strictRuns.push(toStrictRun(run.result, run.judgement));
-    if (this.plan.scenario.expect?.strictness) this.setup ??= toSetupEvidence(run);
+    if (this.plan.scenario.expect) this.checkedRuns.push(summariseChecks(run.result, run.judgement));
+    if (this.plan.scenario.expect) this.setup ??= toSetupEvidence(run);
     if (verdict === 'passed') return;
     this.firstBadRun ??= run;
     if (this.failing.length < failingSeedsListed)

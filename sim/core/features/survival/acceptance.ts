@@ -1,5 +1,10 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
-import { type Scorecard, scorecardColumns, mergeScorecards, selectUpperLimits } from '../../analysis/verdict/index.ts';
+import {
+  type Scorecard,
+  scorecardColumns,
+  mergeScorecards,
+  selectUpperLimits,
+} from '../../analysis/verdict/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { formatSeconds, list } from '../../output/words/phrases.ts';
 import type { ColumnLimits } from '../../scenario/expect-model.ts';
@@ -16,34 +21,37 @@ import {
   type ExpectChange,
   formatAcceptingLine,
   formatExpectEntry,
-  type StrictRun,
+  type CheckedRunSummary,
 } from '../../output/index.ts';
 
 /** What the cases of one file have shown. One `expect` serves all cells of its matrix. */
 export interface FileEvidence {
-  readonly strictRuns: readonly StrictRun[];
+  readonly checkedRuns: readonly CheckedRunSummary[];
   readonly checks: readonly SurvivalCheck[];
   /** Those of the first run of the scenario for which the line is made. */
   readonly flows: RunFlows | undefined;
 }
 
-/** Null if the check is not strict, has passed, or no line would do. */
+/** Null if the check has passed, or no line would do. */
 export function formatAcceptance(
   scenario: Scenario,
-  { strictRuns, checks, flows }: FileEvidence,
+  { checkedRuns, checks, flows }: FileEvidence,
 ): string | null {
   const limits = writeFaultLimits(checks);
   if (limits === null) return null;
   // The flows of a failed check may be the mistake, so they are only offered in place of declared ones that failed.
-  const isWanted = strictRuns.some(({ breaksFlows }) => breaksFlows);
+  const isWanted = checkedRuns.some(({ breaksFlows }) => breaksFlows);
   const declared = isWanted ? declareStableFlows(scenario, flows) : null;
   const ofFlows: readonly ExpectChange[] = [
     ['receives', undefined],
     ['receives_only', declared],
   ];
-  return formatAcceptingLine(scenario, strictRuns, {
-    changes: [...writeHazardNames(scenario, checks), ...limits],
-    allowances: writeAllowances(checks.flatMap(({ coverage }) => listForbiddenGaps(coverage))),
+  return formatAcceptingLine(scenario, checkedRuns, {
+    changes: limits,
+    allowances: [
+      ...listFailures(checks).flatMap(({ hazards }) => hazards),
+      ...writeAllowances(checks.flatMap(({ coverage }) => listForbiddenGaps(coverage))),
+    ],
     flows: declared === null ? [] : ofFlows,
   });
 }
@@ -52,13 +60,6 @@ function listFailures(checks: readonly SurvivalCheck[]) {
   return checks
     .flatMap(({ cells }) => cells)
     .flatMap(({ added, failures }) => failures.map((failure) => ({ ...failure, added })));
-}
-
-function writeHazardNames({ expect }: Scenario, checks: readonly SurvivalCheck[]): readonly ExpectChange[] {
-  const names = listFailures(checks).flatMap(({ hazards }) => hazards);
-  return names.length === 0
-    ? []
-    : [['accept', [...new Set([...(expect?.survival?.accepted ?? []), ...names])]]];
 }
 
 /**
@@ -73,7 +74,7 @@ function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChan
   )
     return null;
   const outcomes = checks.flatMap(({ cells }) => cells).map(({ outcome }) => outcome);
-  const written = toMap(checks[0]?.plan.scenario.expect!.strictness!.written['under_faults']);
+  const written = toMap(checks[0]?.plan.scenario.expect!.written['under_faults']);
   const changes = addedFaultKinds.flatMap((kind) => {
     const own = failures.filter(({ added }) => added.kind === kind);
     if (own.length === 0) return [];
@@ -114,18 +115,18 @@ const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
 };
 
 /** The grave damage that the line's limits would allow, and any loss that its names would. Null if there is none. */
-export function warnOfAcceptance({ strictRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
+export function warnOfAcceptance({ checkedRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
   const ofCells = listFailures(checks).filter(
     ({ hazards, column }) => hazards.length === 0 || column === 'lost',
   );
   const allowed = [
-    ...strictRuns.flatMap(({ failedColumns, scorecard }) =>
+    ...checkedRuns.flatMap(({ failedColumns, scorecard }) =>
       failedColumns.map((column) => ({ column, scorecard })),
     ),
     ...ofCells.filter(({ service }) => service === undefined),
   ];
   const services = [
-    ...strictRuns.flatMap((run) => run.failedServices),
+    ...checkedRuns.flatMap((run) => run.failedServices),
     ...ofCells.flatMap(({ service }) => service ?? []),
   ];
   const damage = new Set([
@@ -162,7 +163,7 @@ export function suggestChecks(
   const hasChoice = isRouted || (flows?.consumers.length ?? 0) > 1;
   const declared =
     scenario.expect?.flows === undefined && hasChoice ? declareStableFlows(scenario, flows) : null;
-  const limits = limitFailover([check], toMap(scenario.expect?.strictness?.written['under_faults']));
+  const limits = limitFailover([check], toMap(scenario.expect?.written['under_faults']));
   const sentences = [
     declared && `To check who gets what, also expect ${formatExpectEntry('receives_only', declared)}.`,
     limits && `To keep failover quick, also expect ${formatExpectEntry('under_faults', limits)}.`,

@@ -16,7 +16,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
 import type { Bound, ServiceExpectation } from '../../scenario/expect-model.ts';
-import { type CellTraffic, nestLimits, writeMetricLimits } from './metric-limits.ts';
+import { type CellTraffic, nestLimits, writeMetricLimits, listOutcomeLimits } from './metric-limits.ts';
 
 /** Whatever the file allows in these columns for its own steps, it allows under the added faults, too. */
 export const INHERITED_COLUMNS: readonly ScorecardColumn[] = [
@@ -34,6 +34,8 @@ interface CellLimit {
   /** Null if the column may have any value. */
   readonly limit: ColumnExpectation | null;
   readonly isInherited: boolean;
+  /** The file has no limit, so none of this damage is allowed. */
+  readonly isImplied?: true;
   /** The limit is the time for which the node is down, and not one of the file. */
   readonly demandsFailover?: true;
 }
@@ -105,7 +107,7 @@ function findWrittenLimit(scenario: Scenario, kind: AddedFaultKind, column: Scor
     column === 'ends'
       ? { line, column, anyOf: ['healthy'] }
       : { line, column, bounds: [{ comparison: '=', than: 0 }] };
-  return { limit, isInherited: false };
+  return { limit, isInherited: false, isImplied: true };
 }
 
 /** The limits of workloads. One for the kind of fault replaces that for all faults, which replaces that in `expect`. */
@@ -129,17 +131,25 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     path: ['workloads', workload, measure],
     limit: writeUpperLimit(measure, bounds),
   }));
+  const ofOutcomes = listOutcomeLimits(scenario.expect!);
+  const open = ofOutcomes.flatMap(({ path, bounds }) => (bounds.length === 0 ? { path, limit: 'any' } : []));
+  // A limit of 0 for the whole run would forbid what a queue or a workload allows. The rule for passing covers the rest.
+  const isLeftToRule = (column: ScorecardColumn): boolean =>
+    findCellLimit(scenario, kind, column).isImplied === true &&
+    ofOutcomes.some(
+      ({ figure }) => figure === column || (figure === 'unprocessed' && !failoverCosts.includes(column)),
+    );
+  const columns = scorecardColumns.filter((column) => !isLeftToRule(column));
   // Poison messages are parked with and without a fault.
   const parked = write('parked', traffic.probes.parked);
   return {
-    strict: true,
-    allow: [...proofGapKinds],
-    ...Object.fromEntries(scorecardColumns.map((column) => [column, write(column)])),
-    parked: 'any',
+    accept: [...proofGapKinds],
+    ...Object.fromEntries(columns.map((column) => [column, write(column)])),
+    ...(columns.includes('parked') && { parked: 'any' }),
     // The clients in a zone wait as long as it is away, so `checkFailover` applies the limit to the others.
     ...(findFaultScope(kind) === 'any_zone' && { outage: 'any' }),
-    ...(parked !== 'any' && { work: { parked_healthy: parked } }),
-    ...nestLimits({}, [...services, ...writeMetricLimits(scenario, kind, traffic)]),
+    ...(columns.includes('parked') && parked !== 'any' && { work: { parked_healthy: parked } }),
+    ...nestLimits({}, [...open, ...services, ...writeMetricLimits(scenario, kind, traffic)]),
   };
 }
 

@@ -119,7 +119,7 @@ export function describeCoverage(coverage: CheckCoverage): string | null {
 /** With more gaps of a kind, their names would bury the rest of the line. */
 const SUBJECTS_MAX = 8;
 
-/** The entries of `allow` that accept these gaps, and as few others as possible. */
+/** The entries of `accept` that accept these gaps, and as few others as possible. */
 export function writeAllowances(gaps: readonly CoverageGap[]): readonly FieldValue[] {
   return coverageGapKinds.flatMap((kind): readonly FieldValue[] => {
     const subjects = [...new Set(gaps.filter((gap) => gap.kind === kind).map(({ subject }) => subject))];

@@ -170,7 +170,8 @@ function listBrokenLimits(
     .filter(({ limit }) => result.verdict !== 'unknown' || limit !== undefined)
     .flatMap((failure): CellProblem | readonly CellProblem[] => {
       const check = judgement.checked.find(({ expected }) => expected === failure.expected);
-      if (check === undefined || check.isUndecided) return { ...failure, column: null };
+      if (check === undefined || check.isUndecided || (check.impliedBy && !check.column))
+        return { ...failure, column: null };
       const metric = listMetricLimits(scenario, kind).find(
         (each) => toLimitPath(each).join('.') === check.path.slice(1).join('.'),
       );
@@ -187,7 +188,7 @@ function listBrokenLimits(
         column,
         lacksFailover,
         ...(cause !== undefined && { cause }),
-        ...(column === 'parked' && {
+        ...(check.column === undefined && {
           expected: 'no more parked messages than the file allows',
           observed: parked,
         }),

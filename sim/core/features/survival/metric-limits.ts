@@ -1,7 +1,13 @@
 /** The limits on counters and latencies in a run with an added fault. */
 import { SECOND_US } from '../../../model/time.ts';
 import { selectUpperLimits } from '../../analysis/verdict/index.ts';
-import type { Bound, MetricExpectation, MetricLimit } from '../../scenario/expect-model.ts';
+import type {
+  Bound,
+  MetricExpectation,
+  MetricLimit,
+  Expectations,
+  OutcomeLimit,
+} from '../../scenario/expect-model.ts';
 import type { FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
 import type { AddedFaultKind, metricLabels } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
@@ -39,6 +45,9 @@ const VOLUMES: readonly string[] = [
 /** These can come from the traffic alone, so a limit on them stands for a share of it. */
 const GROWING: readonly string[] = [
   ...VOLUMES,
+  'dropped',
+  'stuck',
+  'parked',
   ...([
     'returned',
     'rolled_back',
@@ -88,11 +97,21 @@ export function listMetricLimits(
     ...inherit('availability', null, upper.availability),
     ...upper.workloads.flatMap(({ name, figures }) => inherit('workloads', name, figures)),
     ...upper.queues.flatMap(({ name, figures }) => inherit('queues', name, figures)),
+    ...listOutcomeLimits(expect!).flatMap((each) =>
+      inherit(`${each.subject!.of}s`, each.subject!.name, [each]),
+    ),
     ...upper.resources.flatMap(({ node, figures }) => inherit('resources', node, figures)),
     ...[limits.all, limits[kind]].flatMap((each) => each?.metrics ?? []),
   ];
   const byPath = new Map(all.map((each) => [JSON.stringify(toLimitPath(each)), each]));
   return [...byPath.values()].filter(({ bounds }) => bounds.length > 0);
+}
+
+/** The upper limits on outcomes of queues and workloads, including `any`. */
+export function listOutcomeLimits(expect: Expectations): readonly OutcomeLimit[] {
+  return selectUpperLimits(expect).outcomes.filter(
+    ({ subject, sums }) => subject !== null && sums === undefined,
+  );
 }
 
 /** The limits of the file, with room for what the cell adds. */

@@ -1,8 +1,5 @@
 /** Judges `survives` for one scenario: the runs of its grid, and the coverage of its run as written. */
-import {
-  listForbiddenGaps as listForbiddenProofGaps,
-  type ScorecardColumn,
-} from '../../analysis/verdict/index.ts';
+import { type ScorecardColumn } from '../../analysis/verdict/index.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
 import { formatCounted, list } from '../../output/words/phrases.ts';
@@ -184,8 +181,10 @@ export class SurvivalCheck {
     const known = (this.coverage?.proofGaps ?? []).filter((gap) => !isOfFile(gap));
     const isKnown = ({ kind, line }: ProofGap): boolean =>
       known.some((each) => (each.kind === kind ? each.line === line : each.line === undefined));
-    return listForbiddenProofGaps(this.plan.scenario.expect!, result.proof.gaps).filter(
-      (gap) => gap.kind !== 'idle_fault' && !isOfFile(gap) && !isKnown(gap),
+    const { allowedGaps = [] } = this.plan.scenario.expect!;
+    return result.proof.gaps.filter(
+      (gap) =>
+        !allowedGaps.includes(gap.kind) && gap.kind !== 'idle_fault' && !isOfFile(gap) && !isKnown(gap),
     );
   }
 

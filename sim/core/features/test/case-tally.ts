@@ -38,7 +38,6 @@ import { ColumnCauses } from './column-causes.ts';
 import { ProblemCauses } from './problem-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
-import { describeUnguardedLoss } from './unguarded-loss.ts';
 import { planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
 import { waiveAcceptedHazards } from './varied-expectations.ts';
 import {
@@ -74,10 +73,9 @@ import {
   describeSeedChecks,
   describeBlindSpots,
   NOT_JUDGED,
-  Overlooked,
   StepRemarks,
-  type StrictRun,
-  toStrictRun,
+  type CheckedRunSummary,
+  summariseChecks,
 } from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
@@ -95,7 +93,7 @@ export interface TestJob extends RunJob {
 
 /** Shared by the cases of a file, because one `expect` serves all cells of its matrix. */
 export interface FileTally {
-  readonly strictRuns: StrictRun[];
+  readonly checkedRuns: CheckedRunSummary[];
   readonly checks: SurvivalCheck[];
 }
 
@@ -106,12 +104,11 @@ export class CaseTally {
   private readonly findings: CaseFindings;
   private readonly causes = new ColumnCauses();
   private readonly problemCauses = new ProblemCauses();
-  private readonly overlooked: Overlooked;
+
   private summary: RunSummary | null = null;
   /** The run behind the summary, for the search for remedies. */
   private failed: { readonly run: ScenarioRun; readonly scenario: Scenario } | null = null;
-  /** The note of the first seed that lost messages behind a passing `confirmed_lost: 0`. */
-  private unguardedLoss: string | null = null;
+
   private readonly stepRemarks = new StepRemarks();
   /** The blind spots of the first seed. Those of the file are the same for all seeds. */
   private blindSpots: readonly string[] = [];
@@ -138,12 +135,12 @@ export class CaseTally {
     private readonly planned: PlannedCase,
     getPlaces: () => ExpectationPlaces,
     private readonly load: LoadWords,
-    private readonly ofFile: FileTally = { strictRuns: [], checks: [] },
+    private readonly ofFile: FileTally = { checkedRuns: [], checks: [] },
     private readonly findRisks?: RiskFinder,
   ) {
     const { expect } = planned.plan.scenario;
     this.findings = new CaseFindings(getPlaces, (seed, fault) => this.replay(seed, undefined, fault));
-    this.overlooked = new Overlooked(expect);
+
     if (expect?.survival === undefined) return;
     this.survival = new SurvivalCheck(planned.plan);
     ofFile.checks.push(this.survival);
@@ -321,7 +318,7 @@ export class CaseTally {
     );
   }
 
-  /** Null if the check is not strict, has passed, or no line would do. It covers the runs of the file so far. */
+  /** Null if the check has passed, or no line would do. It covers the runs of the file so far. */
   private formatAcceptingLine(): string | null {
     if (this.worst === 'passed') return null;
     return formatAcceptance(this.planned.plan.scenario, { ...this.ofFile, flows: this.flows });
@@ -380,7 +377,7 @@ export class CaseTally {
       matrix: formatCellValues(scenario.matrix),
       ...(this.planned.variant && { variant: this.planned.variant }),
       status: 'skipped',
-      expects: scenario.expect !== null,
+      expects: !isEmpty(scenario.expect),
       seeds: { first: firstSeed, count: seeds },
       runs: [],
       findings: [],
@@ -393,9 +390,8 @@ export class CaseTally {
   private addRun(run: ScenarioRun): void {
     const { result, judgement } = run;
     this.judgements.push(keepForSeeds(judgement));
-    this.overlooked.add(result, judgement.checked);
-    if (this.planned.plan.scenario.expect?.strictness)
-      this.ofFile.strictRuns.push(toStrictRun(result, judgement));
+
+    this.ofFile.checkedRuns.push(summariseChecks(result, judgement));
     const { seed, verdict } = result;
     const scorecard = measureScorecard(result);
     this.causes.add(result, scorecard);
@@ -407,8 +403,7 @@ export class CaseTally {
     const ranked = rankRun(result);
     if (this.worstRun === null || compareRuns(ranked, this.worstRun.ranked) < 0)
       this.worstRun = { seed, headline, answer, ranked };
-    const loss = this.unguardedLoss === null ? describeUnguardedLoss(judgement.checked, result) : null;
-    if (loss !== null) this.unguardedLoss = this.planned.plan.seeds > 1 ? `seed ${seed}, ${loss}` : loss;
+
     if (verdict === 'passed') return;
     this.keepFirstFailure(run, this.planned.plan.scenario);
     this.worsen(verdict);
@@ -434,7 +429,7 @@ export class CaseTally {
     if (run.result.verdict !== 'unknown') this.flows = run.flows;
     this.services = storeServices(scenario, run.result);
     this.latencies = measureLatencies(this.planned.plan.scenario, run);
-    if (this.overlooked.claimsSafety)
+    if (scenario.expect!.otherDamage !== 'any' || this.survival !== null)
       this.coverage = assessCoverage(scenario, toSetupEvidence(run), this.findRisks);
     if (this.survival !== null) this.survival.coverage = this.coverage;
   }
@@ -456,8 +451,8 @@ export class CaseTally {
       replay: varied.replay,
     });
     // A step that did not happen fails no variation.
-    if (varied.scenario.expect?.strictness && result.verdict !== 'unknown')
-      this.ofFile.strictRuns.push(toStrictRun({ ...result, failures: judgement.failures }, judgement));
+    if (result.verdict !== 'unknown')
+      this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: judgement.failures }, judgement));
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen('failed');
@@ -471,22 +466,19 @@ export class CaseTally {
     this.failed = { run: { ...run, report: null }, scenario };
   }
 
-  /** One note for all that the expectations overlook, and then what else limits a pass. */
+  /** What limits a pass. */
   private listCaveats(): readonly string[] {
     const hasPassed = this.worst === 'passed';
-    const note = [this.unguardedLoss ?? [], (hasPassed && this.overlooked.describe()) || []].flat().join(' ');
+
     const limits = hasPassed
       ? [
-          ...this.overlooked.omissions,
           ...listWarningNotes(this.planned.plan.scenario, this.stepRemarks.missedLines),
           ...this.blindSpots,
           ...this.describeBasis(),
           ...this.describeSetup(),
         ]
       : (this.survival?.describeNotedRisks(this.explain().leading_risks ?? []) ?? []);
-    const others = [...new Set([...this.stepRemarks.sentences, ...limits])];
-    const stated = new Set(hasPassed ? this.overlooked.listStatedGaps().map(({ sentence }) => sentence) : []);
-    return note === '' ? others : [note, ...others.filter((sentence) => !stated.has(sentence))];
+    return [...new Set([...this.stepRemarks.sentences, ...limits])];
   }
 
   private describeSetup(): readonly string[] {
@@ -522,11 +514,13 @@ export class CaseTally {
   }
 }
 
-/** True without an `expect`, and for one that has no entries. */
+/** True if nothing is checked: the scenario allows any other damage, and has no entries. */
 function isEmpty(expect: Expectations | null): boolean {
-  if (expect === null) return true;
+  if (expect?.otherDamage !== 'any') return false;
   const {
     line: _line,
+    written: _written,
+    otherDamage: _otherDamage,
     allReached: _allReached,
     openColumns: _open,
     allowedGaps: _allowed,

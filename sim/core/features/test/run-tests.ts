@@ -248,6 +248,6 @@ function createTallies(
   let places: ExpectationPlaces | undefined;
   const text = cases[0]?.plan.scenario.source.text ?? '';
   const getPlaces = (): ExpectationPlaces => (places ??= new ExpectationPlaces(file, text));
-  const ofFile: FileTally = { strictRuns: [], checks: [] };
+  const ofFile: FileTally = { checkedRuns: [], checks: [] };
   return cases.map((planned) => new CaseTally(planned, getPlaces, load, ofFile, findRisks));
 }

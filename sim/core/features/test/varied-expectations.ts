@@ -1,5 +1,5 @@
 /** What a scenario still expects when its faults are varied. */
-import { findHazardsOfColumns, keepStrictLimits, selectUpperLimits } from '../../analysis/verdict/index.ts';
+import { findHazardsOfColumns, keepRule, selectUpperLimits } from '../../analysis/verdict/index.ts';
 import type { Expectations, Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
@@ -9,12 +9,12 @@ export function keepUpperLimits(expect: Expectations): Expectations | null {
   const limits = selectUpperLimits(expect);
   const { line, guarantee } = expect;
   const hasLimits = Object.values(limits).some(({ length }) => length > 0);
-  if (!hasLimits && guarantee === undefined && expect.strictness === undefined) return null;
+  if (!hasLimits && guarantee === undefined && expect.otherDamage === 'any') return null;
   return {
     ...limits,
     line,
     ...(guarantee && { guarantee }),
-    ...keepStrictLimits(expect),
+    ...keepRule(expect),
     at: [],
     timeline: [],
     anyOf: [],

@@ -41,7 +41,12 @@ class StoredCheck {
   }
 
   get isStrict(): boolean {
-    return this.survives || this.get('strict') === 'true';
+    return this.get('strict') === 'true';
+  }
+
+  /** False if only what is written is checked. */
+  get failsOnOtherDamage(): boolean {
+    return this.isStrict || !this.values.has('other_damage');
   }
 
   /** True if the setup has a client, a queue or a node of this name. */
@@ -53,11 +58,11 @@ class StoredCheck {
     );
   }
 
-  /** The entries of `allow`, each as `KIND` or `KIND:SUBJECT`. */
+  /** The entries of `accept`, each as `KIND` or `KIND:SUBJECT`. */
   listAllowances(): readonly string[] {
     return [...this.values].flatMap(([path, [value = '']]) => {
-      if (path === 'allow') return listItems(value);
-      const [, kind, row] = /^allow(?:\.(\w+)|: \{ (.*) \})$/s.exec(path) ?? [];
+      if (path === 'accept' || path === 'allow') return listItems(value);
+      const [, kind, row] = /^(?:accept|allow)(?:\.(\w+)|: \{ (.*) \})$/s.exec(path) ?? [];
       if (kind !== undefined) return value === '' ? kind : listItems(value).map((each) => `${kind}:${each}`);
       return [...(row ?? '').matchAll(/(\w+): (\[.*?\]|[^,]+)/g)].flatMap(([, own, subjects]) =>
         listItems(subjects!).map((each) => `${own}:${each}`),
@@ -75,8 +80,7 @@ class StoredCheck {
       const guarantee = this.get('guarantee');
       const isPromised = path === 'duplicates' ? guarantee === 'exactly_once' : GUARANTEED.includes(path);
       if (guarantee !== undefined && isPromised && !this.survives) return ['0'];
-      const isImplied = COLUMNS.includes(path) && (path === 'not_recovered' ? this.survives : this.isStrict);
-      return written ?? (isImplied ? [path === 'ends' ? 'healthy' : '0'] : ['any']);
+      return written ?? this.findUnwrittenLimit(path);
     }
     if (written !== undefined) return written;
     if (kind !== undefined) return this.findLimit(`under_faults.${rest}`);
@@ -86,6 +90,15 @@ class StoredCheck {
     if (!COLUMNS.includes(rest) || failoverCosts.some((each) => each === rest)) return ['any'];
     const isInherited = INHERITED_COLUMNS.some((each) => each === rest);
     return (isInherited ? ofExpect : undefined) ?? [rest === 'ends' ? 'healthy' : '0'];
+  }
+
+  /** What the rule for passing demands of a column, or of an outcome of a queue or a workload. */
+  private findUnwrittenLimit(path: string): readonly string[] {
+    const column = /^(?:queues|workloads)\./.test(path) ? path.split('.').at(-1)! : path;
+    const isAllowed = !this.isStrict && failoverCosts.some((each) => each === column);
+    if (!COLUMNS.includes(column) || !this.failsOnOtherDamage || isAllowed) return ['any'];
+    if (column === 'ends') return [this.isStrict ? 'healthy' : '[healthy, degraded]'];
+    return this.values.has(column) ? ['any'] : ['0'];
   }
 
   /** False if a client may wait until a killed node is back, which takes `downtimeSeconds`. */
@@ -104,18 +117,18 @@ export function listWeakenings(
 ): readonly ChangedSetting[] {
   const [was, is] = [new StoredCheck(before), new StoredCheck(after)];
   const edited = [...new Set([...was.values.keys(), ...is.values.keys()])].filter(
-    (path) => was.get(path) !== is.get(path) && !/^allow\b/.test(path),
+    (path) => was.get(path) !== is.get(path) && !/^(?:accept|allow)\b/.test(path),
   );
   const known = was.listAllowances();
   const allowances = is
     .listAllowances()
-    .filter((each) => was.isStrict && !known.includes(each) && !known.includes(each.split(':')[0]!));
+    .filter((each) => was.failsOnOtherDamage && !known.includes(each) && !known.includes(each.split(':')[0]!));
 
   return [
     ...edited
       .filter((path) => isWeaker(path, was, is, downtimeSeconds))
       .map((path) => ({ path: `expect.${path}`, was: was.get(path) ?? null, is: is.get(path) ?? null })),
-    ...allowances.map((each) => ({ path: 'expect.allow', was: null, is: each })),
+    ...allowances.map((each) => ({ path: 'expect.accept', was: null, is: each })),
   ];
 }
 
@@ -135,8 +148,8 @@ function isWeaker(path: string, was: StoredCheck, is: StoredCheck, downtimeSecon
       return old === 'true';
     case 'survives':
       return hasMore(old, current);
-    case 'accept':
-      return was.survives && hasMore(current, old);
+    case 'other_damage':
+      return was.failsOnOtherDamage && !is.failsOnOtherDamage;
     case 'guarantee':
       return GUARANTEES.indexOf(current) < GUARANTEES.indexOf(old) && !impliesGuarantee(is, old!);
     // Adding an alternative to existing ones allows more, and so does removing the last one.

@@ -69,17 +69,11 @@ export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
       leftOut === undefined
         ? null
         : `${formatCounted(leftOut.length, 'item of the definitions is', 'items of the definitions are')} not simulated; "watership check" lists them.`;
-    const overlooked = [
-      set.unguardedLoss ?? [],
-      (set.status === 'passed' && set.overlooked.describe()) || [],
-    ].flat();
-    const stated = set.status === 'passed' ? set.overlooked.listStatedGaps() : [];
+
     return [
       ...listWarningNotes(set.subject.scenario, set.stepRemarks.missedLines),
       ...listAssumedLines(set.subject.scenario),
-      overlooked.join(' ') || null,
-      ...(set.status === 'passed' ? set.overlooked.omissions : []),
-      ...set.stepRemarks.sentences.filter((sentence) => !stated.some((gap) => gap.sentence === sentence)),
+      ...set.stepRemarks.sentences,
       unsimulated,
       ...(set.seeds.survival?.caveats ?? []),
     ].flatMap((text) => (text === null ? [] : `${nameSet(set)}: ${text}`));

@@ -12,9 +12,8 @@ import { UsageError } from '../../inputs/usage-error.ts';
 import { expectedCounts } from '../../scenario/results.ts';
 import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
-import { describeUnguardedLoss } from '../test/index.ts';
 import type { VerifiedScenario } from './subject.ts';
-import { Overlooked, StepRemarks } from '../../output/index.ts';
+import { StepRemarks } from '../../output/index.ts';
 
 export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 
@@ -23,9 +22,7 @@ export class VerifiedSet {
   readonly seeds: SeedSet;
   /** The run that explains the status: the first that failed, or else the first incomplete one, or else the first. */
   shown: RunResult | null = null;
-  /** A loss that the expectations do not cover. */
-  unguardedLoss: string | null = null;
-  readonly overlooked: Overlooked;
+
   readonly stepRemarks = new StepRemarks();
 
   private idleRuns = 0;
@@ -39,16 +36,12 @@ export class VerifiedSet {
     const { scenario, file } = subject;
     const [plan] = planChecks([{ file, scenarios: [scenario] }], wanted);
     this.seeds = new SeedSet(plan!);
-
-    this.overlooked = new Overlooked(scenario.expect);
-    if (scenario.expect === null) this.refuseEmpty();
   }
 
   add(run: ScenarioRun): void {
     const { result, judgement } = run;
     const { expect } = this.subject.scenario;
-    const hasNoChecks =
-      judgement.checked.length === 0 && judgeSeeds(expect, []).length === 0 && !expect?.strictness;
+    const hasNoChecks = judgement.checked.length === 0 && judgeSeeds(expect, []).length === 0;
     if (hasNoChecks && result.verdict === 'passed') this.refuseEmpty();
     this.seeds.add(run);
     this.seeds.release();
@@ -58,8 +51,6 @@ export class VerifiedSet {
       this.shown = result;
     if (holdsForLackOfMessages(judgement.checked, result)) this.idleRuns += 1;
     this.stepRemarks.add(result);
-    this.overlooked.add(result, judgement.checked);
-    this.unguardedLoss ??= describeUnguardedLoss(judgement.checked, result);
   }
 
   get status(): VerificationStatus {
@@ -98,7 +89,7 @@ export class VerifiedSet {
   private refuseEmpty(): never {
     throw new UsageError(
       `scenario "${this.subject.scenario.name}" expects nothing, so it cannot fail: ` +
-        'add "expect: { strict: true }" to it',
+        'remove "other_damage: any", or add an expectation',
     );
   }
 }

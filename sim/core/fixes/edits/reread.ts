@@ -28,7 +28,7 @@ export function replaceSteps(scenario: Scenario, steps: readonly Data[]): Scenar
   return reread({ ...scenario, matrix: Object.fromEntries(kept) }, [
     ...stale.map((axis) => ({ path: `matrix.${axis}`, value: UNSET })),
     { path: 'chaos', value: steps },
-    { path: 'expect', value: {} },
+    ...('expect' in toScenarioData(scenario) ? [{ path: 'expect', value: UNSET }] : []),
   ]);
 }
 

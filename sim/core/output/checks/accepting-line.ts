@@ -1,7 +1,12 @@
-/** The `expect` line with which all runs of a failed strict check would pass. */
+/** The `expect` line with which all runs of a failed check would pass. */
 import { Document, Scalar, visit } from 'yaml';
 import type { FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
-import { type ClusterEnding, clusterEndings, type ProofGapKind } from '../../scenario/results.ts';
+import {
+  type ClusterEnding,
+  clusterEndings,
+  type ProofGapKind,
+  isTimeMetric,
+} from '../../scenario/results.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
   type Scorecard,
@@ -23,12 +28,14 @@ const HEADROOM = 1.25;
 const ROUND_LIMITS = [1, 1.5, 2, 3, 4, 5, 6, 8];
 
 /** What a run has to say about the line. */
-export interface StrictRun {
+export interface CheckedRunSummary {
   readonly scorecard: Scorecard;
   readonly failedColumns: readonly ScorecardColumn[];
   /** The checked limits of workloads, and the failed ones that a higher limit would accept. */
   readonly services: readonly MeasuredService[];
   readonly failedServices: readonly MeasuredService[];
+  /** The other upper limits that have failed, each with its path below `expect` and the value that broke it. */
+  readonly exceeded: readonly (readonly [path: readonly string[], value: number])[];
   /** The reasons for which the run proves too little, such as that nothing was published. */
   readonly gaps: readonly ProofGapKind[];
   readonly breaksGuarantee: boolean;
@@ -38,7 +45,10 @@ export interface StrictRun {
   readonly failsOtherwise: boolean;
 }
 
-export function toStrictRun({ scorecard, failures }: RunResult, { checked }: Judgement): StrictRun {
+export function summariseChecks(
+  { scorecard, failures }: RunResult,
+  { checked }: Judgement,
+): CheckedRunSummary {
   const failed = checked.filter(({ held }) => !held);
   const failedColumns = failed.flatMap(({ column }) => column ?? []);
   const gaps = failed.flatMap(({ gap }) => gap ?? []);
@@ -46,14 +56,26 @@ export function toStrictRun({ scorecard, failures }: RunResult, { checked }: Jud
   const flows = failed.filter((check) => isFlowCheck(check) && !check.isUndecided).length;
   const services = checked.flatMap(({ service }) => service ?? []);
   const failedServices = listFailedServices(checked).filter(({ isExact, size }) => isExact || size > 0);
+  const exceeded = failed.flatMap(({ path, exceededWith }) =>
+    // A row of a list has no key of its own.
+    exceededWith === undefined || path.some((key) => typeof key === 'number')
+      ? []
+      : [[path.slice(1).map(String), exceededWith] as const],
+  );
   const failsOtherwise =
     failures.length >
-    failedColumns.length + failedServices.length + gaps.length + flows + Number(breaksGuarantee);
+    failedColumns.length +
+      failedServices.length +
+      exceeded.length +
+      gaps.length +
+      flows +
+      Number(breaksGuarantee);
   return {
     scorecard,
     failedColumns,
     services,
     failedServices,
+    exceeded,
     gaps,
     breaksGuarantee,
     breaksFlows: flows > 0,
@@ -65,7 +87,7 @@ export function toStrictRun({ scorecard, failures }: RunResult, { checked }: Jud
 export interface FurtherAcceptance {
   /** Undefined removes a key. */
   readonly changes: readonly ExpectChange[];
-  /** Entries for `allow`. */
+  /** Entries for `accept`. */
   readonly allowances: readonly FieldValue[];
   /** Declares the flows as they are. Empty unless declared flows have failed. */
   readonly flows: readonly ExpectChange[];
@@ -73,24 +95,21 @@ export interface FurtherAcceptance {
 
 export type ExpectChange = readonly [key: string, value: unknown];
 
-/** `runs` are all runs of the scenario's file. Null if the check is not strict, has passed, or no line would do. */
+/** `runs` are all runs of the scenario's file. Null if the check has passed, or no line would do. */
 export function formatAcceptingLine(
   { expect, matrix }: Pick<Scenario, 'expect' | 'matrix'>,
-  runs: readonly StrictRun[],
+  runs: readonly CheckedRunSummary[],
   further?: FurtherAcceptance,
 ): string | null {
-  if (expect?.strictness === undefined || runs.some(({ failsOtherwise }) => failsOtherwise)) return null;
+  if (expect === null || runs.some(({ failsOtherwise }) => failsOtherwise)) return null;
   if (Object.keys(matrix).some((path) => /^expect\b/.test(path))) return null;
   const { changes: more = [], allowances = [], flows = [] } = further ?? {};
   const breaksFlows = runs.some((run) => run.breaksFlows);
   if (breaksFlows && flows.length === 0) return null;
-  const changes = [...listChanges(expect.strictness.written, runs, allowances), ...more];
-  if (changes.length === 0 && !breaksFlows) return null;
-  return formatExpectEntry('expect', {
-    ...(expect.survival === undefined && { strict: true }),
-    ...expect.strictness.written,
-    ...Object.fromEntries([...changes, ...flows]),
-  });
+  const written = raiseLimits(expect.written, runs);
+  const changes = [...listChanges(written, runs, allowances), ...more];
+  if (changes.length === 0 && !breaksFlows && written === expect.written) return null;
+  return formatExpectEntry('expect', { ...written, ...Object.fromEntries([...changes, ...flows]) });
 }
 
 /** A key with its value, as one line of YAML. */
@@ -105,15 +124,32 @@ export function formatExpectEntry(key: string, value: unknown): string {
   return toPrintable(`${key}: ${text.trimEnd()}`);
 }
 
+/** `written` with a higher limit in place of each exceeded one. */
+function raiseLimits(written: FieldTable, runs: readonly CheckedRunSummary[]): FieldTable {
+  const put = (table: FieldTable, [key, ...rest]: readonly string[], limit: string): FieldTable => ({
+    ...table,
+    [key!]: rest.length === 0 ? limit : put(toMap(table[key!]), rest, limit),
+  });
+  // The largest value of a limit comes last, and so decides.
+  return runs
+    .flatMap(({ exceeded }) => exceeded)
+    .toSorted(([, a], [, b]) => a - b)
+    .reduce(
+      (table, [path, value]) =>
+        put(table, path, `< ${roundUp(isTimeMetric(path.at(-1)!) ? value : value + 1)}`),
+      written,
+    );
+}
+
 /** Undefined removes a key. */
 function listChanges(
   written: FieldTable,
-  runs: readonly StrictRun[],
+  runs: readonly CheckedRunSummary[],
   allowances: readonly FieldValue[],
 ): readonly ExpectChange[] {
   const scorecards = runs.map(({ scorecard }) => scorecard);
   const gaps = [...runs.flatMap((run) => run.gaps), ...allowances];
-  const allowedGaps: readonly unknown[] = [written['allow'] ?? []].flat();
+  const accepted = [...new Set([written['accept'] ?? [], written['allow'] ?? [], gaps].flat())];
   return [
     ...(runs.some(({ breaksGuarantee }) => breaksGuarantee) ? [['guarantee', undefined] as const] : []),
     ...scorecardColumns
@@ -124,7 +160,12 @@ function listChanges(
       runs.flatMap((run) => run.failedServices),
       runs.flatMap((run) => run.services),
     ),
-    ...(gaps.length > 0 ? [['allow', unwrapSingle([...new Set([...allowedGaps, ...gaps])])] as const] : []),
+    ...(gaps.length > 0
+      ? ([
+          ['allow', undefined],
+          ['accept', unwrapSingle(accepted)],
+        ] as const)
+      : []),
   ];
 }
 

@@ -1,6 +1,7 @@
 /** What each kind of check demands, on one line and in the terms of the scenario. */
 import type { ProofGapKind } from '../../scenario/results.ts';
 import type { FlowPattern, Bound } from '../../scenario/expect-model.ts';
+import { formatBytes } from '../words/bytes.ts';
 import { quote } from '../words/phrases.ts';
 import type { CheckedMoment, DemandSubjects } from '../../analysis/verdict/expectations/judged-check.ts';
 import { SECOND_US } from '../../../model/time.ts';
@@ -23,6 +24,8 @@ const GAP_DEMANDS: Readonly<Record<ProofGapKind, string>> = {
   idle_fault: 'an effect of this step on the traffic',
   idle_policy: 'a queue for this policy',
   refused_definition: 'an import that RabbitMQ accepts',
+  idle_expectation: 'a run that could fail this expectation',
+  no_version: 'a release of RabbitMQ',
 };
 
 const RELATIONS = { members: 'members of', running: 'running for', partitions: 'partitions of' };
@@ -59,6 +62,8 @@ export const describeDemand = createDescriber<DemandSubjects>({
   hazardAbsent: (id) => `${id} does not show`,
   anyOf: (blocks) => `any of ${blocks} outcomes`,
   noGap: (kind) => GAP_DEMANDS[kind],
+  noOtherDamage: () => 'no other damage',
+  withinMemory: (node, limitBytes) => `${node} within its memory limit of ${formatBytes(limitBytes)}`,
 
   observed: (moment) => `${formatCheckedMoment(moment)}: observed`,
   state: (moment, name, anyOf) => `${formatCheckedMoment(moment)}: ${name} ${anyOf.join(' or ')}`,

@@ -3,6 +3,7 @@ import type { Judgement, JudgedRun } from '../../analysis/verdict/expectations/e
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type SeedsExpectation, judgeSeeds } from '../../analysis/verdict/expectations/judge-seeds.ts';
 import type { JudgedCheck, SightingSubjects } from '../../analysis/verdict/expectations/judged-check.ts';
+import { formatBytes } from '../words/bytes.ts';
 import { describeDemand, formatNodes } from './demand-texts.ts';
 import { describeCheckRemark } from './remark-texts.ts';
 import { createDescriber } from '../words/statement-texts.ts';
@@ -20,11 +21,12 @@ export function describeJudgement(run: JudgedRun): Judgement {
   const checked = run.checked.map(describeCheck);
   const failures = checked
     .filter(({ held }) => !held)
-    .map(({ line, expected, observed, gap, cause, origins }) => ({
+    .map(({ line, expected, observed, gap, impliedBy, cause, origins }) => ({
       line,
       expected,
       observed,
       ...(gap && { gap }),
+      ...(impliedBy === 'default' && { by_default: true as const }),
       ...(origins && { origins }),
       ...(cause !== undefined && { cause }),
     }));
@@ -38,21 +40,17 @@ export function describeSeedChecks(...seeds: Parameters<typeof judgeSeeds>): rea
   return judgeSeeds(...seeds).map((check) => ({ ...describeCheck(check), judged: check.judged }));
 }
 
-export function describeCheck({
-  expected,
-  observed,
-  remarks,
-  isImplied,
-  ...check
-}: JudgedCheck): CheckedExpectation {
+export function describeCheck({ expected, observed, remarks, ...check }: JudgedCheck): CheckedExpectation {
   const demand = typeof expected === 'string' ? expected : describeDemand(expected);
   return {
     ...check,
-    expected: isImplied ? `${demand} (strict)` : demand,
+    expected: check.impliedBy ? `${demand} (${IMPLIED[check.impliedBy]})` : demand,
     observed: typeof observed === 'object' && observed !== null ? describeSighting(observed) : observed,
     ...(remarks && { cause: remarks.map(describeCheckRemark).join(' ') }),
   };
 }
+
+const IMPLIED = { default: 'by default', strict: 'strict' };
 
 const SHARES = { all: 'so it does', some: 'only some', none: 'none' };
 
@@ -66,6 +64,7 @@ const describeSighting = createDescriber<SightingSubjects>({
   surplus: (flows) => formatFlows(flows),
   neverFinished: () => 'messages that never finished, or timed out',
   atLeast: (size) => `at least ${formatNumber(size)}`,
+  bytes: (size) => formatBytes(size),
   hazard: (isShown, causes) =>
     causes.map(({ messages, outcome, rule }) => `${messages} ${outcome} by ${rule}`).join(', ') ||
     (isShown ? 'shown' : 'not shown'),

@@ -2,13 +2,18 @@
 import { createDescriber } from '../words/statement-texts.ts';
 import type { GapSubjects, FoundGap } from '../../analysis/verdict/notes/found-gap.ts';
 import { noteSentence } from '../notes/note-texts.ts';
-import { formatNounWithNames, quote } from '../words/phrases.ts';
+import { formatNounWithNames, quote, capitalise } from '../words/phrases.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 
 const describeGapStatement = createDescriber<GapSubjects>({
   noted: noteSentence,
   nothingPublished: () => 'No message was published.',
+  silentPublisher: (publisher) => `Publisher ${quote(publisher)} sent no message.`,
+  idleExpectation: ({ message, hint }) =>
+    `${capitalise(message)}.${hint === undefined ? '' : ` ${capitalise(hint)}.`}`,
+  noVersion: (assumed) =>
+    `The scenario ran on RabbitMQ ${assumed}, and other releases behave differently. Name yours with "rabbitmq".`,
   nothingConsumed: () => 'No consumer processed a message.',
   idleConsumer: (consumer, queues) =>
     `Consumer "${consumer}" had nothing to consume from ${queues.includes('') ? 'its queue' : formatNounWithNames('queue', queues)}.`,

@@ -18,7 +18,6 @@ import {
 } from '../words/phrases.ts';
 import { OUTCOME_PHRASES, shortenStepReason, nameStep } from '../words/step-outcomes.ts';
 import { describeReason } from '../clauses/describe-reason.ts';
-import { describeOmission } from './omission-texts.ts';
 
 type NoteFormatters = { readonly [Kind in Note['kind']]: (note: NoteOf<Kind>) => string };
 
@@ -41,7 +40,7 @@ const sentences: NoteFormatters = {
   policy_without_effect: ({ policy, keys }) =>
     `Policy "${policy}" creates no mirrors: RabbitMQ 4 removed classic queue mirroring and rejects new policies with ${list(keys)}. A policy that predates ` +
     'the upgrade remains but has no effect',
-  limit_omits: describeOmission,
+
   key_replaced: ({ line, workload, queue, key, formerKey }) =>
     `Consumer "${workload}" (line ${line}) takes over queue "${queue}" with the key "${key}", which nobody publishes. It no longer binds "${formerKey}", so those messages do not count as lost`,
   setting_without_effect: ({ key, model }) => `RabbitMQ ${model} ignores ${key}`,

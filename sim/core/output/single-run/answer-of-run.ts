@@ -2,7 +2,6 @@
 import type { Chain } from '../../analysis/result/chain.ts';
 import { lastsToEnd, listStalledWorkloads } from '../../analysis/result/stall.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import { isOmission } from '../../analysis/verdict/expectations/omissions.ts';
 import { sortNotes } from '../notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect, AnswerLead } from '../../analysis/result/answer.ts';
 import { NOT_TESTED } from '../words/create-answer.ts';
@@ -52,7 +51,7 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
     ...sortNotes(unstated)
       .misspelt.slice(0, TYPOS_MAX)
       .map(({ sentence }) => sentence),
-    ...unstated.filter(isOmission).map(({ sentence }) => sentence),
+    ...unstated.filter(({ kind }) => kind === 'key_replaced').map(({ sentence }) => sentence),
     ...describeBlindSpots(unstated),
     ...markAsLimits(UNVERIFIED_RELEASE, listAssumedCauseCaveats(facts.rabbitmq, rules)),
     ...(facts.caveats ?? []),

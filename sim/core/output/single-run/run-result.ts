@@ -288,7 +288,7 @@ export function buildRunResult(parts: ResultParts): {
       faults: faults.slice(0, FAULTS_MAX),
     },
     ...measured,
-    failures: scenario.expect?.strictness
+    failures: judgement.checked.some(({ impliedBy }) => impliedBy)
       ? listFailures(addFailureCauses(judgement, answer), parts)
       : failures,
     headline,

@@ -31,16 +31,10 @@ function checkSubject(
   measure: ServiceMeasure,
   workloads: readonly Workload[],
 ): void {
-  const find = (wanted: string) => workloads.find((each) => each.name === wanted);
-  const workload = find(name) ?? find(name.replace(/\.\d+$/, ''));
+  const workload = checkWholeWorkload(at, name, measure, workloads);
   if (workload === undefined) return;
   const { intake, originates } = describeRole(workload);
-  if (workload.name !== name)
-    at.problem(
-      `${measure} applies to a whole workload, and "${name}" is one instance`,
-      `write "${workload.name}"`,
-    );
-  else if (intake === null && !originates)
+  if (intake === null && !originates)
     at.problem(
       `${measure} does not apply to "${name}", which neither publishes nor consumes`,
       'use longest_declaration',
@@ -50,4 +44,18 @@ function checkSubject(
       `${measure} applies to consumers, and "${name}" is ${isCaller(workload) ? 'an RPC client' : 'a publisher'}`,
       'move it to a workload that consumes its messages',
     );
+}
+
+/** Returns the workload of this name. Reports the name of one of its instances. */
+export function checkWholeWorkload(
+  at: Checker,
+  name: string,
+  key: string,
+  workloads: readonly Workload[],
+): Workload | undefined {
+  const find = (wanted: string) => workloads.find((each) => each.name === wanted);
+  const whole = find(name) ? undefined : find(name.replace(/\.\d+$/, ''));
+  if (whole !== undefined)
+    at.problem(`${key} applies to a whole workload, and "${name}" is one instance`, `write "${whole.name}"`);
+  return find(name);
 }

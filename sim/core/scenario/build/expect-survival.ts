@@ -1,4 +1,4 @@
-/** Builds the expectations about the whole setup: `survives`, `under_faults`, `allow` and `receives`. */
+/** Builds the expectations about the whole setup: `survives`, `under_faults`, `accept` and `receives`. */
 import type { Checker } from '../checks/checker.ts';
 import type {
   AllowedCoverageGap,
@@ -8,7 +8,14 @@ import type {
   FlowExpectation,
   FlowPattern,
 } from '../expect-model.ts';
-import { addedFaultKinds, findFaultScope, coverageGapKinds, proofGapKinds } from '../results.ts';
+import { formerKeys } from '../former-keys.ts';
+import {
+  addedFaultKinds,
+  findFaultScope,
+  coverageGapKinds,
+  proofGapKinds,
+  unavoidableHazardNames,
+} from '../results.ts';
 import type { WrittenExpect, WrittenLimits } from '../schema/expect.ts';
 import { buildColumns, listOpenColumns } from './expect-columns.ts';
 import type { Written } from '../schema/scenario.ts';
@@ -25,12 +32,16 @@ export function buildSurvival(
   written: WrittenExpect,
   workloads: readonly Workload[],
 ): Pick<Expectations, 'survival'> {
-  const { survives, accept, under_faults: limits } = written;
+  const { survives, under_faults: limits } = written;
+  const accepted = listAccepted(written).flatMap((entry) =>
+    unavoidableHazardNames.filter((name) => name === entry),
+  );
   const place = at.in('under_faults');
   if (survives === undefined) {
-    for (const key of ['under_faults', 'accept'] as const)
-      if (written[key] !== undefined)
-        at.in(key).key.problem(`${key} has no effect without survives`, 'add "survives: any_node"');
+    const hint = 'add "survives: any_node"';
+    if (limits !== undefined) place.key.problem('under_faults has no effect without survives', hint);
+    if (accepted.length > 0)
+      at.in('accept').key.problem(`accepting ${accepted[0]} has no effect without survives`, hint);
     return {};
   }
   const kinds = addedFaultKinds.filter(
@@ -44,7 +55,7 @@ export function buildSurvival(
       line: Math.max(at.line, at.in('survives').line),
       limits: { all: buildLimits(place, workloads, limits), ...byKind },
       ...(survives.some((scope) => scope !== 'any_node') && { scopes: survives }),
-      ...(accept && { accepted: accept }),
+      ...(accepted.length > 0 && { accepted }),
     },
   };
 }
@@ -100,10 +111,15 @@ function checkUpperLimit(at: Checker, bounds: readonly Bound[]): void {
     at.problem('under_faults takes only upper limits', 'write "< 10", or "any"');
 }
 
-export function buildAllowances({
-  allow,
-}: WrittenExpect): Pick<Expectations, 'allowedGaps' | 'allowedCoverageGaps'> {
-  if (allow === undefined) return {};
+function listAccepted(written: WrittenExpect): NonNullable<WrittenExpect['accept']> {
+  return [...(written[formerKeys.allow] ?? []), ...(written.allow ?? [])];
+}
+
+export function buildAllowances(
+  written: WrittenExpect,
+): Pick<Expectations, 'allowedGaps' | 'allowedCoverageGaps'> {
+  const allow = listAccepted(written);
+  if (allow.length === 0) return {};
   const ofCoverage = coverageGapKinds.flatMap((kind) =>
     allow.flatMap((entry): readonly AllowedCoverageGap[] => {
       if (typeof entry !== 'string') return (entry[kind] ?? []).map((subject) => ({ kind, subject }));

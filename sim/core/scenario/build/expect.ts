@@ -13,15 +13,8 @@ import type {
   ScopedMetrics,
   SeriesExpectation,
   TimelineExpectation,
-  WorkExpectation,
 } from '../expect-model.ts';
-import {
-  applicationMetrics,
-  availabilityMetrics,
-  isTimeMetric,
-  messageMetrics,
-  workMetrics,
-} from '../results.ts';
+import { applicationMetrics, availabilityMetrics, isTimeMetric, messageMetrics } from '../results.ts';
 import type {
   WrittenBlock,
   WrittenBound,
@@ -32,6 +25,7 @@ import type {
 import { formatTime } from '../units.ts';
 import { formatBounds, buildBounds, buildByteBounds, buildTimeBounds } from './bounds.ts';
 import { buildColumns, listOpenColumns } from './expect-columns.ts';
+import { buildOutcomeLimits } from './expect-outcomes.ts';
 import { buildAllowances, buildFlows, buildSurvival } from './expect-survival.ts';
 import { buildCause, buildHazard, type MatrixCell } from './causes.ts';
 import type { Checker } from '../checks/checker.ts';
@@ -60,11 +54,11 @@ export function buildExpect(
   const [sometimes = null, ...others] = blocks.map((each, index) =>
     buildBlock(blocks.length > 1 ? at.in('sometimes', index) : at.in('sometimes'), each, setup),
   );
-  const openColumns = listOpenColumns(written);
+
   return {
     ...buildBlock(at, written, setup),
-    ...((written.strict || written.survives !== undefined) && { strictness: { written: readWritten(at) } }),
-    ...(openColumns.length > 0 && { openColumns }),
+    written: readWritten(at),
+    otherDamage: written.strict ? 'strict' : (written.other_damage ?? 'fails'),
     ...buildAllowances(written),
     ...buildSurvival(at, written, setup.workloads),
     ...buildFlows(at, written),
@@ -87,6 +81,8 @@ function buildBlock(at: Checker, written: WrittenBlock, setup: ExpectedSetup): E
   const { endUs } = setup;
   const { messages, availability, workloads, queues, at: moments, timeline, causes, series } = written;
   const scorecard = buildColumns(at, written);
+  const openColumns = listOpenColumns(written);
+  const outcomes = buildOutcomeLimits(at, written, setup.workloads);
   const services = buildServiceLimits(at, written, setup.workloads).filter(({ bounds }) => bounds.length > 0);
   return {
     line: at.line,
@@ -101,22 +97,12 @@ function buildBlock(at: Checker, written: WrittenBlock, setup: ExpectedSetup): E
     ...(causes && { causes: causes.map((row, index) => buildCause(at.in('causes', index), row)) }),
     ...(series && { series: series.map((row, index) => buildSeries(at.in('series', index), row, endUs)) }),
     ...(written.resources && { resources: buildResources(at.in('resources'), written.resources) }),
-    ...(written.work && { work: buildWork(at.in('work'), written.work) }),
+    ...(outcomes.length > 0 && { outcomes }),
+    ...(openColumns.length > 0 && { openColumns }),
     ...(written.guarantee && { guarantee: { name: written.guarantee, line: at.in('guarantee').line } }),
     ...(scorecard.length > 0 && { scorecard }),
     ...(services.length > 0 && { services }),
   };
-}
-
-function buildWork(at: Checker, written: NonNullable<WrittenBlock['work']>): readonly WorkExpectation[] {
-  const { by_consumer: byConsumer = {}, ...overall } = written;
-  return [
-    { consumer: null, figures: buildMetrics(at, overall, workMetrics) },
-    ...listEntries(at.in('by_consumer'), byConsumer, ['workload']).map(({ name, value, at: ofConsumer }) => ({
-      consumer: name,
-      figures: buildMetrics(ofConsumer, value, workMetrics),
-    })),
-  ];
 }
 
 function buildResources(

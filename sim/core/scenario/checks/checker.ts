@@ -192,11 +192,12 @@ export class Checker {
   }
 
   /** Reports a likely mistake. The scenario still loads. */
-  warn(message: string, hint?: string): void {
+  warn(message: string, hint?: string, traits?: Pick<Warning, 'cannotFail'>): void {
     const place = locatePath(this.file.document, this.#original, this.#at);
     const [list, step, key] = this.path;
     this.file.warnings.push({
       ...place,
+      ...traits,
       message,
       ...(list === 'chaos' && typeof step === 'number' && key !== 'after' && { step }),
       ...(hint !== undefined && { hint }),

@@ -37,6 +37,7 @@ export const REFERENCE_PAGES: readonly string[] = [
   '-clients',
   '-faults',
   '-expectations',
+  '-counters',
 ].map((topic) => `docs/reference/scenario${topic}.md`);
 
 /** Takes the texts of all pages at once, because a table leaves out the maps that have a table on any page. */

@@ -109,17 +109,14 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
     'nacked returned unsent never_sent': 'such messages count as "refused"',
   },
   ...Object.fromEntries(
-    'messages availability work queues sometimes any_of hazard.shows'
+    'messages availability work queues workloads sometimes any_of hazard.shows'
       .split(' ')
       .map((block) => [`expect.${block}`, WHOLE_RUN]),
   ),
   ...Object.fromEntries(
-    [
-      '',
-      'any_of.',
-      'sometimes.',
-      'under_faults.',
-      ...addedFaultKinds.map((kind) => `under_faults.${kind}.`),
-    ].map((block) => [`expect.${block}workloads`, OF_ONE_WORKLOAD]),
+    ['under_faults.', ...addedFaultKinds.map((kind) => `under_faults.${kind}.`)].map((block) => [
+      `expect.${block}workloads`,
+      OF_ONE_WORKLOAD,
+    ]),
   ),
 };

@@ -279,7 +279,7 @@ export const GUESSES: Readonly<Record<string, Guesses>> = {
       'availability: { confirm_latency_p99: $ } # from publish to confirm',
     ],
     'processed consumed': [
-      'work: { processed_once: $ } # processed exactly once',
+      'processed: $ # messages that were processed',
       'messages: { acked: $ } # acknowledgements',
     ],
     'recovery_time failover_time': [

@@ -9,7 +9,6 @@ import {
   clusterEndings,
   countLabels,
   coverageGapKinds,
-  type ExpectedCount,
   metricLabels,
   messageMetrics,
   messageOutcomes,
@@ -19,6 +18,8 @@ import {
   survivalScopes,
   unavoidableHazardNames,
   workMetrics,
+  scopedOutcomes,
+  totalLabels,
 } from '../results.ts';
 import { eventName, writtenEventFields } from '../events/event-schema.ts';
 import {
@@ -70,10 +71,25 @@ const serviceKeys = {
   outage: bound.optional().describe('the longest wait of this workload, such as `"< 30s"`'),
 };
 
-const ofQueue = z.record(name, metrics([...messageMetrics, ...availabilityMetrics]));
+function describeBounds<Key extends string>(
+  labels: Readonly<Record<Key, string>>,
+  keys: readonly Key[] = Object.keys(labels) as Key[],
+) {
+  const entries = keys.map((key) => [key, bound.optional().describe(labels[key])]);
+  return Object.fromEntries(entries) as Record<Key, z.ZodOptional<typeof bound>>;
+}
+
+const outcomeKeys = describeBounds<(typeof scopedOutcomes)[number]>(countLabels, scopedOutcomes);
+const totalKeys = describeBounds(totalLabels);
+
+const ofQueue = z.record(name, metrics([...messageMetrics, ...availabilityMetrics]).extend(outcomeKeys));
 const ofWorkload = z.record(
   name,
-  metrics([...messageMetrics, ...availabilityMetrics, ...applicationMetrics]).extend(serviceKeys),
+  metrics([...messageMetrics, ...availabilityMetrics, ...applicationMetrics]).extend({
+    ...outcomeKeys,
+    ...totalKeys,
+    ...serviceKeys,
+  }),
 );
 const ofNode = z.strictObject({
   peak_memory_bytes: bound.optional().describe('the highest resident memory'),
@@ -189,13 +205,8 @@ const work = metrics(workMetrics).extend({
     .describe('the same counts per consuming workload'),
 });
 
-const counts = Object.entries(countLabels).map(([column, words]) => [
-  column,
-  bound.optional().describe(words),
-]);
-
 const columnKeys = {
-  ...(Object.fromEntries(counts) as Record<ExpectedCount, z.ZodOptional<typeof bound>>),
+  ...describeBounds(countLabels),
   outage: bound
     .optional()
     .describe(
@@ -210,21 +221,20 @@ const columnKeys = {
 
 const blockKeys = {
   ...columnKeys,
+  ...totalKeys,
   guarantee: z
     .enum(['at_least_once', 'exactly_once'])
     .optional()
     .describe(
       '`at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are parked. `exactly_once`: no duplicates either',
     ),
-  work: work
-    .optional()
-    .describe('counts for the whole run of whether each message was processed, and how often'),
-  messages: metrics(messageMetrics).default({}).describe('message counts for the whole run'),
+  work: work.optional().meta({ deprecated: true }),
+  messages: metrics(messageMetrics).default({}).describe("the broker's counters for the whole run"),
   availability: metrics(availabilityMetrics)
     .default({})
     .describe('latencies, and periods in which no client got anything'),
-  workloads: ofWorkload.default({}).describe('the same metrics per workload, by name'),
-  queues: ofQueue.default({}).describe('the same metrics per queue, by name'),
+  workloads: ofWorkload.default({}).describe('outcomes and counters of workloads, by name'),
+  queues: ofQueue.default({}).describe('outcomes and counters of queues, by name'),
   resources: byNode(ofNode)
     .optional()
     .describe('memory and disk per node, in bytes or with a unit, such as `"< 1.5GiB"`'),
@@ -286,7 +296,7 @@ const flows = z
   .meta({ title: 'flows' });
 
 const allowance = z.union([
-  z.enum([...proofGapKinds, ...coverageGapKinds]),
+  z.enum([...proofGapKinds, ...coverageGapKinds, ...unavoidableHazardNames]),
   z.strictObject({
     idle_binding: oneOrMore(name).optional().describe('these bindings only, each as `DESTINATION:KEY`'),
     ineffective_setting: oneOrMore(name)
@@ -298,20 +308,20 @@ const allowance = z.union([
 ]);
 
 export const expect = z.strictObject({
-  strict: flag(
-    false,
-    'every column that is not named must be 0 (except `not_recovered`), the cluster must end healthy, and the run must prove something. `any` lifts the limit of a column',
-  ),
-  allow: oneOrMore(allowance).optional().describe('what a strict check may leave untested'),
   ...blockKeys,
+  other_damage: z
+    .literal('any')
+    .optional()
+    .describe('checks only what is written, and allows all other damage and gaps'),
+  strict: flag(false, 'also fails on waits, duplicates and refusals that are not named, and on every gap'),
+  accept: oneOrMore(allowance).optional().describe('the gaps, risks and hazards that do not fail the check'),
+  allow: oneOrMore(allowance).optional().meta({ deprecated: true }),
   survives: oneOrMore(z.enum(survivalScopes))
     .optional()
     .describe(
-      'also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off. `any_proxy`: each proxy is killed and loses power. Implies `strict`',
+      'also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off. `any_proxy`: each proxy is killed and loses power',
     ),
-  accept: oneOrMore(z.enum(unavoidableHazardNames))
-    .optional()
-    .describe('the hazards that RabbitMQ cannot avoid, and that may occur under the faults of `survives`'),
+
   under_faults: underFaults
     .optional()
     .describe('the limits for the faults that `survives` adds, in place of the upper limits in `expect`'),

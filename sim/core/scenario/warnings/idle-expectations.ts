@@ -18,8 +18,6 @@ import {
   WORKLOAD_SUBJECTS,
 } from './metric-table.ts';
 
-const CANNOT_FAIL = 'this expectation cannot fail';
-
 type BoundedMetric = Pick<MetricExpectation, 'figure' | 'bounds'>;
 
 export function warnOfIdleExpectations(at: Checker, block: ExpectBlock, scenario: Scenario): void {
@@ -79,7 +77,7 @@ function findObstacle(
 }
 
 function warnOfSections(at: Checker, block: ExpectBlock, scenario: Scenario): void {
-  const { scorecard = [], work = [], series = [], resources = [] } = block;
+  const { scorecard = [], outcomes = [], series = [], resources = [] } = block;
   const check = (
     section: keyof typeof SECTION_PRECONDITIONS,
     place: Checker,
@@ -88,12 +86,12 @@ function warnOfSections(at: Checker, block: ExpectBlock, scenario: Scenario): vo
     for (const each of expected)
       warnOfMetric(place, each, SECTION_PRECONDITIONS[section][each.figure]?.({ scenario }) ?? false);
   };
-  // In a column, `>= 0` means `any`, which lifts the limit of a strict check.
+  // In a column, `>= 0` means `any`, which names the damage.
   for (const each of scorecard)
     if (each.column !== 'ends' && !admitsAll(each.bounds))
       check('scorecard', at, [{ figure: each.column, bounds: each.bounds }]);
-  for (const { consumer, figures: expected } of work)
-    check('work', consumer === null ? at.in('work') : at.in('work', 'by_consumer', consumer), expected);
+  for (const each of outcomes.filter(({ bounds }) => bounds.length > 0))
+    check('outcomes', at.in(...each.path.slice(0, -1)), [each]);
   series.forEach((row, index) => check('series', at.in('series', index), row.figures));
   for (const { node, figures: expected } of resources) check('resources', at.in('resources', node), expected);
 }
@@ -107,11 +105,12 @@ function warnOfMetric(
   const isCount = !isTimeMetric(metric) && !applicationMetrics.some((each) => each === metric);
   if (obstacle === false) {
     if (isCount && admitsAll(bounds))
-      at.warn(`${CANNOT_FAIL}: ${metric} is never negative`, 'for at least one, write "> 0"');
+      warnOfCertainty(at, `${metric} is never negative`, 'for at least one, write "> 0"');
     return;
   }
   const finding = `${metric} is ${isCount ? 'always 0' : 'never measured'}, because ${obstacle.reason}`;
-  at.warn(isCount && admitsZero(bounds) ? `${CANNOT_FAIL}: ${finding}` : finding, obstacle.hint);
+  if (isCount && admitsZero(bounds)) warnOfCertainty(at, finding, obstacle.hint);
+  else at.warn(finding, obstacle.hint);
 }
 
 function warnOfTimeline(at: Checker, { timeline }: ExpectBlock, scenario: Scenario): void {
@@ -120,13 +119,15 @@ function warnOfTimeline(at: Checker, { timeline }: ExpectBlock, scenario: Scenar
   timeline.forEach(({ count, afterUs }, index) => {
     if (count === null || !admitsZero(count)) return;
     if (admitsAll(count))
-      at.in(index, 'count').warn(
-        `${CANNOT_FAIL}: a count is never negative`,
+      warnOfCertainty(
+        at.in(index, 'count'),
+        'a count is never negative',
         'for at least one event, leave it out',
       );
     else if (afterUs !== null && endUs !== null && afterUs >= endUs)
-      at.in(index, 'after').warn(
-        `${CANNOT_FAIL}: the run ends at ${formatTime(endUs)}`,
+      warnOfCertainty(
+        at.in(index, 'after'),
+        `the run ends at ${formatTime(endUs)}`,
         'use an earlier time, or increase settle',
       );
   });
@@ -164,4 +165,8 @@ function admitsZero(bounds: readonly Bound[]): boolean {
 
 function admitsAll(bounds: readonly Bound[]): boolean {
   return admitsZero(bounds) && bounds.every(({ comparison }) => comparison.startsWith('>'));
+}
+
+function warnOfCertainty(at: Checker, reason: string, hint?: string): void {
+  at.warn(`this expectation cannot fail: ${reason}`, hint, { cannotFail: true });
 }

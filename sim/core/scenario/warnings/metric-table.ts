@@ -174,10 +174,10 @@ export const TRAFFIC_METRICS: Readonly<Record<TrafficMetric, MetricDefinition>> 
 
 /** The other sections of `expect` have one kind of subject each. These are their metrics with a precondition. */
 export const SECTION_PRECONDITIONS: Readonly<
-  Record<'scorecard' | 'work' | 'series' | 'resources', Readonly<Record<string, MetricPrecondition>>>
+  Record<'scorecard' | 'outcomes' | 'series' | 'resources', Readonly<Record<string, MetricPrecondition>>>
 > = {
   scorecard: { duplicates: needsConsumer },
-  work: { processed_repeatedly: needsConsumer },
+  outcomes: { duplicates: needsConsumer, processed_repeatedly: needsConsumer },
   series: { duplicates: needsConsumer, duplicated: needsConsumer, redelivered: needsConsumer },
   resources: { oom_kills: needsOomKill },
 };

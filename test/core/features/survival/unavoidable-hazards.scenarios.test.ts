@@ -34,7 +34,7 @@ function freezeLink(accept: string) {
 test('a loss fails without its name, and the line that adds the name has a warning', () => {
   const { check, columns } = freezeLink('mnesia_split_brain');
   expect(columns).toContain('lost');
-  expect(warnOfAcceptance({ strictRuns: [], checks: [check] })).toContain('lost messages');
+  expect(warnOfAcceptance({ checkedRuns: [], checks: [check] })).toContain('lost messages');
   expect(freezeLink('duplicate_federation_link').columns).not.toContain('lost');
 });
 

@@ -26,7 +26,14 @@ const underFaults = (limits: string): string => `${ANY_NODE}, under_faults: { ${
 
 /** The first allows less than the second. */
 const ORDERED: readonly (readonly [string, string])[] = [
-  ...COUNTS.map((column) => [`${column}: 0`, ''] as const),
+  ...COUNTS.map((column) => [`${column}: 0`, `${column}: any`] as const),
+  ['', 'other_damage: any'],
+  ['', 'dropped: any'],
+  ['', 'ends: [healthy, degraded, partitioned]'],
+  ['', 'accept: idle_fault'],
+  ['', 'queues: { ha.jobs: { dropped: any } }'],
+  ['total: 5', ''],
+  ['processed: "= total"', ''],
   ['lost: 0', 'lost: "<= 3"'],
   ['lost: "< 3"', 'lost: { max: 3 }'],
   ['lost: { min: 1, max: 5 }', 'lost: { max: 5 }'],
@@ -41,11 +48,11 @@ const ORDERED: readonly (readonly [string, string])[] = [
   ['strict: true', 'lost: 0'],
   ['strict: true', 'strict: true, duplicates: any'],
   ['strict: true', 'strict: true, ends: [healthy, degraded]'],
-  ['strict: true, not_recovered: 0', 'strict: true'],
+  ['strict: true', 'strict: true, not_recovered: any'],
   ['strict: true', 'strict: true, allow: idle_fault'],
   [`${ANY_NODE}, allow: { risk: "a:b" }`, `${ANY_NODE}, allow: { risk: ["a:b", "a:c"] }`],
   [`${ANY_NODE}, allow: [idle_fault, { risk: "a:b" }]`, `${ANY_NODE}, allow: [idle_fault, risk]`],
-  [ANY_NODE, 'strict: true'],
+  [`${ANY_NODE}, strict: true`, 'strict: true'],
   ['survives: [any_node, any_zone]', ANY_NODE],
   [ANY_NODE, `${ANY_NODE}, accept: too_few_nodes`],
   [ANY_NODE, underFaults('lost: "< 5"')],
@@ -95,7 +102,7 @@ test.each([
   ['lost: 0', 'lost: "< 1"'],
   ['lost: "<= 3"', 'lost: { max: 3 }'],
   ['strict: true, lost: 0', 'strict: true'],
-  [`${ANY_NODE}, strict: true`, ANY_NODE],
+  ['lost: 0', ''],
   ['guarantee: at_least_once, lost: 0', 'guarantee: at_least_once'],
   ['ends: [healthy, degraded]', 'ends: [degraded, healthy]'],
   ['duplicates: any', ''],
@@ -117,7 +124,7 @@ test('the texts name the expectation', () => {
     compare('strict: true, outage: "< 30s", not_recovered: 0', 'strict: true, outage: "< 1m", lost: any'),
   ).toEqual([
     'the expectation outage was loosened from < 30s to < 1m',
-    'the expectation not_recovered: 0 was removed',
+
     'the check was loosened by lost: any',
   ]);
 });

@@ -6,7 +6,7 @@ import {
   type ServiceDoubt,
   type ServiceGraph,
 } from '../../result/services.ts';
-import type { RunEvidence } from './expectations.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type JudgedCheck, stateRemark } from './judged-check.ts';
 
 export type SameWorkDoubt = Extract<ServiceDoubt, { kind: 'shared_ids' | 'repeated_ids' | 'replayed' }>;
@@ -36,7 +36,7 @@ export function checkWithDoubts(
   return check(evidence).map((each, index) => {
     const doubt = worstCases.find(({ checked }) => !checked[index]!.held)?.doubt;
     if (!each.held || doubt === undefined) return each;
-    const { line, path, expected, isImplied } = each;
+    const { line, path, expected, impliedBy } = each;
     return {
       line,
       path,
@@ -44,7 +44,7 @@ export function checkWithDoubts(
       observed: 'unknown',
       held: false,
       isUndecided: true,
-      ...(isImplied && { isImplied }),
+      ...(impliedBy && { impliedBy }),
       remarks: [stateRemark('doubt', doubt)],
     };
   });
@@ -60,22 +60,7 @@ function assumeWorst(evidence: RunEvidence, isAssumed: (doubt: ServiceDoubt) => 
       parked: sumDoubts(doubts.filter((doubt) => 'dead_letters' in doubt)),
     };
   };
-  const addTo = <
-    Counts extends Pick<typeof work, 'gone' | 'parked' | 'parked_healthy' | 'processed_repeatedly'>,
-  >(
-    counts: Counts,
-    workload?: string,
-  ): Counts => {
-    const { dropped, parked, duplicates } = countAtRisk(workload);
-    return {
-      ...counts,
-      gone: counts.gone + dropped,
-      parked: counts.parked + parked,
-      parked_healthy: counts.parked_healthy + parked,
-      processed_repeatedly: counts.processed_repeatedly + duplicates,
-    };
-  };
-  const byConsumer = Object.entries(work.by_consumer).map(([name, own]) => [name, addTo(own, name)] as const);
+
   const { dropped, parked, duplicates } = countAtRisk();
   return {
     ...evidence,
@@ -85,7 +70,13 @@ function assumeWorst(evidence: RunEvidence, isAssumed: (doubt: ServiceDoubt) => 
       parked: scorecard.parked + parked,
       duplicates: scorecard.duplicates + duplicates,
     },
-    work: { ...addTo(work), by_consumer: Object.fromEntries(byConsumer) },
+    work: {
+      ...work,
+      gone: work.gone + dropped,
+      parked_healthy: work.parked_healthy + parked,
+      processed_repeatedly: work.processed_repeatedly + duplicates,
+    },
+    doubted: countAtRisk,
   };
 }
 

@@ -78,17 +78,22 @@ export function checkHazard(
   };
 }
 
+export function listMatchingCauses(
+  row: CauseExpectation,
+  causes: readonly CauseSummary[],
+): readonly CauseSummary[] {
+  return causes.filter(
+    ({ hazard, rule, outcome }) =>
+      hazard === row.hazard && (row.rules?.includes(rule) ?? true) && (row.outcome ?? outcome) === outcome,
+  );
+}
+
 function countMessages(row: CauseExpectation, causes: readonly CauseSummary[]): MessageCount {
-  let messages = 0;
-  let confirmed = 0;
-  for (const cause of causes) {
-    if (cause.hazard !== row.hazard) continue;
-    if (row.rules !== null && !row.rules.includes(cause.rule)) continue;
-    if (row.outcome !== null && cause.outcome !== row.outcome) continue;
-    messages += cause.messages;
-    confirmed += cause.confirmed;
-  }
-  return { messages, confirmed };
+  const own = listMatchingCauses(row, causes);
+  return {
+    messages: own.reduce((sum, { messages }) => sum + messages, 0),
+    confirmed: own.reduce((sum, { confirmed }) => sum + confirmed, 0),
+  };
 }
 
 function holds(row: CauseExpectation, { messages, confirmed }: MessageCount): boolean {

@@ -3,7 +3,7 @@ import type { Expectations, FlowPattern } from '../../../scenario/expect-model.t
 import { createTopicMatcher } from '../../../scenario/predictions/binding-matcher.ts';
 import { type ConsumerFlows, type MessageFlowKey, toFlowId } from '../../result/flows.ts';
 import { listGraveDoubts } from './doubts.ts';
-import type { RunEvidence } from './expectations.ts';
+import type { RunEvidence } from './evidence.ts';
 import {
   type JudgedCheck,
   type CheckRemark,
@@ -32,7 +32,7 @@ export function createFlowMatcher(patterns: readonly FlowPattern[]): (flow: Mess
 
 /** Paths are relative to `expect`. */
 export function checkFlows(
-  { flows: expected = [], strictness }: Expectations,
+  { flows: expected = [], otherDamage }: Expectations,
   { flows, work, services }: Pick<RunEvidence, 'flows' | 'work' | 'services'>,
 ): readonly JudgedCheck[] {
   const { published = [], consumers = [] } = flows ?? {};
@@ -49,9 +49,9 @@ export function checkFlows(
       held: failure === null,
       ...failure,
     });
-    // A strict check has its own limit for each way in which some messages can fail to arrive.
+    // The rule for passing has its own limit for each way in which some messages can fail to arrive.
     const { gone = 0, unfinished = 0, parked_healthy: parked = 0 } = work.by_consumer[name] ?? {};
-    const mindsSome = strictness === undefined && gone + unfinished + parked > 0;
+    const mindsSome = otherDamage === 'any' && gone + unfinished + parked > 0;
     // Doubts about unmatched keys are skipped, because each pattern is checked against the routes.
     const doubt = listGraveDoubts(services, name).find(({ kind }) => kind !== 'unmatched_key');
     const ofPatterns = patterns.map((pattern) =>

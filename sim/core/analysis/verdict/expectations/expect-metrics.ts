@@ -6,10 +6,10 @@ import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts'
 /** Metrics by name; null if a metric could not be measured. */
 export type MetricSet = Readonly<Record<string, number | null | undefined>>;
 
-/** The owner of the metrics: the run, a workload, a queue, a node, or the jobs of the run or of a consumer. */
+/** The owner of the metrics: the run, a workload, a queue or a node. */
 export type MetricScope =
   | { readonly of: 'run' }
-  | { readonly of: 'workload' | 'queue' | 'node' | 'work'; readonly name: string };
+  | { readonly of: 'workload' | 'queue' | 'node'; readonly name: string };
 
 const lost = ['lost', 'stuck'] as const;
 
@@ -55,6 +55,9 @@ export function checkMetrics(
       expected: scope.of === 'run' ? text : stateDemand('metricOf', scope.name, text),
       observed: observed === Infinity ? stateSighting('neverFinished') : observed,
       held,
+      ...(!held &&
+        observed !== null &&
+        bounds.every((bound) => satisfies(0, bound)) && { exceededWith: observed }),
       ...(scope.of === 'run' && { figure: metric }),
       ...(impact !== null && { harm: [impact] }),
     };

@@ -4,48 +4,25 @@
  * `judge-seeds.ts`.
  */
 import type { Observation, ObservedMoment } from '../../../../model/world/records/observation.ts';
+import { NOTHING_NAMED } from '../../../scenario/expect-model.ts';
 import type { Expectations, ExpectBlock, HazardExpectation } from '../../../scenario/model.ts';
+import type { RunEvidence } from './evidence.ts';
 import { checkCause, checkHazard, hazardShows } from './expect-causes.ts';
 import { checkWithDoubts } from './doubts.ts';
 import { checkColumns } from './expect-columns.ts';
 import type { Scorecard } from '../scorecard/scorecard.ts';
+import { checkGuarantee } from './expect-guarantee.ts';
 import { checkMetrics, type MetricSet } from './expect-metrics.ts';
 import { checkFlows } from './expect-flows.ts';
-import type { RunFlows } from '../../result/flows.ts';
 import { checkMoment } from './expect-moment.ts';
-import { checkSeries, type WindowSeries } from './expect-series.ts';
+import { checkOutcomes } from './expect-outcomes.ts';
+import { checkSeries } from './expect-series.ts';
 import { checkTimeline } from './expect-timeline.ts';
-import { checkWork } from './expect-work.ts';
-import { applyStrictness } from './strict.ts';
-import type { Work } from '../../result/work.ts';
-import type { KeptEvent } from './timeline.ts';
+import { checkUnwritten, foldUnwritten } from './passing-rule.ts';
 import { checkServices } from './expect-services.ts';
-import type { CauseSummary, ExpectationCounts, Failure, RunResult, Verdict } from '../../result/result.ts';
-import type { FoundGap } from '../notes/found-gap.ts';
+import type { ExpectationCounts, Failure, Verdict } from '../../result/result.ts';
 import { type JudgedCheck, prefixPaths, stateDemand, stateSighting } from './judged-check.ts';
 import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
-
-/** All observations of a run that expectations can refer to. */
-export interface RunEvidence {
-  readonly messages: MetricSet;
-  readonly availability: MetricSet;
-  readonly byWorkload: ReadonlyMap<string, MetricSet>;
-  readonly byQueue: ReadonlyMap<string, MetricSet>;
-  readonly timeline: readonly KeptEvent[];
-  readonly observations: readonly Observation[];
-  readonly causes: readonly CauseSummary[];
-  readonly exercised: readonly string[];
-  /** Only runs with a time window pay for it. */
-  readonly listSeries: () => WindowSeries;
-  readonly work: Work;
-  readonly scorecard: Scorecard;
-  readonly services?: RunResult['services'];
-  readonly gaps?: readonly FoundGap[];
-  readonly flows?: RunFlows;
-  readonly resources?: RunResult['resources'];
-  /** The virtual time up to the drain. */
-  readonly durationUs: number;
-}
 
 export interface JudgedRun {
   /** Every expectation that holds for each seed, in the order of the file. */
@@ -68,37 +45,41 @@ export interface Judgement extends JudgedRun {
   readonly failures: readonly Failure[];
 }
 
+/** A run passes if every check holds: the written ones, and those of `passing-rule.ts`. */
 export function judge(expect: Expectations | null, evidence: RunEvidence): JudgedRun {
   if (expect === null) return { checked: [], anyOf: [], sometimes: null, hazard: null };
-  const ofFlows = checkFlows(expect, evidence);
-  const checked = checkWithDoubts(evidence, (seen) => {
-    const named = [...checkBlock(expect, seen), ...ofFlows];
-    return prefixPaths(
-      ['expect'],
-      expect.strictness ? applyStrictness(expect, named, excusePoison(expect, seen), seen.gaps ?? []) : named,
-    );
-  });
   const blocks = expect.anyOf.map((block) => checkWithDoubts(evidence, (seen) => checkBlock(block, seen)));
   const anyOf = blocks.map(allHold);
-  if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
+  const ofSeeds = [expect.sometimes ?? [], expect.otherSometimes ?? []].flat();
+  const sometimes = ofSeeds.map((block) => allHold(checkBlock(block, evidence)));
   const hazard = expect.hazard === undefined ? null : judgeHazard(expect.hazard, evidence);
+  const matched = [
+    ...expect.anyOf.filter((_, nth) => anyOf[nth]),
+    ...ofSeeds.filter((_, nth) => sometimes[nth]),
+    ...(hazard?.shown ? [toHazardBlock(expect.hazard!)] : []),
+  ];
+  const ofFlows = checkFlows(expect, evidence);
+  const checked = checkWithDoubts(evidence, (seen) =>
+    prefixPaths(
+      ['expect'],
+      [...checkBlock(expect, seen), ...ofFlows, ...checkUnwritten(expect, matched, seen)],
+    ),
+  );
+  if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
   if (hazard?.checked) checked.push(hazard.checked);
-
   return {
-    checked,
+    checked: foldUnwritten(expect, checked),
     anyOf,
-    sometimes: expect.sometimes === null ? null : allHold(checkBlock(expect.sometimes, evidence)),
-    ...(expect.otherSometimes && {
-      otherSometimes: expect.otherSometimes.map((block) => allHold(checkBlock(block, evidence))),
-    }),
+    sometimes: sometimes[0] ?? null,
+    ...(expect.otherSometimes && { otherSometimes: sometimes.slice(1) }),
     hazard: hazard === null ? null : hazard.shown,
   };
 }
 
-/** Under `survives`, a poison message belongs in its dead-letter queue. Only a written limit on `parked` counts it. */
-function excusePoison({ survival }: Expectations, { scorecard, work }: RunEvidence): Scorecard {
-  if (survival === undefined) return scorecard;
-  return { ...scorecard, parked: Math.min(scorecard.parked, work.parked_healthy) };
+/** What a hazard that shows has named. */
+function toHazardBlock({ shows, cause }: HazardExpectation): ExpectBlock {
+  const block = shows ?? NOTHING_NAMED;
+  return { ...block, causes: [...(block.causes ?? []), ...(cause === null ? [] : [cause])] };
 }
 
 function judgeHazard(
@@ -113,7 +94,8 @@ function judgeHazard(
 function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
   const checked = [
     ...checkColumns(block.scorecard ?? [], includeMisrouted(block, evidence), evidence.services?.nodes),
-    ...checkWork(block, evidence.work, evidence.scorecard),
+    ...checkOutcomes(block.outcomes ?? [], evidence),
+    ...checkGuarantee(block, evidence.work, evidence.scorecard),
     ...prefixPaths(['messages'], checkMetrics(block.messages, evidence.messages)),
     ...prefixPaths(['availability'], checkMetrics(block.availability, evidence.availability)),
     ...block.workloads.flatMap(({ name, figures: expectations }) => {
@@ -149,7 +131,8 @@ function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
 /** Unroutable messages count as `dropped` if they are plainly a mistake. A limit on `unroutable` alone must see them. */
 function includeMisrouted(block: ExpectBlock, { scorecard, work }: RunEvidence): Scorecard {
   const names = (column: string): boolean => block.scorecard?.some((each) => each.column === column) === true;
-  if (!names('unroutable') || names('dropped') || 'strictness' in block) return scorecard;
+  const isStrict = 'otherDamage' in block && block.otherDamage === 'strict';
+  if (!names('unroutable') || names('dropped') || isStrict) return scorecard;
   const misrouted = work.groups
     .filter(({ reason }) => reason === 'unroutable')
     .reduce((sum, { messages }) => sum + messages, 0);

@@ -33,6 +33,8 @@ export interface DemandSubjects {
   hazardAbsent: [id: string];
   anyOf: [blocks: number];
   noGap: [kind: ProofGapKind];
+  noOtherDamage: [];
+  withinMemory: [node: string, limitBytes: number];
 
   // Rows of `at`.
   observed: [moment: CheckedMoment];
@@ -62,6 +64,7 @@ export interface SightingSubjects {
   atLeast: [size: number];
   /** A latency that has no number. */
   neverFinished: [];
+  bytes: [size: number];
   hazard: [isShown: boolean, causes: readonly CauseSummary[]];
   /** The figures that break a guarantee. */
   broken: [figures: readonly (readonly [name: string, count: number])[]];
@@ -104,8 +107,6 @@ export interface JudgedCheck extends Omit<CheckedExpectation, 'expected' | 'obse
   readonly observed: Scalar | Statement<SightingSubjects>;
   /** Why it has failed. */
   readonly remarks?: readonly CheckRemark[];
-  /** Present if only `strict` demands it. */
-  readonly isImplied?: true;
 }
 
 export const stateDemand = defineStatements<DemandSubjects>();

@@ -8,7 +8,7 @@ import { isUpperLimit } from './expect-columns.ts';
 type UpperLimits = Required<
   Pick<
     ExpectBlock,
-    'scorecard' | 'services' | 'messages' | 'availability' | 'workloads' | 'queues' | 'resources' | 'work'
+    'scorecard' | 'services' | 'messages' | 'availability' | 'workloads' | 'queues' | 'resources' | 'outcomes'
   >
 >;
 
@@ -21,7 +21,7 @@ export function selectUpperLimits(block: ExpectBlock): UpperLimits {
     workloads: selectInScopes(block.workloads),
     queues: selectInScopes(block.queues),
     resources: selectInScopes(block.resources ?? []),
-    work: selectInScopes(block.work ?? []),
+    outcomes: (block.outcomes ?? []).filter((limit) => limit.bounds.length === 0 || isBoundedAbove(limit)),
   };
 }
 

@@ -8,7 +8,10 @@ import type { ProofGap } from '../../result/proof.ts';
 export interface GapSubjects {
   noted: [note: Note];
   nothingPublished: [];
+  silentPublisher: [publisher: string];
   nothingConsumed: [];
+  idleExpectation: [warning: NonNullable<Scenario['warnings']>[number]];
+  noVersion: [assumed: Scenario['rabbitmq']];
   /** The name of a queue is empty if the broker chooses it. */
   idleConsumer: [consumer: string, queues: readonly string[]];
   refusedDefinition: [warning: NonNullable<Scenario['warnings']>[number]];

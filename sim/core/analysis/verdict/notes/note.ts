@@ -8,7 +8,6 @@ import type { BrokerVersion } from '../../../../model/catalog/versions/versions.
 import type { CauseGroup } from '../../why/message-fates/cause-tally.ts';
 import type { StepOutcome } from '../../result/step-outcome.ts';
 import type { ChaosTime, ChaosRow } from '../../../scenario/chaos/row-model.ts';
-import type { OmissionNote } from './omission.ts';
 
 /** Notes that need no run. `line` is the line of the scenario file that the note is about. */
 interface FactsOfFile {
@@ -343,7 +342,7 @@ interface FactsOfRun {
 type NotesOf<Facts> = { [Kind in keyof Facts]: { readonly kind: Kind } & Readonly<Facts[Kind]> }[keyof Facts];
 
 export type NoteOfFile = NotesOf<FactsOfFile>;
-export type Note = NoteOfFile | NotesOf<FactsOfRun> | OmissionNote;
+export type Note = NoteOfFile | NotesOf<FactsOfRun>;
 export type NoteOf<Kind extends Note['kind']> = Extract<Note, { readonly kind: Kind }>;
 
 type NotedStep = Pick<ChaosRow, 'action' | 'forUs'>;

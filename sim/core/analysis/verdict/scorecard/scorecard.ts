@@ -6,6 +6,7 @@ import {
   countJobOutcomes,
   type JobOutcome,
   refusalOutcomes,
+  type RoutingCounts,
 } from '../../result/job-outcomes.ts';
 import { problemKinds } from '../../result/problem-order.ts';
 import { isBadEnding } from '../../result/problems.ts';
@@ -42,7 +43,7 @@ const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
 };
 
 /** Undefined if nothing is wrong with the jobs. */
-export function findGroupColumn(group: JobGroup, messages: RunResult['messages']): CountColumn | undefined {
+export function findGroupColumn(group: JobGroup, messages: RoutingCounts): CountColumn | undefined {
   const outcome = classifyGroup(group, messages);
   return outcome === null ? undefined : getColumn(outcome);
 }

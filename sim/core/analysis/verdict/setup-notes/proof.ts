@@ -1,4 +1,4 @@
-/** Finds what a run fails to prove. Strict checks and baselines both judge by this. */
+/** Finds what a run fails to prove. Checks and baselines both judge by this. */
 import { DEFAULT_VHOST, formatDisplayName } from '../../../../model/world/records/resource-name.ts';
 import { collectDeclarations } from '../../../scenario/declared.ts';
 import type { Scenario } from '../../../scenario/model.ts';
@@ -6,7 +6,7 @@ import { listFallbackQueues } from '../../../scenario/queries/fallback-queues.ts
 import { matchesExchange } from '../../../scenario/queries/policies-in-force.ts';
 import type { ProofGapKind } from '../../../scenario/results.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
-import { describeRole } from '../../../scenario/workload-roles.ts';
+import { describeRole, isPublisher } from '../../../scenario/workload-roles.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
@@ -105,4 +105,37 @@ function listIdleConsumers(
 
     return [{ kind: 'idle_consumer', line, statement: stateGap('idleConsumer', name, queues) }];
   });
+}
+
+/** The gaps that a check judges: those of the run, and those that only matter because it is checked. */
+export function listGapsOfCheck(
+  scenario: Scenario,
+  { byWorkload }: LedgerMetrics,
+  ofRun: readonly FoundGap[],
+): readonly FoundGap[] {
+  const { workloads, warnings = [], isVersionAssumed, nodes, statefulSet, rabbitmq } = scenario;
+  const silent = workloads
+    .filter((workload) => isPublisher(workload) && (byWorkload.get(workload.name)?.published ?? 0) === 0)
+    .map(({ name, line }): FoundGap => ({
+      kind: 'nothing_published',
+      line,
+      statement: stateGap('silentPublisher', name),
+    }));
+  const certain = warnings
+    .filter(({ cannotFail }) => cannotFail)
+    .map((warning): FoundGap => ({
+      kind: 'idle_expectation',
+      line: warning.line,
+      statement: stateGap('idleExpectation', warning),
+    }));
+  const hasVersion =
+    !isVersionAssumed ||
+    Boolean(statefulSet?.template.rabbitmq) ||
+    nodes.every((node) => node.rabbitmq !== undefined);
+  return [
+    ...silent,
+    ...ofRun.filter(({ kind }) => kind !== 'nothing_published' || silent.length === 0),
+    ...certain,
+    ...(hasVersion ? [] : [{ kind: 'no_version', statement: stateGap('noVersion', rabbitmq) } as const]),
+  ];
 }

@@ -51,10 +51,10 @@ export function describeAcceptingLines(sets: readonly SeedSet[], { asNote = fals
     const checks = own.flatMap(({ survival }) => survival ?? []);
     // The line has to wait for the grid.
     if (scenario.expect?.survival !== undefined && checks.length === 0) return null;
-    const strictRuns = own.flatMap((set) => set.strictRuns);
-    const line = formatAcceptance(scenario, { strictRuns, checks, flows: own[0]!.setup?.flows });
+    const checkedRuns = own.flatMap((set) => set.checkedRuns);
+    const line = formatAcceptance(scenario, { checkedRuns, checks, flows: own[0]!.setup?.flows });
     if (line === null) return null;
-    const warning = warnOfAcceptance({ strictRuns, checks });
+    const warning = warnOfAcceptance({ checkedRuns, checks });
     return [
       asNote && field('Note', 'If this result is acceptable, write:'),
       command(asNote ? '' : 'Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),

@@ -35,7 +35,7 @@ workloads:
   - { name: mailer, consume: { queue: mail, via: b } }
   - { name: logger, consume: { queue: log, via: b } }
 chaos: [{ at: 10500ms, kill: c, for: 5s }]
-expect: { series: [{ before: 10s, lost: 0 }, { after: 10s, lost: 0 }] }`,
+expect: { other_damage: any, series: [{ before: 10s, lost: 0 }, { after: 10s, lost: 0 }] }`,
       release,
     );
     const missed = result.messages.confirmed - result.by_workload['mailer']!.delivered_unique!;

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { summariseStalls } from '../../summarise-stalls.ts';
+import { checkOnlyWritten } from '../../../../language/one-run.ts';
 
 function run(workloads: readonly object[], more: object = {}) {
   const queues = [{ name: 'orders' }, { name: 'other' }];
@@ -16,7 +17,7 @@ function run(workloads: readonly object[], more: object = {}) {
     expect: limits,
     ...more,
   };
-  return simulate(loadText('handover.yaml', JSON.stringify(scenario))[0]!).result;
+  return simulate(checkOnlyWritten(loadText('handover.yaml', JSON.stringify(scenario))[0]!)).result;
 }
 
 const publish = (keys: object = {}) => ({

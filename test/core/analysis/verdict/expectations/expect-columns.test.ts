@@ -10,7 +10,6 @@ import {
   type Scorecard,
 } from '../../../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
-import { Overlooked } from '../../../../../sim/core/output/checks/overlooked.ts';
 import { loadText } from '../../../../../sim/core/scenario/load.ts';
 import { ScenarioError } from '../../../../../sim/core/scenario/problem.ts';
 import { expectedCounts } from '../../../../../sim/core/scenario/results.ts';
@@ -64,7 +63,7 @@ test.each<[string, Partial<Scorecard>, boolean]>([
 });
 
 test('a run is judged by the figures of its scorecard', () => {
-  const { result } = simulate(load('lost: 0, refused: 0, ends: healthy'));
+  const { result } = simulate(load('lost: 0, refused: 0, ends: healthy, other_damage: any'));
   const { refused, ends } = measureScorecard(result);
   expect(result.failures).toEqual([
     { line: 9, expected: 'refused = 0', observed: refused },
@@ -92,13 +91,6 @@ expect: { ends: healthy }
   expect([scorecard.absentNodes, isGrave(scorecard)]).toEqual([absent, false]);
   expect(result.verdict).toBe(absent === undefined ? 'passed' : 'failed');
   expect(formatScorecardCell([scorecard], 'ends').text).toBe(absent === undefined ? 'healthy' : 'degraded');
-});
-
-test('a pass says so if most messages were refused', () => {
-  const { result, judgement } = simulate(load('lost: 0'));
-  const overlooked = new Overlooked(load('lost: 0').expect);
-  overlooked.add(result, judgement.checked);
-  expect(overlooked.describe()).toContain(`${result.scorecard.refused} messages nacked`);
 });
 
 test('older metrics of time take a unit, too', () => {
@@ -133,7 +125,7 @@ test('bad values get a line and a hint', () => {
     ].map((each) => `outage: ${each}`),
     ...['helthy', 'ok', 'true', '[]', '"queue down"'].map((each) => `ends: ${each}`),
     'messages: { lost: 0 }',
-    'queues: { orders: { duplicates: 0 } }',
+    'queues: { orders: { ends: any } }',
     'duplicated: 0',
     'downtime: "< 30s"',
     'nacked: 0',
@@ -165,7 +157,7 @@ test('bad values get a line and a hint', () => {
       "ends: []  9: the list must not be empty: for a cluster that has recovered, write healthy",
       "ends: "queue down"  9: expected one of healthy, degraded, node_down, partitioned, queue_down, cluster_down, any or a list, not "queue down": did you mean "queue_down"?",
       "messages: { lost: 0 }  9: unknown key "lost": it applies to the whole run: write it directly under "expect"",
-      "queues: { orders: { duplicates: 0 } }  9: unknown key "duplicates": it applies to the whole run: write it directly under "expect"",
+      "queues: { orders: { ends: any } }  9: unknown key "ends": it applies to the whole run: write it directly under "expect"",
       "duplicated: 0  9: unknown key "duplicated": did you mean "duplicates"?",
       "downtime: "< 30s"  9: unknown key "downtime": did you mean "outage" (the longest time in which a client could not work, such as "< 30s"; 0 allows waits below 0.5 s)?",
       "nacked: 0  9: unknown key "nacked": such messages count as "refused"",

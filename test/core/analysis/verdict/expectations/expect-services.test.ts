@@ -1,6 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { ServiceNode } from '../../../../../sim/core/analysis/result/services.ts';
-import { formatAcceptingLine, toStrictRun } from '../../../../../sim/core/output/checks/accepting-line.ts';
+import {
+  formatAcceptingLine,
+  summariseChecks,
+} from '../../../../../sim/core/output/checks/accepting-line.ts';
 import { checkServices } from '../../../../../sim/core/analysis/verdict/expectations/expect-services.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { keepUpperLimits } from '../../../../../sim/core/features/test/varied-expectations.ts';
@@ -67,7 +70,7 @@ describe('the rows of a workload', () => {
 
 test('the answer is about the inherited damage, and not about a larger loss beside it', () => {
   const { failures, answer, scorecard } = simulate(
-    load('workloads: { ledger: { unprocessed: 0, duplicates: 0 } }'),
+    load('workloads: { ledger: { unprocessed: 0, duplicates: 0 } }, other_damage: any'),
   ).result;
   expect(failures).toMatchObject([{ observed: 4, cause: 'This began at "biller".' }]);
   expect(answer.lead).toMatchObject({ count: 4, fails_workload: true, groups: [{ queue: 'orders' }] });
@@ -89,7 +92,7 @@ test('the accepting line raises only the limit that failed', () => {
   const scenario = load(`${others}, workloads: { ledger: { unprocessed: 0, redelivered: 0 } }`);
   const { result, judgement } = simulate(scenario);
   const accepted = `${others}, workloads: { ledger: { unprocessed: "< 8", redelivered: 0 } }`;
-  expect(formatAcceptingLine(scenario, [toStrictRun(result, judgement)])).toBe(`expect: { ${accepted} }`);
+  expect(formatAcceptingLine(scenario, [summariseChecks(result, judgement)])).toBe(`expect: { ${accepted} }`);
   expect(simulate(load(accepted)).result.verdict).toBe('passed');
 });
 

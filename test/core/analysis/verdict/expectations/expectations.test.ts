@@ -3,15 +3,13 @@
  * observed value.
  */
 import { describe, expect, test } from 'vitest';
+import type { RunEvidence } from '../../../../../sim/core/analysis/verdict/expectations/evidence.ts';
 import {
   describeSeedChecks,
   describeJudgement,
 } from '../../../../../sim/core/output/checks/describe-check.ts';
 import { createRuns } from '../scorecard/create-runs.ts';
-import {
-  type RunEvidence,
-  judge,
-} from '../../../../../sim/core/analysis/verdict/expectations/expectations.ts';
+import { judge } from '../../../../../sim/core/analysis/verdict/expectations/expectations.ts';
 import type { Observation } from '../../../../../sim/model/world/records/observation.ts';
 import type {
   Bound,
@@ -30,7 +28,14 @@ const emptyBlock: ExpectBlock = {
   at: [],
   timeline: [],
 };
-const nothing: Expectations = { ...emptyBlock, anyOf: [], allReached: false, sometimes: null };
+const nothing: Expectations = {
+  ...emptyBlock,
+  written: {},
+  otherDamage: 'any',
+  anyOf: [],
+  allReached: false,
+  sometimes: null,
+};
 
 const moment: MomentExpectation = {
   timeUs: null,
@@ -70,6 +75,7 @@ const end: Observation = {
 
 const evidence: RunEvidence = {
   work: NO_WORK,
+  byPublisher: {},
   scorecard: createRuns({})[0]!,
   listSeries: () => ({ duplicates: [], lost: [], duplicated: [], redelivered: [], unconfirmed: [] }),
   durationUs: 60_000_000,

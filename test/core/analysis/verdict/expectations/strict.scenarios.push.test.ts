@@ -2,7 +2,10 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { verify } from '../../../../../sim/app/api/verify.ts';
-import { formatAcceptingLine, toStrictRun } from '../../../../../sim/core/output/checks/accepting-line.ts';
+import {
+  formatAcceptingLine,
+  summariseChecks,
+} from '../../../../../sim/core/output/checks/accepting-line.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { run } from '../../../../../sim/core/features/run/run.ts';
 import { test as runTests } from '../../../../../sim/core/features/test/test.ts';
@@ -61,7 +64,7 @@ describe('a strict check', () => {
   ])('fails on %s, and passes with the line that it prints', (reason, edits) => {
     const scenario = load(edits);
     const { result, judgement } = simulate(scenario);
-    const judged = toStrictRun(result, judgement);
+    const judged = summariseChecks(result, judgement);
     expect(result.verdict).toBe('failed');
     expect([...judged.failedColumns, ...judged.gaps]).toContain(reason);
     expect(simulate(load(edits, formatAcceptingLine(scenario, [judged])!)).result.failures).toEqual([]);
@@ -92,7 +95,7 @@ describe('a strict check', () => {
   test('offers no line if another expectation would still fail', () => {
     const scenario = load({ ...TYPO, 'expect.messages.published': '1' });
     const { result, judgement } = simulate(scenario);
-    expect(formatAcceptingLine(scenario, [toStrictRun(result, judgement)])).toBeNull();
+    expect(formatAcceptingLine(scenario, [summariseChecks(result, judgement)])).toBeNull();
   });
 
   test('gets one line for all seeds and cells, from test and verify alike', async () => {

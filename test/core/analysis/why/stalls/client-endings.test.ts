@@ -1,6 +1,5 @@
 // Each client ends as working, stopped or not recovered, and one that has not recovered is never hidden.
 import { describe, expect, test } from 'vitest';
-import { Overlooked } from '../../../../../sim/core/output/checks/overlooked.ts';
 import { describeAnswer } from '../../../../../sim/core/document/answer.ts';
 import { renderTerminal } from '../../../../../sim/core/document/terminal/render-terminal.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
@@ -19,11 +18,9 @@ workloads:
 chaos: [${chaos}]
 ${expected}`,
   );
-  const { result, judgement } = simulate(scenario!);
-  const overlooked = new Overlooked(scenario!.expect);
-  overlooked.add(result, judgement.checked);
+  const { result } = simulate(scenario!);
   const screen = renderTerminal(describeAnswer(result.answer)).replaceAll(/\s+/g, ' ');
-  return { ...result, screen, note: overlooked.describe() };
+  return { ...result, screen };
 }
 
 const CRASH = '{ at: 5250ms, kill: mq3, for: 3s }';
@@ -56,14 +53,10 @@ describe('one of three consumers never reconnects', () => {
     ]);
   });
 
-  test('a strict check passes as before, with a note unless it names the column', () => {
-    const strict = (more: string) =>
-      run({ ...broken, expected: `expect: { strict: true, outage: any${more} }` });
-    expect(strict('')).toMatchObject({
-      verdict: 'passed',
-      note: expect.stringContaining('not_recovered: 0'),
-    });
-    expect(strict(', not_recovered: any')).toMatchObject({ verdict: 'passed', note: null });
+  test('a check fails unless it names the column', () => {
+    const check = (named: string) => run({ ...broken, expected: `expect: { ${named} }` });
+    expect(check('').failures).toMatchObject([{ expected: 'not_recovered = 0 (by default)' }]);
+    expect(check('not_recovered: any').verdict).toBe('passed');
   });
 });
 

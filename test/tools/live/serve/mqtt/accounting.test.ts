@@ -84,6 +84,7 @@ test('real and simulated clients exchange messages, and expectations can name a 
   - { name: sensor, publish: { protocol: mqtt, topic: up/1, rate: 1/s, start: 1s, stop: 4s } }
   - { name: lamp, consume: { protocol: mqtt, topic: down/+ } }
 expect:
+  other_damage: any
   workloads: { hub: { confirmed: 1 } }
   at: [{ time: before_drain, clients: { hub: connected } }]
 `);

@@ -42,6 +42,7 @@ describe('a quorum queue among five nodes', () => {
       workloads: [publisher('rabbit2', { stop: '20s' })],
       chaos: [stopped],
       expect: {
+        other_damage: 'any',
         at: [expected('8s', ['rabbit2', 'rabbit3']), expected('18s', ['rabbit1', 'rabbit2', 'rabbit3'])],
       },
     });
