@@ -32,7 +32,7 @@ const WITH_ANY_QUEUE_TYPE = {
 export function writeFirstCheck(cluster: ModelledCluster, out: string | undefined): FirstCheck {
   const { model, runtime, deployment } = cluster;
   const isAlone = model.load().nodes.length === 1;
-  const accepted: DataMap = isAlone ? WITHOUT_FAILOVER.waiver : {};
+  const hazards = isAlone ? [WITHOUT_FAILOVER.hazard] : [];
   const ofFailover = isAlone ? [WITHOUT_FAILOVER.entry] : [];
   const complete = (text: string, scenario: Scenario): string =>
     isAlone ? addBacklog(text, scenario) : text;
@@ -41,7 +41,7 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
       text:
         model.generated!.text +
         complete(writeFirstFault(runtime), model.load()) +
-        writeFurtherChecks(model.load(), accepted),
+        writeFurtherChecks(model.load(), isAlone ? { accept: hazards } : {}),
       freshness: 'The scenario is a copy, and misses later changes of the cluster.',
       unchecked: ofFailover,
     };
@@ -60,14 +60,14 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
     ...(files.withholdsChecks && WITH_ANY_QUEUE_TYPE),
     ...(isStrategyGuessed && { freeze: MAY_STAY_PARTITIONED, isolate: MAY_STAY_PARTITIONED }),
   };
-  const allow = {
+  const gaps = {
     ...(risks.length > 0 && { risk: risks.length === 1 ? risks[0]! : risks }),
     ...(idle.size > 0 && { idle_binding: [...idle] }),
   };
+  const accept = [...hazards, ...(Object.keys(gaps).length > 0 ? [gaps] : [])];
   const waivers = {
-    ...accepted,
     ...(Object.keys(underFaults).length > 0 && { under_faults: underFaults }),
-    ...(Object.keys(allow).length > 0 && { allow }),
+    ...(accept.length > 0 && { accept: accept.length === 1 ? accept[0]! : accept }),
   };
   return {
     text: complete(text, scenario) + writeFurtherChecks(scenario, waivers, files.withholdsChecks),
@@ -76,7 +76,7 @@ export function writeFirstCheck(cluster: ModelledCluster, out: string | undefine
       ...ofFailover,
       isStrategyGuessed &&
         `that the nodes rejoin after a partition: that check is off until the ${missing} is known`,
-      idle.size > 0 && 'that the bindings under allow.idle_binding work: they get no messages',
+      idle.size > 0 && 'that the bindings under idle_binding work: they get no messages',
     ].filter((entry) => entry !== false),
   };
 }
@@ -138,13 +138,6 @@ function writeFirstFault({ nodes, queues }: ClusterFacts): string {
       { at: '10s', kill: busiest },
       { at: '40s', start: busiest },
     ],
-    expect: {
-      strict: true,
-      guarantee: 'at_least_once',
-      unconfirmed: 'any',
-      refused: 'any',
-      duplicates: 'any',
-      outage: 'any',
-    },
+    expect: { guarantee: 'at_least_once', unconfirmed: 'any' },
   });
 }

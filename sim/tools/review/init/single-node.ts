@@ -4,7 +4,7 @@ import type { Scenario } from '../../../core/public/scenario.ts';
 import { applyRules, describeScenario, findRule, listConsumedQueues } from '../rules/index.ts';
 
 export const WITHOUT_FAILOVER = {
-  waiver: { accept: ['too_few_nodes'] },
+  hazard: 'too_few_nodes',
   entry: 'that clients can wait while the only node is down: failover is not checked',
 };
 

@@ -62,7 +62,9 @@ chaos: # each step has a time and one action
 # matrix: { queues.orders.type: [classic, quorum], net_ticktime: [10s, 60s] }
 # matrix: { rabbitmq: ["3.13"], cluster_partition_handling: [ignore, pause_minority, autoheal] } # with a partition
 
-expect: { lost: 0, duplicates: "<= 10", outage: "< 30s" }
-# expect: { dropped: 0, stuck: 0, refused: 0, ends: healthy, messages: { dead_lettered: "> 0", out_of_order: 0 } }
+# Lost, dropped or stuck messages fail the check unless they are named here. Duplicates and waits pass without a limit.
+# The limits also cover the faults of "survives: any_node", some of which clients only notice after about 2 min.
+expect: { duplicates: "<= 10", outage: "< 3m" }
+# expect: { dropped: any, refused: 0, ends: healthy, messages: { dead_lettered: "> 0", out_of_order: 0 } }
 # expect: { at: [{ time: 50s, queues: { orders: { messages_ready: "< 500" } } }] }
 `;

@@ -161,7 +161,7 @@ test.each<[string, object]>([
   const { load, written } = await generate(definitions, { nodes: 'a' });
   const scenario = load();
   expect(listUnusedBindings(scenario, new BindingGraph(scenario))).toEqual([]);
-  expect(written.expect.allow).toBeUndefined();
+  expect(written.expect.accept).toBe('too_few_nodes');
   expect(simulate(scenario).result).toMatchObject({ failures: [], work: { gone: 0, parked: 0, waiting: 0 } });
 });
 
@@ -185,7 +185,7 @@ test('a binding that no client can reach is allowed to be idle, as a guess', asy
     exchanges: [exchange('inner', 'direct', { internal: true })],
     bindings: [bind('inner', 'tiles', 'red')],
   });
-  expect(written.expect.allow.idle_binding).toEqual(['tiles:red']);
+  expect(written.expect.accept.idle_binding).toEqual(['tiles:red']);
   expect(load().assumed).toContainEqual(expect.stringContaining('idle_binding'));
 });
 

@@ -492,7 +492,7 @@ const HEALTHY_ENDING =
   '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded';
 const OPEN_ENDING = [
   '  # The assumed strategy, ignore, leaves the cluster partitioned. Once rabbitmq and cluster_partition_handling are',
-  '  # yours, write "ends: healthy", and remove under_faults and the allowed risk below:',
+  '  # yours, write "ends: healthy", and remove under_faults and the accepted risk below:',
   '  ends: [healthy, partitioned]',
 ];
 
@@ -505,7 +505,7 @@ const GUARANTEE =
   '  guarantee: at_least_once # every message is processed, unless its publisher was told that it failed';
 const WITHHELD_GUARANTEE = [
   '  # What the failure of a node costs depends on the queue types, which are guessed. Once they are yours, replace',
-  '  # these four lines with "guarantee: at_least_once", and remove under_faults and the allowed risks below:',
+  '  # these four lines with "guarantee: at_least_once", and remove under_faults and the accepted risks below:',
   ...COLUMNS_OF_QUEUE_TYPE.map(liftLimit),
 ];
 
@@ -527,9 +527,8 @@ function formatFooter(
     '',
     'expect:',
     ...(isStrategyGuessed ? OPEN_ENDING : [HEALTHY_ENDING]),
-    '  strict: true # whatever is not named here must be zero, and a run that proves nothing fails',
     ...(withholdsChecks ? WITHHELD_GUARANTEE : [GUARANTEE]),
-    '  # Replace "any" with your limits, such as "< 50", or "< 30s" for the outage:',
-    ...['unconfirmed', 'refused', 'duplicates', 'outage'].map(liftLimit),
+    `${liftLimit('unconfirmed')} # replace "any" with your limit, such as "< 50"`,
+    '  # Other damage fails. Waits, duplicates and refusals pass unless you limit them, for example with outage: "< 3m".',
   ];
 }
