@@ -1,6 +1,11 @@
 /** Compares every column of the grid of `survives` with a baseline. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { type Scorecard, scorecardColumns, seriousColumns, mergeScorecards } from '../../analysis/verdict/index.ts';
+import {
+  type Scorecard,
+  scorecardColumns,
+  seriousColumns,
+  mergeScorecards,
+} from '../../analysis/verdict/index.ts';
 import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
 import type { CaseReport, GridMove, Resilience, SurvivalReport } from './report.ts';

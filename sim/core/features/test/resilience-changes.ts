@@ -1,10 +1,5 @@
 /** Compares how a setup survives faults with a baseline. What the baseline did not have cannot have got worse. */
-import {
-  type CountColumn,
-  countColumns,
-  judgeDamage,
-  mergeScorecards,
-} from '../../analysis/verdict/index.ts';
+import { type CountColumn, countColumns, judgeDamage } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
 import { findFaultScope } from '../../scenario/results.ts';
 import { compareFailures, formatFaultId, type Safeguard, safeguardEffects } from '../survival/index.ts';

@@ -1,5 +1,5 @@
 /** Says what could not be compared with a baseline: a whole case, damage in a column, or a part of an entry. */
-import { formatColumn, hasImpact } from '../../output/index.ts';
+import { formatColumn } from '../../output/index.ts';
 import { list } from '../../output/words/phrases.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import { type BaselineEntry, entryFileExists } from './baseline-file.ts';
@@ -7,6 +7,7 @@ import type { CaseIdentity } from './case-identity.ts';
 import { coversSeeds } from './grid-moves.ts';
 import type { CaseReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
+import { hasImpact } from '../../analysis/verdict/index.ts';
 
 /** For a case that has no entry. It names the entry that the case probably had before its file was moved. */
 export function describeMissingEntry(
