@@ -168,7 +168,8 @@ export {
   chooseLimit,
   type ExpectChange,
   formatAcceptingLine,
-  formatExpectEntry,
 } from './checks/accepting-line.ts';
 export { describeBlindSpots } from './notes/blind-spot-caveats.ts';
 export { StepRemarks } from './notes/step-remarks.ts';
+export { describePass, listDamageColumns } from './checks/describe-pass.ts';
+export { listUnmodelledNames } from './caveats/ignored-settings.ts';

@@ -1,6 +1,7 @@
 /** Prints the results of `run`: each set of runs as it ends, then the overall answer. */
 import type { SweepReport } from '../../../core/analysis/verdict/index.ts';
 import type { RunResult } from '../../../core/analysis/result/result.ts';
+import { describePassedCheck } from '../../../core/features/run/documents/pass.ts';
 import { toPrintable } from '../../../core/output/words/printable.ts';
 import { flatten, group, paragraph, pointToMore } from '../../../core/document/blocks.ts';
 import { describeOtherLengths } from '../../../core/document/first-screen.ts';
@@ -200,12 +201,13 @@ export class RunPrinter {
   }
 
   /** Prints the verdict and the cause of the only run, so that the user can read them while fixes are tested. */
-  private printHead({ plan }: SeedSet, run: ScenarioRun): void {
+  private printHead({ plan, hasOwnExpectations }: SeedSet, run: ScenarioRun): void {
     const { kind, json, quiet, form } = this.options;
     if (kind !== 'run' || json || quiet || form !== null) return;
-    const alone = new SeedSet(plan);
+    const alone = new SeedSet(plan, 0, hasOwnExpectations);
     alone.add(run);
-    printOut(this.terminal, describeRunHead(run.result, plan.file, alone.setFailures()));
+    const acceptance = describeAcceptingLines([alone]);
+    printOut(this.terminal, describeRunHead(run.result, plan.file, alone.setFailures(), acceptance));
     this.isHeadPrinted = true;
   }
 
@@ -242,7 +244,8 @@ export class RunPrinter {
 
   private printRun(set: SeedSet, run: ScenarioRun): void {
     const { scenario: about, failures, seed } = run.result;
-    const { report, patch, picture, trace } = this.options;
+    const { report, patch, picture, trace, quiet } = this.options;
+    const isOnlyRun = this.plan.total === 1 && !quiet;
     const document = describeRun(this.omitRepeatedGuesses(set, run), {
       file: set.plan.file,
       rerun: this.plan.rerun(set, seed),
@@ -252,8 +255,8 @@ export class RunPrinter {
       nextCommand: set.verdict() === 'passed' ? '' : this.plan.rerun(set, seed),
       omitsHead: this.isHeadPrinted,
       omitsRecovery: this.isRecoveryPrinted,
-      acceptance:
-        this.plan.total === 1 && !this.options.quiet && describeAcceptingLines([set], { asNote: true }),
+      acceptance: isOnlyRun && describeAcceptingLines([set]),
+      pass: isOnlyRun && describePassedCheck(set),
     });
     const sheet = {
       about,

@@ -13,4 +13,3 @@ export { LONG_WAIT_US, SHORT_WAIT_US } from './messages/accounts.ts';
 export { computeTurnUs, listUnattendedSpans } from './messages/availability.ts';
 export { DropClock } from './messages/drop-clock.ts';
 export { GapMeter, type GapSpan } from './messages/gap-meter.ts';
-export { getQueueLeader } from './messages/queue-end.ts';

@@ -1,6 +1,12 @@
 /** What other features may import: sets of seeded runs. */
 export { checkBlame } from './check-blame.ts';
-export { announceFailure, describeAcceptingLines, listRunFailures } from './documents/failures.ts';
+export {
+  announceFailure,
+  describeAcceptingLines,
+  listRunFailures,
+  omitRepeatedCauses,
+} from './documents/failures.ts';
+export { listAllowed } from './documents/pass.ts';
 export { repeatForReport } from './repeat-for-report.ts';
 export { listSurvivalFailures, SeedSet, setMetrics } from './seed-set.ts';
 export { addFix } from './with-fix.ts';

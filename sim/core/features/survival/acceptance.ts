@@ -1,14 +1,8 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
-import {
-  type Scorecard,
-  scorecardColumns,
-  mergeScorecards,
-  selectUpperLimits,
-} from '../../analysis/verdict/index.ts';
+import { type Scorecard, scorecardColumns } from '../../analysis/verdict/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
-import { formatSeconds, list } from '../../output/words/phrases.ts';
-import type { ColumnLimits } from '../../scenario/expect-model.ts';
-import type { FieldTable, Scenario } from '../../scenario/model.ts';
+import { list } from '../../output/words/phrases.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
@@ -20,7 +14,6 @@ import {
   chooseLimit,
   type ExpectChange,
   formatAcceptingLine,
-  formatExpectEntry,
   type CheckedRunSummary,
 } from '../../output/index.ts';
 
@@ -151,59 +144,4 @@ function declareStableFlows(scenario: Scenario, flows: RunFlows | undefined) {
   );
   if (flows === undefined || variesRoutes || flows.consumers.length > DECLARED_CONSUMERS_MAX) return null;
   return declareFlows(scenario, flows);
-}
-
-/** The note on a passing `survives` that leaves flows or failover unchecked, with the lines that check them. */
-export function suggestChecks(
-  check: SurvivalCheck,
-  flows: RunFlows | undefined,
-): { readonly note: string; readonly declaresFlows: boolean } | null {
-  const { scenario } = check.plan;
-  const isRouted = flows?.published.some(({ exchange }) => exchange !== '') === true;
-  const hasChoice = isRouted || (flows?.consumers.length ?? 0) > 1;
-  const declared =
-    scenario.expect?.flows === undefined && hasChoice ? declareStableFlows(scenario, flows) : null;
-  const limits = limitFailover([check], toMap(scenario.expect?.written['under_faults']));
-  const sentences = [
-    declared && `To check who gets what, also expect ${formatExpectEntry('receives_only', declared)}.`,
-    limits && `To keep failover quick, also expect ${formatExpectEntry('under_faults', limits)}.`,
-    describeSlowFailover(check),
-  ];
-  const note = sentences.filter((each) => each !== null).join(' ');
-  return note === '' ? null : { note, declaresFlows: declared !== null };
-}
-
-/** Peers and clients notice a killed node at once, so any failover takes seconds. Other faults wait for timeouts. */
-const FAILOVER_SECONDS_MAX = 30;
-
-/** Null if the file limits it already, or if no run has ended. */
-function findKillOutage(checks: readonly SurvivalCheck[]): Scorecard['outage'] | null {
-  const expect = checks[0]?.plan.scenario.expect;
-  if (!expect) return null;
-  const { all, kill } = expect.survival!.limits;
-  const sources: readonly (ColumnLimits | undefined)[] = [selectUpperLimits(expect), all, kill];
-  const isLimited = sources.some(
-    (limits) =>
-      limits?.openColumns?.includes('outage') || limits?.scorecard?.some(({ column }) => column === 'outage'),
-  );
-  const scorecards = checks
-    .flatMap(({ cells }) => cells)
-    .flatMap(
-      ({ added, outcome }) => (added.kind === 'kill' && added.clusterSize > 2 && outcome.scorecard) || [],
-    );
-  return isLimited || scorecards.length === 0 ? null : mergeScorecards(scorecards).outage;
-}
-
-/** `limits` with one on the outage after a kill. Null unless the setup fails over, and the file has no such limit. */
-function limitFailover(checks: readonly SurvivalCheck[], limits: FieldTable): FieldTable | null {
-  const outage = findKillOutage(checks);
-  if (outage?.end !== 'recovered' || outage.seconds > FAILOVER_SECONDS_MAX / 2) return null;
-  return { ...limits, kill: { ...toMap(limits['kill']), outage: `< ${FAILOVER_SECONDS_MAX}s` } };
-}
-
-function describeSlowFailover(check: SurvivalCheck): string | null {
-  const outage = findKillOutage([check]);
-  if (outage === null || outage.seconds < FAILOVER_SECONDS_MAX) return null;
-  const limit = formatExpectEntry('under_faults', { kill: { outage: `< ${FAILOVER_SECONDS_MAX}s` } });
-  return `Failover from a killed node took ${formatSeconds(outage.seconds)}, although peers and clients notice it at once. To fail on this, also expect ${limit}.`;
 }

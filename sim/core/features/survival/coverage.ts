@@ -1,8 +1,7 @@
 /** What a check leaves untested: the gaps that fail `survives`, and the one note that other checks get. */
-import { getQueueLeader } from '../../analysis/facts/index.ts';
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
-import { formatCounted, formatNounWithNames, listFew } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';
@@ -20,8 +19,7 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 export interface CheckCoverage {
   /** The nodes that no fault hit. */
   readonly sparedNodes: readonly string[];
-  /** The queues that have their only replica on such a node. */
-  readonly sparedQueues: readonly string[];
+
   readonly gaps: readonly (CoverageGap & { readonly allowed: boolean })[];
   /** What the run fails to prove. */
   readonly proofGaps: readonly ProofGap[];
@@ -32,14 +30,14 @@ export interface CheckCoverage {
 
 /** What has to be kept of the first run of a scenario as it is written. */
 export type SetupEvidence = Pick<ScenarioRun, 'coverage' | 'flows'> &
-  Pick<ScenarioRun['result'], 'queues' | 'proof'> &
+  Pick<ScenarioRun['result'], 'proof'> &
   Pick<CheckCoverage, 'channelErrors'>;
 
 export function toSetupEvidence({ coverage, flows, result }: ScenarioRun): SetupEvidence {
   return {
     ...(coverage && { coverage }),
     ...(flows && { flows }),
-    queues: result.queues,
+
     proof: result.proof,
     channelErrors: listChannelErrors(result.timeline),
   };
@@ -48,7 +46,7 @@ export function toSetupEvidence({ coverage, flows, result }: ScenarioRun): Setup
 /** Null if a limit ended the run. */
 export function assessCoverage(
   scenario: Scenario,
-  { coverage, flows, queues, proof, channelErrors }: SetupEvidence,
+  { coverage, flows, proof, channelErrors }: SetupEvidence,
   findRisks: RiskFinder | undefined,
 ): CheckCoverage | null {
   if (coverage === undefined) return null;
@@ -63,15 +61,10 @@ export function assessCoverage(
   // A run and a rule can show the same gap.
   const alike = groupBy([...coverage.gaps, ...further], ({ kind, subject }) => `${kind} ${subject}`);
   const sparedNodes = survival === undefined ? coverage.sparedNodes : [];
-  const isSpared = (name: string): boolean => {
-    const queue = queues[name];
-    return queue !== undefined && sparedNodes.includes(getQueueLeader(queue) ?? '');
-  };
+
   return {
     sparedNodes,
-    sparedQueues: (setup?.queues ?? []).flatMap(({ name, replicas }) =>
-      replicas === 1 && isSpared(name) ? name : [],
-    ),
+
     gaps: [...alike.values()].map(([gap]) => ({ ...gap!, allowed: isAllowed(scenario, gap!) })),
     proofGaps: proof.gaps,
     setup,
@@ -99,20 +92,16 @@ export function listForbiddenGaps(coverage: CheckCoverage | null): readonly Cove
 
 const GAPS_IN_NOTE_MAX = 2;
 
-/** For a check without `survives` that has passed. Null if it covers everything. */
-export function describeCoverage(coverage: CheckCoverage): string | null {
-  const { sparedNodes: nodes, sparedQueues: queues } = coverage;
+/** The bindings and settings that did nothing, for a check without `survives`. Null if there are none. */
+export function describeIdleParts(coverage: CheckCoverage): string | null {
   const sentences = [...new Set(listForbiddenGaps(coverage).map(({ sentence }) => sentence))];
-  if (nodes.length + sentences.length === 0) return null;
-  const risk = queues.length === 0 ? '' : `, nor the only replica of ${formatNounWithNames('queue', queues)}`;
+  if (sentences.length === 0) return null;
   const rest = sentences.length - GAPS_IN_NOTE_MAX;
   return [
     ...sentences.slice(0, GAPS_IN_NOTE_MAX),
     ...(rest > 0
       ? [`${formatCounted(rest, 'more binding or setting does', 'more bindings or settings do')} nothing.`]
       : []),
-    ...(nodes.length === 0 ? [] : [`No fault hit ${listFew(nodes, 'nodes')}${risk}.`]),
-    'To check this, expect "survives: any_node".',
   ].join(' ');
 }
 

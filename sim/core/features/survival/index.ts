@@ -1,11 +1,11 @@
 /** What other features may import: the check of `survives`, and the coverage of any check. */
-export { formatAcceptance, suggestChecks, warnOfAcceptance } from './acceptance.ts';
+export { formatAcceptance, warnOfAcceptance } from './acceptance.ts';
 export { formatFaultId } from '../../faults/selections/survives.ts';
 export { type CellState, cellStates, cellVerdicts, formatSurvived } from './cell-state.ts';
 export {
   assessCoverage,
   type CheckCoverage,
-  describeCoverage,
+  describeIdleParts,
   type SetupEvidence,
   toSetupEvidence,
 } from './coverage.ts';

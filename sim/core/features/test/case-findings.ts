@@ -1,7 +1,7 @@
 /** The findings of one case, each at its place in the file. A failure is kept once for all its seeds. */
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
-import type { Path } from '../../scenario/text/document.ts';
 import type { SurvivalCheck } from '../survival/index.ts';
 import { addFinding, type TestFinding } from './report.ts';
 import { describeVariation, type VariedRun } from './varied-faults.ts';
@@ -39,22 +39,40 @@ export class CaseFindings {
     this.add('defect', { line: 1, column: 1, message: formatDefectMessage(error) }, run);
   }
 
-  addFailure(failure: Failure, path: Path, run: FindingRun): void {
-    const { line, expected } = failure;
+  /** `check` is absent for a failure that is no expectation, such as a step that never started. */
+  addFailure(
+    failure: Failure,
+    check: Pick<CheckedExpectation, 'path' | 'impliedBy'> | undefined,
+    run: FindingRun,
+  ): void {
+    const { line, expected, gap } = failure;
     const message = formatFailureMessage(failure);
-    const column = this.getPlaces().findColumn(line, path);
-    this.add('expectation', { line, column, message }, run, expected);
+    const column = this.getPlaces().findColumn(line, check?.path ?? []);
+    // Unless a gap points at a step or a client, no line of the file shows what is checked by default.
+    const isUnwritten = check?.impliedBy === 'default' && (gap === undefined || gap === 'no_version');
+    const place = { line, column, ...(isUnwritten && { excerpt: '' }) };
+    this.add('expectation', { ...place, message, ...(gap && { gap }) }, run, expected);
   }
 
   /** `key` is the same in all seeds that show this finding, even if they observed different values. */
   add(
     kind: TestFinding['kind'],
-    { line, column, message }: Pick<TestFinding, 'line' | 'column' | 'message'>,
+    found: Pick<TestFinding, 'line' | 'column' | 'message' | 'gap'> & { readonly excerpt?: string },
     run: FindingRun,
-    key = message,
+    key = found.message,
   ): void {
-    const excerpt = this.getPlaces().getText(line);
-    const finding = { kind, line, column, excerpt, message, seed: null, seeds: 1, replay: null };
+    const { line, column, message, gap, excerpt = this.getPlaces().getText(line) } = found;
+    const finding = {
+      kind,
+      line,
+      column,
+      excerpt,
+      message,
+      ...(gap && { gap }),
+      seed: null,
+      seeds: 1,
+      replay: null,
+    };
     const id = `${kind} ${line} ${key}`;
     if (run === null) addFinding(this.findings, id, finding);
     else if (typeof run === 'number')
@@ -71,10 +89,11 @@ export class CaseFindings {
   }
 }
 
-function formatFailureMessage({ expected, observed, limit, cause }: Failure): string {
+function formatFailureMessage({ expected, observed, limit, cause, gap }: Failure): string {
+  if (gap !== undefined && cause !== undefined) return cause.replace(/\.$/, '');
   const saw = observed === null ? 'nothing' : String(observed);
   return limit === undefined
-    ? `${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
+    ? `expected ${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
     : `expected that ${expected}, but the limit was ${saw}`;
 }
 

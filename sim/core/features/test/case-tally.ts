@@ -2,15 +2,11 @@
 import { isDetectionUntried } from '../../experiments/aim-variations.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import {
-  compareRuns,
   type Judgement,
   keepForSeeds,
   measureScorecard,
-  type RankedRun,
-  rankRun,
   type ScorecardColumn,
 } from '../../analysis/verdict/index.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import type { Expectations } from '../../scenario/expect-model.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -43,7 +39,6 @@ import { waiveAcceptedHazards } from './varied-expectations.ts';
 import {
   assessCoverage,
   type CheckCoverage,
-  describeCoverage,
   extendFixToGrid,
   findGridFix,
   formatAcceptance,
@@ -51,18 +46,18 @@ import {
   type GridCell,
   listLeadingRisks,
   repeatFailedCells,
-  suggestChecks,
   SurvivalCheck,
   toSetupEvidence,
   warnOfAcceptance,
+  describeIdleParts,
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
-import { nameWhySubject, summariseRun, toHeadline, toReportedAnswer } from './run-summary.ts';
+import { nameWhySubject, summariseRun, toReportedAnswer } from './run-summary.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
-import { checkBlame } from '../run/index.ts';
+import { checkBlame, omitRepeatedCauses } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
@@ -76,6 +71,7 @@ import {
   StepRemarks,
   type CheckedRunSummary,
   summariseChecks,
+  listUnmodelledNames,
 } from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
@@ -112,10 +108,8 @@ export class CaseTally {
   private readonly stepRemarks = new StepRemarks();
   /** The blind spots of the first seed. Those of the file are the same for all seeds. */
   private blindSpots: readonly string[] = [];
-  /** The first run with the worst headline. */
-  private worstRun:
-    | (Pick<RunResult, 'seed' | 'headline' | 'answer'> & { readonly ranked: RankedRun })
-    | null = null;
+  /** The sentences of the gaps that `accept` lists. They need no note. */
+  private readonly acceptedGaps = new Set<string>();
   private worst: CaseStatus = 'passed';
   /** Undefined without `--vary-faults`. */
   private varied: VariedPlan | undefined;
@@ -206,7 +200,7 @@ export class CaseTally {
     const { expect } = this.planned.plan.scenario;
     const ofTheSet = describeSeedChecks(expect, this.judgements);
     for (const check of ofTheSet.filter(({ judged, held }) => judged && !held)) {
-      this.findings.addFailure(check, check.path, null);
+      this.findings.addFailure(check, check, null);
       this.worsen('failed');
     }
     if (this.survival !== null) this.worsen(this.survival.verdict);
@@ -222,8 +216,7 @@ export class CaseTally {
       ...this.listCaveats(),
       ...listOldReleaseCaveats(this.planned.plan.scenario, this.survival !== null),
     ];
-    const suggestion =
-      this.survival && this.worst === 'passed' ? suggestChecks(this.survival, this.flows) : null;
+    const unmodelled = listUnmodelledNames(this.planned.plan.scenario);
     return this.addAcceptingLine({
       ...this.skipped(),
       status: this.worst,
@@ -236,13 +229,10 @@ export class CaseTally {
       ...(settings && { settings }),
       ...(this.services && { services: this.services }),
       ...this.explain(),
-      notes: suggestion === null ? notes : [...notes, suggestion.note],
-      ...(suggestion && { suggestion: suggestion.note }),
-      ...(suggestion?.declaresFlows && { flows_note: notes.length }),
+      notes,
+      ...(unmodelled.length > 0 && { unmodelled }),
       ...(causes.length > 0 && { column_causes: causes }),
       ...(problemCauses.length > 0 && { problem_causes: problemCauses }),
-      ...(isEmpty(expect) &&
-        this.worstRun && { headline: toHeadline(this.worstRun, this.worstRun.ranked.hits) }),
     });
   }
 
@@ -399,10 +389,9 @@ export class CaseTally {
     this.runs.push(toRunMetrics(this.planned.plan.scenario, result, scorecard));
     if (this.runs.length === 1) this.assessSetup(run);
     this.stepRemarks.add(result);
-    const { headline, answer } = result;
-    const ranked = rankRun(result);
-    if (this.worstRun === null || compareRuns(ranked, this.worstRun.ranked) < 0)
-      this.worstRun = { seed, headline, answer, ranked };
+    const { allowedGaps = [] } = this.planned.plan.scenario.expect!;
+    for (const { kind, sentence } of result.proof.gaps)
+      if (allowedGaps.includes(kind)) this.acceptedGaps.add(sentence);
 
     if (verdict === 'passed') return;
     this.keepFirstFailure(run, this.planned.plan.scenario);
@@ -410,10 +399,10 @@ export class CaseTally {
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
     const failures =
       verdict === 'unknown' ? result.failures.filter(({ limit }) => limit !== undefined) : result.failures;
-    for (const failure of failures) {
+    for (const failure of omitRepeatedCauses(failures)) {
       const { line, expected } = failure;
       const check = judgement.checked.find((each) => each.line === line && each.expected === expected);
-      this.findings.addFailure(failure, check?.path ?? [], seed);
+      this.findings.addFailure(failure, check, seed);
     }
   }
 
@@ -456,7 +445,7 @@ export class CaseTally {
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen('failed');
-    for (const check of broken) this.findings.addFailure(check, check.path, varied);
+    for (const check of broken) this.findings.addFailure(check, check, varied);
   }
 
   private keepFirstFailure(run: ScenarioRun, scenario: Scenario): void {
@@ -473,19 +462,22 @@ export class CaseTally {
     const limits = hasPassed
       ? [
           ...listWarningNotes(this.planned.plan.scenario, this.stepRemarks.missedLines),
+          ...(this.planned.plan.scenario.bootCaveats ?? []),
           ...this.blindSpots,
           ...this.describeBasis(),
           ...this.describeSetup(),
         ]
       : (this.survival?.describeNotedRisks(this.explain().leading_risks ?? []) ?? []);
-    return [...new Set([...this.stepRemarks.sentences, ...limits])];
+    return [...new Set([...this.stepRemarks.sentences, ...limits])].filter(
+      (note) => !this.acceptedGaps.has(note),
+    );
   }
 
   private describeSetup(): readonly string[] {
     const { coverage, survival, blindSpots } = this;
     if (survival !== null) return survival.caveats;
     const gaps = coverage?.gaps.filter(({ sentence }) => !blindSpots.includes(sentence)) ?? [];
-    return [(coverage && describeCoverage({ ...coverage, gaps })) ?? []].flat();
+    return [(coverage && describeIdleParts({ ...coverage, gaps })) ?? []].flat();
   }
 
   /** What a pass rests on, where that is less than a reader would assume. */

@@ -163,17 +163,13 @@ type ComparedCase = CaseReport & {
   readonly comparison: BaselineComparison;
 };
 
-function failCase(
-  { flows_note: flowsNote, ...report }: ComparedCase,
-  replay: ((seed: number) => string) | null,
-): CaseReport {
+function failCase(report: ComparedCase, replay: ((seed: number) => string) | null): CaseReport {
   const { seed, cell } = describeVerdict(report)!;
   const rerun = seed === null ? cell?.replay : replay?.(seed);
   return {
     ...report,
     status: report.status === 'passed' ? 'failed' : report.status,
-    // Following this note would make the changed flows the expected ones.
-    notes: report.notes.filter((_, nth) => nth !== flowsNote),
+
     findings: [...report.findings, ...toFindings(report, replay)],
     comparison: { ...report.comparison, ...(rerun !== undefined && { replay: rerun }) },
   };

@@ -37,9 +37,7 @@ import {
   formatCounts,
   formatFinding,
   rateCase,
-  findShownStatus,
   isGood,
-  isUnchecked,
   isInvalid,
   listRemarks,
   listReplays,
@@ -48,6 +46,7 @@ import {
   summariseCase,
   sumReport,
   formatReportedAdvice,
+  hasOnlyGaps,
 } from './wording.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { describeSteps } from '../../document/steps.ts';
@@ -60,7 +59,7 @@ import { nameObsolete } from './obsolete-entries.ts';
 const FINDINGS_MAX = 12;
 const COMMANDS_MAX = 3;
 const SENTENCE_CHARACTERS_MAX = 240;
-/** A note may have a line to paste into the scenario. */
+
 const NOTE_CHARACTERS_MAX = 2_000;
 
 export function describeInvalidFile({ file }: FileReport): Blocks {
@@ -70,27 +69,13 @@ export function describeInvalidFile({ file }: FileReport): Blocks {
 export function describeCase(file: string, report: CaseReport, durations: Durations): Blocks {
   const ms = durations.of(file, report);
   const name = [file, formatCellName(report), summariseCase(report)].filter((part) => part !== '').join('  ');
-  const mark = tint(chooseCaseTone(report), statuses[findShownStatus(report)].mark);
+  const mark = tint(chooseCaseTone(report), statuses[report.status].mark);
   const line = [' ', mark, ` ${name}`];
   const duration = ms === null ? [] : ['  ', tint('muted', `(${formatDuration(ms)})`)];
   return [only('brief', paragraph(line)), only('full', paragraph([...line, ...duration]))];
 }
 
-/** An unchecked case cannot fail, so its headline is all that it has to say. */
-function describeUnchecked(file: string, report: CaseReport): Blocks {
-  const { headline, seeds } = report;
-  if (headline === undefined || !isUnchecked(report)) return null;
-  const { label, gravity: rating, sentence: text, seed } = headline;
-  const which = seeds.count === 1 ? '' : `, seed ${seed} (the worst of ${seeds.count})`;
-  return section(
-    { title: [tint('unsure', ' UNCHECKED '), ` ${nameCase(file, report)}${which}`] },
-    { kind: 'verdict', label, text, tone: rating },
-    field('Hit', formatHitNames(headline.hit_services)),
-    describeAssumed(report),
-  );
-}
-
-/** The colour shows whether messages were lost, and is green only for a clean run that was checked. */
+/** The colour shows whether messages were lost, and is green only for a clean run. */
 export function chooseCaseTone(report: CaseReport): TextTone {
   return rateCase(report) ?? 'muted';
 }
@@ -100,7 +85,6 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
   const { files } = report;
   const isAlone = files.flatMap(({ cases }) => cases).length === 1;
   return [
-    files.map(({ file, cases }) => cases.map((own) => describeUnchecked(file, own))),
     files.map((each) => [
       isInvalid(each) &&
         section(
@@ -120,7 +104,7 @@ export function describeTestRun(report: TestReport, durations: Durations, bugNot
     files.map(({ file, cases }) => cases.map((own) => keepInDetails(!isAlone, describePass(file, own)))),
     group(
       only('brief', describeNotes(report, { statesGuesses: !isAlone })),
-      only('full', describeNotes(report, { suggestsChecks: true })),
+      only('full', describeNotes(report, { statesGuesses: false })),
     ),
     describeSums(report, durations),
   ];
@@ -131,7 +115,7 @@ function keepInDetails(isHidden: boolean, ...blocks: readonly Blocks[]): Blocks 
 }
 
 function describePass(file: string, report: CaseReport): Blocks {
-  if (findShownStatus(report) !== 'passed') return null;
+  if (report.status !== 'passed') return null;
   const title = [tint('good', report.survival ? ' SURVIVES ' : ' PASSED '), ` ${nameCase(file, report)}`];
   return section({ title }, describeAssumed(report), describeSurvival(report));
 }
@@ -141,11 +125,11 @@ const NAMES_MAX = 2;
 /** Each note once, with the cases that have it. A pass without a section of its own states its guesses here. */
 function describeNotes(
   { files, notes }: TestReport,
-  { statesGuesses = false, suggestsChecks = false },
+  { statesGuesses }: { readonly statesGuesses: boolean },
 ): Blocks {
   const listNotes = (report: CaseReport): readonly string[] => [
-    ...(statesGuesses && findShownStatus(report) === 'passed' ? listAssumedLines(report) : []),
-    ...report.notes.filter((note) => note !== report.suggestion || (isGood(report) && suggestsChecks)),
+    ...(statesGuesses && report.status === 'passed' ? listAssumedLines(report) : []),
+    ...report.notes,
   ];
   const all = files.flatMap(({ file, cases }) =>
     cases.flatMap((own) => listNotes(own).map((note) => ({ name: nameCase(file, own), note }))),
@@ -175,7 +159,7 @@ function describeFindings(file: string, report: CaseReport, own: readonly TestFi
   return [{ kind: 'problems', problems }, countRest(own.length - FINDINGS_MAX)];
 }
 
-/** The edit, the figures that moved or else the failed expectations, the cause, and the command. */
+/** The edit, the problem and its cause, what failed, the line that would accept it, the fix, and the command. */
 function describeFailure(file: string, report: CaseReport, isAlone: boolean, bugNotice: string): Blocks {
   const { story: summary, status, comparison } = report;
   const findings = listFurtherFindings(report);
@@ -189,7 +173,7 @@ function describeFailure(file: string, report: CaseReport, isAlone: boolean, bug
     { title: [label, ` ${nameCase(file, report)}${cell}`] },
     describeOpening(report),
     describeBaseline(report),
-    summary && describeRunSummary(summary, { omitsHeadline: isStated }),
+    summary && keepInDetails(hasOnlyGaps(report), describeProblem(summary, { omitsHeadline: isStated })),
     describeAssumed(report),
     only(
       'brief',
@@ -202,6 +186,7 @@ function describeFailure(file: string, report: CaseReport, isAlone: boolean, bug
     only('full', describeFindings(file, report, findings)),
     // The way out of a regression is to undo the edit.
     keepInDetails(isRegression, describeAcceptance(report)),
+    summary && describeFix(summary),
     only('full', listDeviations(report).map(paragraph)),
     listShownReplays(report).map((text) => command('Rerun', text)),
     isAcceptable(report) && field('Next', '--update accepts this as the new baseline.'),
@@ -250,14 +235,14 @@ function isAcceptable(report: CaseReport): boolean {
   );
 }
 
-/** What happened, why, and what to do.  */
-export function describeRunSummary(
+/** What happened, and why. */
+export function describeProblem(
   summary: RunSummary,
   { asFields = false, omitsHeadline = false } = {},
 ): Blocks {
   const { answer } = summary;
   const { label, sentence: text } = answer.headline;
-  const advice = formatReportedAdvice(answer);
+
   return [
     // Under the heading of a failed expectation, a second verdict would draw the eye away.
     keepInDetails(
@@ -268,10 +253,13 @@ export function describeRunSummary(
     ),
     field('Hit', formatHitNames(summary.hit_services)),
     topic('Why', prose(answer.why), listRemarks(summary).map(prose)),
-    answer.advice
-      ? describeSteps(answer.advice)
-      : topic('Do this', prose(asFields ? stressFirstSentence(advice) : advice)),
   ];
+}
+
+export function describeFix({ answer }: RunSummary, { stressesChange = false } = {}): Blocks {
+  if (answer.advice) return describeSteps(answer.advice);
+  const advice = formatReportedAdvice(answer);
+  return topic('Do this', prose(stressesChange ? stressFirstSentence(advice) : advice));
 }
 
 /** The change to make stands out from the evidence that follows it. */
@@ -292,12 +280,8 @@ function nameFailure({ status, findings, runs, survival }: CaseReport): string {
 function describeSums(report: TestReport, durations: Durations): Blocks {
   const { cases, casesTotal, invalidFiles, runs, baseline } = sumReport(report);
   const { shard } = report;
-  const bad = runs.total - runs.passed - runs.unchecked;
-  const runCounts = [
-    ...(bad > 0 ? [`${bad} did not pass`] : []),
-    ...(runs.unchecked > 0 ? [`${runs.unchecked} unchecked`] : []),
-    ...(runs.passed > 0 || runs.unchecked === 0 ? [`${runs.passed} passed`] : []),
-  ];
+  const bad = runs.total - runs.passed;
+  const runCounts = [...(bad > 0 ? [`${bad} did not pass`] : []), `${runs.passed} passed`];
   const rows: (readonly [string, Inline])[] = [];
   if (shard !== null) rows.push(['Shard', `${shard.index} of ${shard.of}`]);
   if (invalidFiles > 0) rows.push(['Files', [tint('bad', `${invalidFiles} cannot run`)]]);

@@ -1,4 +1,4 @@
-/** The summary of a CI job: the sums, a table of the cases that did not pass, and their first summaries. */
+/** The summary of a CI job: the sums, a table of the cases with the failures first, and the summaries of the first failures. */
 import { formatMermaidTimeline } from '../../../../reports/sections/mermaid-timeline.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { toExcerpt } from '../../output/words/printable.ts';
@@ -16,7 +16,7 @@ import {
   table,
 } from '../../document/blocks.ts';
 import type { Document } from '../../document/document.ts';
-import { describeAcceptance, describeRunSummary } from './document.ts';
+import { describeAcceptance, describeFix, describeProblem } from './document.ts';
 import type { CaseReport, RunSummary, TestReport } from './report.ts';
 import { describeSurvival } from './survival-report.ts';
 import {
@@ -28,12 +28,13 @@ import {
   rateCase,
   isGood,
   isInvalid,
-  isUnchecked,
   formatProblem,
   listReplays,
   listShownFindings,
   statuses,
   sumReport,
+  hasOnlyGaps,
+  summariseCase,
 } from './wording.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { formatOpeningLines } from './failure-opening.ts';
@@ -46,7 +47,7 @@ const ROWS_MAX = 200;
 const SUMMARIES_MAX = 5;
 const LABEL_CHARACTERS_MAX = 160;
 
-/** A sign is red if messages were lost, and green only if every case was checked and clean. */
+/** A sign is red if messages were lost, and green only if every case was clean. */
 const SIGNS = {
   passed: { bad: '❌', unsure: '☑️', good: '✅' },
   failed: { bad: '❌', unsure: '⚠️', good: '✅' },
@@ -61,7 +62,7 @@ export function describeJob(report: TestReport, details = false): Document {
     title: `${chooseSign(report)} Watership${shard}`,
     blocks: flatten(
       invalidFiles > 0 && paragraph(`${formatCounted(invalidFiles, 'file')} cannot run.`),
-      paragraph(`${scenarios}; runs: ${runs.passed} of ${runs.total - runs.unchecked} passed.`),
+      paragraph(`${scenarios}; runs: ${runs.passed} of ${runs.total} passed.`),
       field('Baseline', formatBaselineCounts(baseline)),
       tabulateCases(report, details),
       report.notes.map((note) => field('Note', note)),
@@ -86,6 +87,9 @@ function tabulateCases({ files, obsolete = [] }: TestReport, details: boolean): 
   );
   for (const each of obsolete)
     rows.push([each.baseline, nameObsolete(each), '❌ obsolete', describeObsolete(each)]);
+  for (const { file, cases } of files)
+    for (const each of cases.filter(({ status }) => status === 'passed'))
+      rows.push([`${file}:1`, formatCaseTitle(each), statuses.passed.badge, summariseCase(each)]);
   let characters = 0;
   const shown = rows
     .slice(0, ROWS_MAX)
@@ -105,11 +109,7 @@ function listRows(file: string, report: CaseReport, details: boolean): readonly 
     'ℹ️ note',
     note,
   ]);
-  if (isUnchecked(report)) {
-    const { headline } = report;
-    const text = headline ? `${headline.label}: ${headline.sentence}` : formatCaseRemark(report);
-    return [[`${file}:1`, title, statuses.unchecked.badge, text], ...remarks];
-  }
+
   if (isGood(report)) return remarks;
   const sign = status === 'failed' ? `${SIGNS.failed[rateCase(report) ?? 'good']} ` : '';
   const row = (line: number, text: string) => [`${file}:${line}`, title, sign + statuses[status].badge, text];
@@ -129,10 +129,11 @@ function describeCaseSummary(report: CaseReport, summary: RunSummary): Blocks {
   }));
   return section(
     `${formatCaseTitle(report)}, seed ${summary.seed}`,
-    describeRunSummary(summary),
+    !hasOnlyGaps(report) && describeProblem(summary),
+    describeAcceptance(report),
+    describeFix(summary),
     describeSurvival(report),
     events.length > 0 && code(formatMermaidTimeline(events), 'mermaid'),
-    describeAcceptance(report),
     command('Rerun', listReplays(report)[0] ?? ''),
   );
 }

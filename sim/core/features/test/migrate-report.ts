@@ -38,9 +38,7 @@ const formerCase = z.looseObject({
   survival: formerSurvival.optional(),
   runs: z.array(formerRun),
   notes: z.array(z.string()),
-  flows_note: z.int().optional(),
   story: formerSummary.nullable(),
-  headline: z.looseObject({ in_short: z.string() }).optional(),
 });
 
 const formerReport = z.looseObject({
@@ -65,19 +63,19 @@ function migrateCase({
   story,
   survival,
   fingerprint: _fingerprint,
+  suggestion: _suggestion,
+  flows_note: _flowsNote,
   ...report
 }: z.infer<typeof formerCase>): object {
   const runs = report.runs.map(migrateRun);
-  const flowsNote =
-    report.flows_note ?? report.notes.findIndex((note) => note.startsWith('To check who gets what'));
-  const { in_short: sentence, ...ofHeadline } = headline ?? {};
+
   return {
     ...(story?.accept !== undefined && { accept: story.accept }),
     ...report,
     runs,
     story: story && migrateSummary(story, runs.find(({ seed }) => seed === story.seed)?.headline),
-    ...(headline && { headline: { ...ofHeadline, sentence } }),
-    ...(flowsNote >= 0 && { flows_note: flowsNote }),
+    // Only a case that checked nothing had a headline.
+    ...(headline !== undefined && { expects: false }),
     ...(survival && { survival: migrateSurvival(survival, report.seeds) }),
   };
 }

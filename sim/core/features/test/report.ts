@@ -7,6 +7,7 @@
 import * as z from 'zod';
 import { headlineKinds } from '../../analysis/result/headlines.ts';
 import { scorecardColumns } from '../../analysis/verdict/index.ts';
+import { proofGapKinds } from '../../scenario/results.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
 import { storedCoverage, storedFlows, storedSurvival } from './stored-setup.ts';
 import type { Problem } from '../../scenario/problem.ts';
@@ -76,7 +77,9 @@ const finding = z.strictObject({
   column: place,
   excerpt: z.string(),
   message: z.string(),
-  /** For a gap or a risk: its name in `allow`. */
+  /** Present if the run proves too little, whatever became of its messages. */
+  gap: z.enum(proofGapKinds).optional(),
+  /** For a gap or a risk: its name in `accept`. */
   subject: z.string().optional(),
   /** For a cell of `survives`: its fault, as for `--fault`. */
   fault: z.string().optional(),
@@ -245,7 +248,7 @@ const runSummary = z.strictObject({
       rule: z.string().nullable(),
     }),
   ),
-  /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
+  /** The `expect` line with which all runs of the file would pass. Absent if there is none. */
   accept: z.string().optional(),
   /** The grave damage that this line would allow. Absent if there is none. */
   accept_warning: z.string().optional(),
@@ -287,6 +290,7 @@ const caseReport = z.strictObject({
    * ended the tests before.
    */
   status: z.enum(['passed', 'failed', 'unknown', 'refused', 'defect', 'skipped']),
+  /** False if nothing is checked. */
   expects: z.boolean(),
   seeds: z.strictObject({ first: z.int(), count: z.int().min(1) }),
   runs: z.array(run),
@@ -298,15 +302,13 @@ const caseReport = z.strictObject({
   /** Only if the baseline has all of its runs and cells, and no figure differs. */
   matches_baseline: z.literal(true).optional(),
   notes: z.array(z.string()),
-  /** The index of the note that suggests expecting the flows of this run. */
-  flows_note: z.int().min(0).optional(),
-  /** The note that suggests further expectations. */
-  suggestion: z.string().optional(),
+  /** The settings and parts of plugins that `--allow-unmodelled` let through. Absent if there are none. */
+  unmodelled: texts.optional(),
   /** What the scenario guesses. Absent if nothing. */
   assumed: z.array(z.string()).optional(),
   /** Summary of the first seed that did not pass; null if all passed. */
   story: runSummary.nullable(),
-  /** For a strict check: the `expect` line with which all runs of the file would pass. Absent if there is none. */
+  /** The `expect` line with which all runs of the file would pass. Absent if there is none. */
   accept: z.string().optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   fingerprint: fingerprint.optional(),
@@ -334,8 +336,7 @@ const caseReport = z.strictObject({
   column_causes: z.array(z.strictObject({ column, seed: z.int(), text: z.string() })).optional(),
   /** The same for each problem whose cause is known. Absent if there are none, and in reports of 2.8.0 and earlier. */
   problem_causes: z.array(problemName.extend({ seed: z.int(), text: z.string() })).optional(),
-  /** Only for a case that checks nothing: the headline of its worst run. Absent in reports of earlier versions. */
-  headline: headline.extend({ seed: z.int(), hit_services: hitServices }).optional(),
+
   /** Absent without a baseline, and if nothing moved. */
   comparison: comparison.optional(),
 });

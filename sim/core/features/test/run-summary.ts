@@ -1,9 +1,8 @@
 /** What a test report keeps of the answer of a run. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
-import type { CaseReport, ReportedAnswer, RunSummary } from './report.ts';
+import type { ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatNounWithNames } from '../../output/words/phrases.ts';
@@ -11,13 +10,6 @@ import { writeHeadline, writeProblems } from '../../document/json/write-answer.t
 
 const KEY_EVENTS_MAX = 15;
 const timelineRemarks = 3;
-
-export function toHeadline(
-  { seed, answer }: Pick<RunResult, 'seed' | 'answer'>,
-  hits: RunHits | undefined,
-): CaseReport['headline'] {
-  return { seed, ...storeHeadline(answer), ...storeHits(hits) };
-}
 
 /** A report has no lanes, so its sentence goes on to the other serious problems. */
 function storeHeadline(answer: Answer): ReportedAnswer['headline'] {

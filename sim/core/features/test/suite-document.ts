@@ -29,19 +29,11 @@ import {
 import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../document/document.ts';
 import { formatFaultId } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
-import { describeRunSummary, listDeviations } from './document.ts';
-import {
-  type CaseReport,
-  type FileReport,
-  type RunMetrics,
-  type TestFinding,
-  type TestReport,
-  isOfBaseline,
-} from './report.ts';
+import { describeFix, describeProblem, listDeviations } from './document.ts';
+import { type CaseReport, type FileReport, type RunMetrics, type TestFinding, type TestReport } from './report.ts';
 import { describeSurvival } from './survival-report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import {
-  findShownStatus,
   formatBaselineCounts,
   formatCaseRemark,
   formatCaseTitle,
@@ -50,10 +42,10 @@ import {
   formatProblem,
   isGood,
   isInvalid,
-  isUnchecked,
   statuses,
   summariseCase,
   sumReport,
+  hasOnlyGaps,
 } from './wording.ts';
 import { describeAssumed } from '../../document/assumed.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
@@ -123,7 +115,7 @@ export function describeSuite(suite: TestReport, cases: readonly SuiteCase[]): D
 
 function describeOutcome(suite: TestReport): Blocks {
   const { cases, casesTotal, invalidFiles, baseline } = sumReport(suite);
-  const bad = casesTotal - cases.passed - cases.unchecked - cases.skipped;
+  const bad = casesTotal - cases.passed - cases.skipped;
   const formatShare = (count: number): string =>
     `${formatNumber(count)} of ${formatCounted(casesTotal, 'scenario')}`;
   const gone = (suite.obsolete ?? []).length;
@@ -141,7 +133,7 @@ function describeOutcome(suite: TestReport): Blocks {
   const text = (bad > 0 ? `${formatShare(bad)} failed.` : `${formatShare(cases.passed)} passed.`) + invalid;
   const below = only('page', paragraph(further));
   if (bad + invalidFiles + gone > 0) return [{ kind: 'verdict', label: 'FAILED', tone: 'bad', text }, below];
-  const label = cases.passed === 0 ? 'UNCHECKED' : 'PASSED';
+  const label = cases.passed === 0 ? 'SKIPPED' : 'PASSED';
   return [{ kind: 'verdict', label, tone: hasOthers ? 'unsure' : 'good', text }, below];
 }
 
@@ -207,7 +199,7 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
 }
 
 function markCase(report: CaseReport): TextSpan {
-  const status = findShownStatus(report);
+  const { status } = report;
   const tone = isGood(report) ? 'muted' : 'bad';
   return tint(status === 'passed' ? 'good' : tone, statuses[status].mark);
 }
@@ -217,7 +209,7 @@ function countVerdicts(report: CaseReport, runs: readonly SuiteRun[]): Inline {
   const passed = runs.filter(({ verdict }) => verdict === 'passed').length;
   if (failed > 0) return [tint('bad', `${formatNumber(failed)} of ${formatNumber(runs.length)} failed`)];
   if (runs.length === 0) return statuses[report.status].words;
-  if (isUnchecked(report)) return `${formatNumber(runs.length)} unchecked`;
+
   const ofBaseline = describeVerdict(report)?.verdict;
   if (ofBaseline !== undefined) return [tint(ofBaseline === 'worse' ? 'bad' : 'unsure', ofBaseline)];
   return `${formatNumber(passed)}${passed < runs.length ? ` of ${formatNumber(runs.length)}` : ''} passed`;
@@ -250,10 +242,7 @@ function describeLead(report: CaseReport): string {
   const first = findLeadingFinding(report);
   if (first === undefined)
     return describeVerdict(report)?.textBesideGrid || capitalise(formatCaseRemark(report));
-  if (isOfBaseline(first)) return capitalise(first.message);
-  const isSentence = first.subject !== undefined || first.fault !== undefined;
-  const isExpectation = first.kind === 'expectation' && report.status === 'failed' && !isSentence;
-  return `${isExpectation ? 'Expected ' : ''}${formatFinding(first, report)}`;
+  return capitalise(formatFinding(first, report));
 }
 
 function describeInvalidFile({ file, problems }: FileReport): Blocks {
@@ -305,17 +294,18 @@ function describeFailure(entry: SuiteEntry): Blocks {
 
 function describeWorstRun({ report, id }: SuiteEntry): Blocks {
   const summary = report.story;
-  if (summary?.fault === undefined || summary.answer === undefined)
-    return (
-      summary && describeRunSummary(summary, { asFields: true, omitsHeadline: summary.fault !== undefined })
-    );
+  if (summary === null) return null;
+  const fix = describeFix(summary, { stressesChange: true });
+  if (summary.fault === undefined)
+    return [!hasOnlyGaps(report) && describeProblem(summary, { asFields: true }), fix];
   // The page hides this section while it shows the run of a cell, which has its own `Why`.
   return [
     section({ id: `why-${id}` }, field('Why', summary.answer.why)),
-    describeRunSummary(
+    describeProblem(
       { ...summary, answer: { ...summary.answer, why: '' } },
       { asFields: true, omitsHeadline: true },
     ),
+    fix,
   ];
 }
 
@@ -343,12 +333,12 @@ function describePass(entry: SuiteEntry): Blocks {
   const { file, report, id } = entry;
   // The section is closed, so it must show that the pass has a caveat.
   const notes = report.notes.length === 0 ? '' : formatCounted(report.notes.length, 'note');
-  const summary = [statuses[findShownStatus(report)].words, file, formatCaseRemark(report), notes].filter(
+  const summary = [statuses[report.status].words, file, formatCaseRemark(report), notes].filter(
     (each) => each !== '',
   );
   return details(
     { id, title: formatCaseTitle(report), summary: summary.join(', ') },
-    report.headline && field(report.headline.label, report.headline.sentence),
+
     describeCells(entry),
     describeRuns(entry),
   );
@@ -362,9 +352,7 @@ function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): B
     .toSorted((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'))
     .slice(0, RUNS_MAX)
     .map((run): TableRow => ({
-      mark: isUnchecked(report)
-        ? markCase(report)
-        : tint(run.verdict === 'passed' ? 'good' : 'bad', statuses[run.verdict].mark),
+      mark: tint(run.verdict === 'passed' ? 'good' : 'bad', statuses[run.verdict].mark),
       cells: [run.name, ...listCells([run], columns)],
     }));
   const table: Blocks = [

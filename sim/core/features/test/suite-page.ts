@@ -106,7 +106,7 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
     const scenario = rebuildVariation(plan.scenario, badVariation.fault?.seconds);
     return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
   }
-  const worstSeed = describeVerdict(report)?.seed ?? report.headline?.seed;
+  const worstSeed = describeVerdict(report)?.seed;
   const run = bad ?? runs.find(({ seed }) => seed === worstSeed) ?? findFirstLoss(runs);
   if (run === undefined) return null;
   const rerun = formatReplayCommand({

@@ -141,7 +141,7 @@ interface TestedCase {
         }[];
       }
     | undefined;
-  /** For a strict check that failed: the `expect` line with which it would pass. */
+  /** For a check that failed: the `expect` line with which it would pass. */
   readonly accept?: string | undefined;
   /** Expectations that were not judged, and what a pass rests on. */
   readonly notes: readonly string[];

@@ -1,13 +1,13 @@
 /** Names and sentences that all reporters share, so that each thing has the same name everywhere. */
 import { rateRow, isLoss } from '../../analysis/result/headlines.ts';
-import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
+import type { Scorecard } from '../../analysis/verdict/index.ts';
+import { describePass } from '../../output/index.ts';
 import { describeLoss, describeWorst } from '../../output/words/outcome-words.ts';
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
 import { toPrintable } from '../../output/words/printable.ts';
 import { formatCell } from '../../experiments/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
-import { seriousColumns, hasImpact, mergeScorecards } from '../../analysis/verdict/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
@@ -24,7 +24,6 @@ import type {
 } from './report.ts';
 import { isOfBaseline } from './report.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
-import { formatColumn, formatScorecardCell } from '../../output/index.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);
@@ -81,19 +80,25 @@ export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: Rep
   return kind === 'mitigation' ? `${advice} The change is only a mitigation.` : advice;
 }
 
-/** The summary for reporters that have no blocks: what happened, why, and what to do. */
-export function formatExplanationLines(summary: RunSummary): readonly string[] {
-  const { answer } = summary;
-  const { headline, why } = answer;
+/** True if the runs failed only because they prove too little. What became of their messages is then beside the point. */
+export function hasOnlyGaps({ findings }: CaseReport): boolean {
+  return findings.length > 0 && findings.every(({ gap }) => gap !== undefined);
+}
+
+/** For reporters that have no blocks: what happened, why, the line that would accept it, and the fix. */
+export function formatExplanationLines(report: CaseReport): readonly string[] {
+  const summary = hasOnlyGaps(report) ? null : report.story;
   const parts = Object.entries({
-    [headline.label]: headline.sentence,
-    Hit: formatHitNames(summary.hit_services),
-    Why: why,
-    'Do this': formatReportedAdvice(answer),
-    Accept: summary.accept ?? '',
-    Warning: summary.accept_warning ?? '',
+    ...(summary && {
+      [summary.answer.headline.label]: summary.answer.headline.sentence,
+      Hit: formatHitNames(summary.hit_services),
+      Why: summary.answer.why,
+    }),
+    Accept: report.accept ?? '',
+    Warning: report.story?.accept_warning ?? '',
+    'Do this': report.story === null ? '' : formatReportedAdvice(report.story.answer),
   }).filter(([, text]) => text !== '');
-  return [...parts.map(([name, text]) => `${name}: ${text}`), ...listRemarks(summary)];
+  return [...parts.map(([name, text]) => `${name}: ${text}`), ...(summary ? listRemarks(summary) : [])];
 }
 
 /** Returns remarks on parts of the file, without the one that the answer gives as the reason. */
@@ -112,11 +117,6 @@ function findHeadlineKind({ headline, scorecard }: RunMetrics): HeadlineKind {
   return headline;
 }
 
-/** Returns the remark on losses: `lost confirmed messages`; empty if there were none. */
-export function describeLosses({ runs }: CaseReport): string {
-  return describeLoss(runs.map(findHeadlineKind));
-}
-
 /** True for a loss, and for an outage that outlasts the run. Expectations that hold must not hide either. */
 function isLasting(kind: HeadlineKind): boolean {
   return isLoss(kind) || LASTING_OUTAGES.has(kind);
@@ -129,19 +129,6 @@ const LASTING_OUTAGES: ReadonlySet<HeadlineKind> = new Set([
   'partitioned',
 ]);
 
-/** True for a case that passed without an expectation or a baseline that could have failed it. */
-export function isUnchecked({ status, expects, headline, moved, not_in_baseline }: CaseReport): boolean {
-  const isCompared = moved !== null && not_in_baseline !== true;
-  return status === 'passed' && !isCompared && (!expects || headline !== undefined);
-}
-
-/** The status for people. Formats for programs count an unchecked case as passed. */
-export type ShownStatus = CaseStatus | 'unchecked';
-
-export function findShownStatus(report: CaseReport): ShownStatus {
-  return isUnchecked(report) ? 'unchecked' : report.status;
-}
-
 /** Returns the rating of a case, by lasting damage and expectations; null if it was skipped. */
 export function rateCase(report: CaseReport): Rating | null {
   const { status, runs } = report;
@@ -149,7 +136,7 @@ export function rateCase(report: CaseReport): Rating | null {
   if (status === 'refused' || status === 'defect') return 'bad';
   const kinds = runs.map(findHeadlineKind);
   const hasCellLoss = report.survival?.cells.some(({ scorecard }) => scorecard?.messages.lost !== undefined);
-  const isClean = status === 'passed' && !isUnchecked(report) && !kinds.some(isLasting);
+  const isClean = status === 'passed' && !kinds.some(isLasting);
   return kinds.some(isLoss) || hasCellLoss ? rateRow(true, status === 'passed') : rateRow(false, isClean);
 }
 
@@ -159,35 +146,34 @@ export function formatCaseRemark(report: CaseReport): string {
   return [remarkOnSeeds(report), damage].filter((part) => part !== '').join(', ');
 }
 
-/** The remark, and for a pass what it costs: `survives 14 faults, as in the baseline; longest outage 12 s`. */
+/** The remark, and for a pass what it allowed: `survives 14 faults, as in the baseline; longest outage 12 s`. */
 export function summariseCase(report: CaseReport): string {
-  const remark = formatCaseRemark(report);
-  const { runs, varied_runs: varied = [], survival: { cells = [] } = {} } = report;
-  const scorecards = [...runs, ...varied, ...cells].filter((each) => each.scorecard).map(readScorecard);
-  if (findShownStatus(report) !== 'passed' || scorecards.length === 0) return remark;
-  const worst = mergeScorecards(scorecards);
-  const accepted = new Set([
-    ...varied.flatMap((run) => run.accepted ?? []),
-    ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
-  ]);
-  const damage = rankedColumns
-    .filter((column) => column !== 'outage' && hasImpact(worst, column))
-    .filter(
-      (column) =>
-        seriousColumns.includes(column) || cells.some((cell) => cell.accepted?.columns.includes(column)),
-    )
-    .map((column) => formatColumn([worst], column));
-  const allowed = [...accepted, ...damage].join(', ');
-  return [
-    [remark, report.matches_baseline && 'as in the baseline'].filter(Boolean).join(', '),
-    hasImpact(worst, 'outage') &&
-      (worst.outage.end === 'never'
-        ? 'an outage does not end'
-        : `longest outage ${formatScorecardCell([worst], 'outage').text}`),
-    allowed && `accepts: ${allowed}`,
-  ]
+  if (report.status !== 'passed') return formatCaseRemark(report);
+  // A report of an early release has no scorecards, and only its headlines tell of damage.
+  const remark = listScorecards(report).length === 0 ? formatCaseRemark(report) : remarkOnSeeds(report);
+  const ofBaseline = report.matches_baseline && 'as in the baseline';
+  return [[remark, ofBaseline].filter(Boolean).join(', '), ...listAllowedParts(report)]
     .filter(Boolean)
     .join('; ');
+}
+
+/** Those of the seeds, the variations and the cells of `survives`. */
+function listScorecards({ runs, varied_runs: varied = [], survival }: CaseReport): readonly Scorecard[] {
+  return [...runs, ...varied, ...(survival?.cells ?? [])].filter((each) => each.scorecard).map(readScorecard);
+}
+
+function listAllowedParts(report: CaseReport): readonly string[] {
+  const { varied_runs: varied = [], survival: { cells = [] } = {} } = report;
+  const hazards = [
+    ...varied.flatMap((run) => run.accepted ?? []),
+    ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
+  ];
+  return describePass({ scorecards: listScorecards(report), hazards, ignored: report.unmodelled });
+}
+
+/** For formats whose line has only the name of a case: what a pass allowed, or what a failure lost. Empty if nothing. */
+export function formatCaseComment(report: CaseReport): string {
+  return report.status === 'passed' ? summariseCase(report) : describeLoss(report.runs.map(findHeadlineKind));
 }
 
 const BASELINE_REMARKS = {
@@ -227,8 +213,7 @@ function remarkOnSeeds(report: CaseReport): string {
   const parts = seeds.count > 1 ? [`${seeds.count} seeds`] : [];
   if (varied.length > 0) parts.push(describeVariedRuns(varied));
   if (cells.length > 0 && status === 'passed') parts.push(survived);
-  if (isUnchecked(report)) parts.push('unchecked (no expectations)');
-  else if (!expects) parts.push('no expectations');
+  if (!expects) parts.push('no expectations');
   return parts.join(', ');
 }
 
@@ -250,20 +235,19 @@ export const statuses = {
   failed: { mark: '✗', dot: 'x', words: 'failed', badge: 'failed' },
   unknown: { mark: '?', dot: '?', words: 'inconclusive', badge: '❔ inconclusive' },
   skipped: { mark: '-', dot: '-', words: 'skipped', badge: '⏭️ skipped' },
-  unchecked: { mark: '○', dot: 'o', words: 'unchecked', badge: '⚪ unchecked' },
   passed: { mark: '✓', dot: '.', words: 'passed', badge: 'passed' },
-} as const satisfies Record<ShownStatus, object>;
+} as const satisfies Record<CaseStatus, object>;
 
 export function sumReport({ files, obsolete = [] }: TestReport) {
-  const cases = { passed: 0, unchecked: 0, failed: 0, unknown: 0, refused: 0, defect: 0, skipped: 0 };
-  const runs = { passed: 0, unchecked: 0, total: 0 };
+  const cases = { passed: 0, failed: 0, unknown: 0, refused: 0, defect: 0, skipped: 0 };
+  const runs = { passed: 0, total: 0 };
   const baseline = { worse: 0, changed: 0, better: 0, weakened: 0, uncompared: 0, obsolete: obsolete.length };
   const all = files.flatMap((file) => file.cases);
   for (const report of all) {
-    cases[findShownStatus(report)] += 1;
+    cases[report.status] += 1;
     if (report.status === 'skipped') continue;
     runs.total += report.seeds.count;
-    runs[isUnchecked(report) ? 'unchecked' : 'passed'] += report.seeds.count - countSeedsNotPassed(report);
+    runs.passed += report.seeds.count - countSeedsNotPassed(report);
     const varied = (report.varied_runs ?? []).filter(({ verdict }) => verdict !== 'unknown');
     runs.total += varied.length;
     runs.passed += varied.filter(({ verdict }) => verdict === 'passed').length;
@@ -284,8 +268,8 @@ export function isInvalid({ problems }: FileReport): boolean {
 }
 
 /** Formats the counts that are not zero, worst first: `1 failed, 2 passed`. */
-export function formatCounts(counts: Readonly<Record<ShownStatus, number>>): string {
-  return (Object.keys(statuses) as ShownStatus[])
+export function formatCounts(counts: Readonly<Record<CaseStatus, number>>): string {
+  return (Object.keys(statuses) as CaseStatus[])
     .filter((status) => counts[status] > 0)
     .map((status) => `${counts[status]} ${statuses[status].words}`)
     .join(', ');

@@ -15,6 +15,8 @@ import {
   describeAcceptingLines,
   listRunFailures,
   listSurvivalFailures,
+  listAllowed,
+  omitRepeatedCauses,
 } from '../run/index.ts';
 import { announceRisks, describeGrid, formatSurvived } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
@@ -33,12 +35,16 @@ export function describeVerification(
     report,
   }: { readonly answer: Answer; readonly rerun: string; readonly report: string | null },
 ): Blocks {
+  if (set.status === 'passed')
+    return [keepFirst(sets.map(summarize).map(paragraph), LINES_MAX), pointToFile('Report', report)];
   const { file, pipe, scenario } = set.subject;
   const others = sets.filter((each) => each !== set && each.status !== 'passed').map(summarize);
   const hasLines =
     pipe === '' &&
     !(scenario.source.overrides ?? []).some(([path]) => /^expect\b(?!\.(?:strict|survives\.\+)$)/.test(path));
-  const failures = listFailures(set).map((failure) => announceFailure(failure, hasLines ? file : null));
+  const failures = omitRepeatedCauses(listFailures(set)).map((failure) =>
+    announceFailure(failure, hasLines ? file : null),
+  );
   const risks = set.seeds.survival?.leadingRisks ?? [];
   const shown = pipe === '' ? answer : detachFromFile(answer, scenario.source.file);
   return [
@@ -48,10 +54,11 @@ export function describeVerification(
     group(describeGrid((set.seeds.survival?.cells ?? []).map(({ outcome }) => outcome))),
     group(
       keepFirst(failures, LINES_MAX),
+      describeAcceptingLines(sets.map(({ seeds }) => seeds)),
       describeOutcome({ ...set.shown!, answer: shown }),
       shown.do_this && describeHowToApply(shown.do_this),
       shown.do_this?.choice && command('Compare', shown.do_this.choice.command),
-      describeAcceptingLines(sets.map(({ seeds }) => seeds)),
+
       command('Rerun', rerun),
       pointToFile('Report', report),
     ),
@@ -73,6 +80,7 @@ export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
     return [
       ...listWarningNotes(set.subject.scenario, set.stepRemarks.missedLines),
       ...listAssumedLines(set.subject.scenario),
+      ...(set.subject.scenario.bootCaveats ?? []),
       ...set.stepRemarks.sentences,
       unsimulated,
       ...(set.seeds.survival?.caveats ?? []),
@@ -86,8 +94,10 @@ function summarize(set: VerifiedSet): string {
   const seeds = formatCounted(plan.seeds, 'seed');
   const name = nameSet(set);
   const states = set.seeds.survival?.cells.map(({ outcome }) => outcome.state) ?? [];
-  if (set.status === 'passed')
-    return `${name} held with ${seeds}${states.includes('accepted') ? `, and ${formatSurvived(states)}` : ''}.`;
+  if (set.status === 'passed') {
+    const survived = states.length === 0 ? '' : `, and ${formatSurvived(states)}`;
+    return `${[`${name} held with ${seeds}${survived}`, ...listAllowed(set.seeds)].join('; ')}.`;
+  }
   if (set.status === 'incomplete') return `${name} could not be checked: ${set.obstacle}.`;
   if (counts.failed === 0 && set.seeds.survival?.verdict === 'failed')
     return `${name} passes as written, but fails "survives".`;

@@ -38,10 +38,20 @@ export function listNewFeatureCaveats(
 
 /** Names the settings, but never their values, which can be secrets. */
 export function listIgnoredSettingsCaveats({ nodes }: Pick<Scenario, 'nodes'>): readonly string[] {
-  const keys = [...new Set(nodes.flatMap(({ config }) => Object.keys(config.unmodelled)))].toSorted();
+  const keys = listIgnoredSettings(nodes);
   if (keys.length === 0) return [];
   const more = keys.length > NAMED_MAX ? [`${formatNumber(keys.length - NAMED_MAX)} more`] : [];
   return [
     `The ${chooseVerb(keys, 'setting', 'settings')} ${list([...keys.slice(0, NAMED_MAX), ...more])} ${chooseVerb(keys, 'is', 'are')} not modelled, and had no effect on this run.`,
   ];
+}
+
+function listIgnoredSettings(nodes: Scenario['nodes']): readonly string[] {
+  return [...new Set(nodes.flatMap(({ config }) => Object.keys(config.unmodelled)))].toSorted();
+}
+
+/** The names of the settings and of the parts of plugins that `--allow-unmodelled` has let through. */
+export function listUnmodelledNames({ nodes, pluginParts = [], bootCaveats }: Scenario): readonly string[] {
+  const ofBoot = bootCaveats === undefined ? [] : ['a setting with which RabbitMQ would not start'];
+  return [...ofBoot, ...new Set([...listIgnoredSettings(nodes), ...pluginParts.map(({ name }) => name)])];
 }

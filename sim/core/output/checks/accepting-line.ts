@@ -113,7 +113,7 @@ export function formatAcceptingLine(
 }
 
 /** A key with its value, as one line of YAML. */
-export function formatExpectEntry(key: string, value: unknown): string {
+function formatExpectEntry(key: string, value: unknown): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, {
     Scalar: (_, node) => {

@@ -1,7 +1,7 @@
 /** What each kind of check demands, on one line and in the terms of the scenario. */
 import type { ProofGapKind } from '../../scenario/results.ts';
 import type { FlowPattern, Bound } from '../../scenario/expect-model.ts';
-import { formatBytes } from '../words/bytes.ts';
+import { formatConfiguredBytes } from '../words/bytes.ts';
 import { quote } from '../words/phrases.ts';
 import type { CheckedMoment, DemandSubjects } from '../../analysis/verdict/expectations/judged-check.ts';
 import { SECOND_US } from '../../../model/time.ts';
@@ -63,7 +63,8 @@ export const describeDemand = createDescriber<DemandSubjects>({
   anyOf: (blocks) => `any of ${blocks} outcomes`,
   noGap: (kind) => GAP_DEMANDS[kind],
   noOtherDamage: () => 'no other damage',
-  withinMemory: (node, limitBytes) => `${node} within its memory limit of ${formatBytes(limitBytes)}`,
+  withinMemory: (node, limitBytes) =>
+    `${node} within its memory limit of ${formatConfiguredBytes(limitBytes)}`,
 
   observed: (moment) => `${formatCheckedMoment(moment)}: observed`,
   state: (moment, name, anyOf) => `${formatCheckedMoment(moment)}: ${name} ${anyOf.join(' or ')}`,

@@ -1,4 +1,5 @@
 /** Words what a run fails to prove or to test. */
+import { DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { GapSubjects, FoundGap } from '../../analysis/verdict/notes/found-gap.ts';
 import { noteSentence } from '../notes/note-texts.ts';
@@ -12,7 +13,7 @@ const describeGapStatement = createDescriber<GapSubjects>({
   silentPublisher: (publisher) => `Publisher ${quote(publisher)} sent no message.`,
   idleExpectation: ({ message, hint }) =>
     `${capitalise(message)}.${hint === undefined ? '' : ` ${capitalise(hint)}.`}`,
-  noVersion: (assumed) =>
+  noVersion: (assumed = DEFAULT_VERSION) =>
     `The scenario ran on RabbitMQ ${assumed}, and other releases behave differently. Name yours with "rabbitmq".`,
   nothingConsumed: () => 'No consumer processed a message.',
   idleConsumer: (consumer, queues) =>

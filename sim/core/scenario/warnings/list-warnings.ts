@@ -14,10 +14,12 @@ export function listValidationWarnings(scenarios: readonly Scenario[]): readonly
 
 /** As notes on a check that has passed. The steps on `missedLines` have a note with their outcome instead. */
 export function listWarningNotes(
-  { warnings = [], source, chaos }: Scenario,
+  { warnings = [], source, chaos, expect }: Scenario,
   missedLines: ReadonlySet<number>,
 ): readonly string[] {
+  const acceptsIdle = expect?.allowedGaps?.includes('idle_expectation') === true;
   return warnings
+    .filter(({ cannotFail }) => !(cannotFail && acceptsIdle))
     .filter(({ step }) => !chaos.some(({ index, line }) => index === step && missedLines.has(line)))
     .map(({ file, line, message }) => `${file === source.file ? `line ${line}: ` : ''}${message}.`);
 }

@@ -150,7 +150,7 @@ describe('coverage of a check without survives', () => {
     expect(await listGaps(edit)).toContain(gap);
   });
 
-  test('one note names the nodes that no fault hit, and the queue that has no other replica', async () => {
+  test('the report names the nodes that no fault hit, without a note', async () => {
     const { coverage, notes } = await testOne(
       writeShop(
         'spared.yaml',
@@ -160,8 +160,6 @@ describe('coverage of a check without survives', () => {
       ),
     );
     expect(coverage!.spared_nodes).toEqual(['mq2', 'mq3']);
-    expect(notes).toEqual([
-      'No fault hit mq2 and mq3, nor the only replica of queue "audit". To check this, expect "survives: any_node".',
-    ]);
+    expect(notes).toEqual([]);
   });
 });

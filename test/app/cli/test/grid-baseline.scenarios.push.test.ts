@@ -105,8 +105,8 @@ describe('in the terminal', () => {
 
   test('of several scenarios, a pass has one line, and what was not checked is said once', async () => {
     const { out } = await merge(addCopy(unedited), addEntry(current));
-    expect(out).toMatch(/labels\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s\n/);
-    expect(out).toMatch(/copy\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s\n/);
+    expect(out).toMatch(/labels\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s.*\n/);
+    expect(out).toMatch(/copy\.yaml +survives 14 faults, as in the baseline; longest outage \d+ s.*\n/);
     expect(out.match(/Not checked/g)).toHaveLength(1);
     expect(out).not.toMatch(GRID);
     expect((await merge(addCopy(unedited), addEntry(current), '--details')).out).toMatch(GRID);

@@ -54,20 +54,20 @@ describe('the reporter default', () => {
 
        FAILED  flaky.yaml [net_ticktime=8s]
       LOST    2 of 100 confirmed messages were lost.
-      flaky.yaml:4:15: published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:15: expected published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |                             ^
       Rerun   npx watership run flaky.yaml --seed 2 --set net_ticktime=8s
 
        FAILED  flaky.yaml [net_ticktime=12s]
       LOST    2 of 100 confirmed messages were lost.
-      flaky.yaml:4:15: published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:15: expected published = 0, observed a<b>&"c' ]]>%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\ (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |               ^
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       4 |   messages: { published: 0, confirmed_lost: 0 }
         |                             ^
       Rerun   npx watership run flaky.yaml --seed 2 --set net_ticktime=12s
@@ -116,7 +116,7 @@ describe('the reporter json', () => {
       line: 4,
       column: 29,
       excerpt: '  messages: { published: 0, confirmed_lost: 0 }',
-      message: 'confirmed_lost = 0, observed 2',
+      message: 'expected confirmed_lost = 0, observed 2',
       seed: 2,
       seeds: 2,
       replay: `npx watership run flaky.yaml --seed 2 --set net_ticktime=8s`,
@@ -145,29 +145,31 @@ describe('the reporter junit', () => {
       "<?xml version="1.0" encoding="UTF-8"?>
       <testsuites name="watership" tests="5" failures="3" errors="1" time="0.000">
       <testsuite name="good.yaml" tests="1" failures="0" errors="0" skipped="0" time="0.000">
-      <testcase name="passes" classname="good" time="0.000"/>
+      <testcase name="passes" classname="good" time="0.000">
+      <system-out>longest outage 13 s</system-out>
+      </testcase>
       </testsuite>
       <testsuite name="bad.yaml" tests="1" failures="1" errors="0" skipped="0" time="0.000">
       <testcase name="fails a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\" classname="bad" time="0.000">
-      <failure message="Lost: 1 of 100 confirmed messages was lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (and 1 more)" type="expectation">Lost: 1 of 100 confirmed messages was lost.
-      bad.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\
-      bad.yaml:4:29: confirmed_lost = 0, observed 1
+      <failure message="Lost: 1 of 100 confirmed messages was lost. expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (and 1 more)" type="expectation">Lost: 1 of 100 confirmed messages was lost.
+      bad.yaml:4:15: expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\
+      bad.yaml:4:29: expected confirmed_lost = 0, observed 1
       Rerun: npx watership run bad.yaml --seed 1</failure>
       <system-out>lost confirmed messages</system-out>
       </testcase>
       </testsuite>
       <testsuite name="flaky.yaml" tests="2" failures="2" errors="0" skipped="0" time="0.000">
       <testcase name="flaky [net_ticktime=8s]" classname="flaky" time="0.000">
-      <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
-      flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      <failure message="Lost: 2 of 100 confirmed messages were lost. expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
+      flaky.yaml:4:15: expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=8s</failure>
       <system-out>2 of 4 seeds lost confirmed messages</system-out>
       </testcase>
       <testcase name="flaky [net_ticktime=12s]" classname="flaky" time="0.000">
-      <failure message="Lost: 2 of 100 confirmed messages were lost. published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
-      flaky.yaml:4:15: published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
-      flaky.yaml:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
+      <failure message="Lost: 2 of 100 confirmed messages were lost. expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2) (and 1 more)" type="expectation">Lost: 2 of 100 confirmed messages were lost.
+      flaky.yaml:4:15: expected published = 0, observed a&lt;b&gt;&amp;&quot;c&apos; ]]&gt;%0A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, --&gt;\\ud800\\ (2 of 4 seeds, first in seed 2)
+      flaky.yaml:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)
       Rerun: npx watership run flaky.yaml --seed 2 --set net_ticktime=12s</failure>
       <system-out>2 of 4 seeds lost confirmed messages</system-out>
       </testcase>
@@ -213,9 +215,10 @@ describe('the reporter tap', () => {
       "TAP version 14
       1..3
       ok 1 - good.yaml > passes
+      # longest outage 13 s
       not ok 2 - bad.yaml > fails a<b>&"c' ]]>%0A::error::\\#x|\`y\`\\\\x1b[31m\\\\x0a@team\\\\u202e \\# SKIP, -->\\\\ud800\\\\
         ---
-        message: "4:15: published = 0, observed a<b>&\\"c' ]]>%0A::error::#x|\`y\`\\\\x1b[31m\\\\x0a@team\\\\u202e # SKIP, -->\\\\ud800\\\\\\n4:29: confirmed_lost = 0, observed 1"
+        message: "4:15: expected published = 0, observed a<b>&\\"c' ]]>%0A::error::#x|\`y\`\\\\x1b[31m\\\\x0a@team\\\\u202e # SKIP, -->\\\\ud800\\\\\\n4:29: expected confirmed_lost = 0, observed 1"
         severity: "fail"
         file: "bad.yaml"
         line: 4
@@ -249,15 +252,15 @@ describe('the reporter tap', () => {
   });
 
   test('the tap reporter escapes # in names', async () => {
-    expect(await told('tap')).not.toMatch(/^(?:not )?ok .*[^\\]#/m);
+    expect(await told('tap')).not.toMatch(/^(?:not )?ok .*[^\\\n]#/m);
   });
 });
 
 describe('the reporter github', () => {
   test('the github reporter writes an annotation for the line of each failed expectation', async () => {
     expect(await told('github', [good, bad, wrong])).toMatchInlineSnapshot(`
-      "::error file=bad.yaml,line=4,col=15,title=fails a<b>&"c' ]]>%250A%3A%3Aerror%3A%3A#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP%2C -->\\ud800\\::published = 0, observed a<b>&"c' ]]>%250A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\%0ALost: 1 of 100 confirmed messages was lost.%0ARerun: npx watership run bad.yaml --seed 1
-      ::error file=bad.yaml,line=4,col=29,title=fails a<b>&"c' ]]>%250A%3A%3Aerror%3A%3A#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP%2C -->\\ud800\\::confirmed_lost = 0, observed 1%0ARerun: npx watership run bad.yaml --seed 1
+      "::error file=bad.yaml,line=4,col=15,title=fails a<b>&"c' ]]>%250A%3A%3Aerror%3A%3A#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP%2C -->\\ud800\\::expected published = 0, observed a<b>&"c' ]]>%250A::error::#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP, -->\\ud800\\%0ALost: 1 of 100 confirmed messages was lost.%0ARerun: npx watership run bad.yaml --seed 1
+      ::error file=bad.yaml,line=4,col=29,title=fails a<b>&"c' ]]>%250A%3A%3Aerror%3A%3A#x|\`y\`\\x1b[31m\\x0a@team\\u202e # SKIP%2C -->\\ud800\\::expected confirmed_lost = 0, observed 1%0ARerun: npx watership run bad.yaml --seed 1
       ::error file=wrong.yaml,line=3,col=1,title=scenario::unknown key "wrkloads": did you mean "workloads"?
       "
     `);
@@ -311,13 +314,14 @@ describe('the reporter github', () => {
 
       | Location | Scenario | Status | Details |
       | :-- | :-- | :-- | :-- |
-      | bad.yaml&#58;4 | fails a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; | ❌ failed | published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; |
-      | bad.yaml&#58;4 | fails a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; | ❌ failed | confirmed_lost = 0, observed 1 |
-      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=8s&#93; | ❌ failed | published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; &#40;2 of 4 seeds, first in seed 2&#41; |
-      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=8s&#93; | ❌ failed | confirmed_lost = 0, observed 2 &#40;2 of 4 seeds, first in seed 2&#41; |
-      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=12s&#93; | ❌ failed | published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; &#40;2 of 4 seeds, first in seed 2&#41; |
-      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=12s&#93; | ❌ failed | confirmed_lost = 0, observed 2 &#40;2 of 4 seeds, first in seed 2&#41; |
+      | bad.yaml&#58;4 | fails a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; | ❌ failed | expected published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; |
+      | bad.yaml&#58;4 | fails a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; | ❌ failed | expected confirmed_lost = 0, observed 1 |
+      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=8s&#93; | ❌ failed | expected published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; &#40;2 of 4 seeds, first in seed 2&#41; |
+      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=8s&#93; | ❌ failed | expected confirmed_lost = 0, observed 2 &#40;2 of 4 seeds, first in seed 2&#41; |
+      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=12s&#93; | ❌ failed | expected published = 0, observed a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92; &#40;2 of 4 seeds, first in seed 2&#41; |
+      | flaky.yaml&#58;4 | flaky &#91;net_ticktime=12s&#93; | ❌ failed | expected confirmed_lost = 0, observed 2 &#40;2 of 4 seeds, first in seed 2&#41; |
       | wrong.yaml&#58;3 |  | 🚫 cannot run | unknown key "wrkloads"&#58; did you mean "workloads"? |
+      | good.yaml&#58;1 | passes | passed | longest outage 13 s |
 
       ### fails a&#60;b&#62;&#38;"c' &#93;&#93;&#62;%0A&#58;&#58;error&#58;&#58;&#35;x&#124;&#96;y&#96;&#92;x1b&#91;31m&#92;x0a&#64;team&#92;u202e &#35; SKIP, --&#62;&#92;ud800&#92;, seed 1
 

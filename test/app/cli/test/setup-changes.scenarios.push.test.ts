@@ -29,7 +29,6 @@ function survey(text: string) {
     gaps: [],
     proofGaps: [],
     sparedNodes: [],
-    sparedQueues: [],
   };
   return {
     ...reportSurvival(check, { latencies: {} }, undefined, () => ''),

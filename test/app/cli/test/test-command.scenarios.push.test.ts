@@ -44,7 +44,7 @@ describe('the exit code of `test`', () => {
     );
     const ended = await perform(['test', file], { runner: engine(() => ({})) });
     expect(ended.code).toBe(1);
-    expect(ended.out).toContain(`${file}:5:3: sometimes: some seed satisfies this block`);
+    expect(ended.out).toContain(`${file}:5:3: expected sometimes: some seed satisfies this block`);
   });
 });
 
@@ -208,7 +208,9 @@ describe('the findings of `test`', () => {
   test('`test` prints a failure once for all seeds, with its place and a command', async () => {
     const { out } = await perform(['test', seeded, '--grep', '=8s'], { runner: byName });
     expect(out).toContain('[net_ticktime=8s]  2 of 4 seeds failed');
-    expect(out).toContain(`${seeded}:4:29: confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)`);
+    expect(out).toContain(
+      `${seeded}:4:29: expected confirmed_lost = 0, observed 2 (2 of 4 seeds, first in seed 2)`,
+    );
     expect(out).toContain(`Rerun   npx watership run ${seeded} --seed 2 --set net_ticktime=8s`);
     expect(out).not.toContain('--seed 4');
   });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { formatAdvice, classifyAdvice } from '../../../../sim/core/features/test/advice-text.ts';
 import { createRuns } from '../../analysis/verdict/scorecard/create-runs.ts';
-import { formatExplanationLines } from '../../../../sim/core/features/test/wording.ts';
+import { formatReportedAdvice } from '../../../../sim/core/features/test/wording.ts';
 import { createSteps } from '../../document/create-steps.ts';
 
 const advice = {
@@ -57,5 +57,5 @@ test.each([
     do_this: 'A change.',
     ...classifyAdvice({ ...advice, kind }, [column]),
   };
-  expect(formatExplanationLines({ seed: 1, answer, lines: [] })).toEqual([`Do this: A change.${remark}`]);
+  expect(formatReportedAdvice(answer)).toBe(`A change.${remark}`);
 });

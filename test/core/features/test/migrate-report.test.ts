@@ -29,10 +29,11 @@ test('every run keeps its figures', async () => {
   expect(await load({})).toMatchObject({ runs });
 });
 
-test('the note that suggests flows is marked, and a present mark is kept', async () => {
-  const notes = ['One seed ran.', 'To check who gets what, also expect "receives_only".'];
-  expect((await load({ notes })).flows_note).toBe(1);
-  expect((await load({ notes, flows_note: 0 })).flows_note).toBe(0);
+test('a case that checked nothing says so, and suggestions stay among the notes', async () => {
+  const headline = { seed: 1, label: 'Lost', in_short: '3 messages were lost.', gravity: 'bad' };
+  const notes = ['To check who gets what, also expect "receives_only".'];
+  const loaded = await load({ expects: true, headline, notes, suggestion: notes[0], flows_note: 0 });
+  expect(loaded).toMatchObject({ expects: false, notes });
 });
 
 test.each([

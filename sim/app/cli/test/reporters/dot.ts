@@ -1,12 +1,12 @@
 /**
- * Reporter for long lists: one character for each case (`.` passed, `o` unchecked, `x` failed, `?` inconclusive, `!`
+ * Reporter for long lists: one character for each case (`.` passed,  `x` failed, `?` inconclusive, `!`
  * could not run, `-` skipped), then the same end as `default`.
  */
 import { tint } from '../../../../core/document/blocks.ts';
 import type { TextTone } from '../../../../core/document/document.ts';
 import { paintText } from '../../../../core/document/terminal/lines.ts';
 import { chooseCaseTone, describeTestRun } from '../../../../core/features/test/document.ts';
-import { findShownStatus, statuses } from '../../../../core/features/test/wording.ts';
+import { statuses } from '../../../../core/features/test/wording.ts';
 import { BUG_NOTICE } from '../../../shared/errors.ts';
 import type { MakeReporter } from '../reporter.ts';
 
@@ -21,7 +21,7 @@ export const makeDot: MakeReporter = ({ write, print, paint }) => {
   };
   return {
     fileInvalid: () => put('!', 'bad'),
-    caseEnded: (_, report) => put(statuses[findShownStatus(report)].dot, chooseCaseTone(report)),
+    caseEnded: (_, report) => put(statuses[report.status].dot, chooseCaseTone(report)),
     ended: (report, durations) => {
       if (column % charactersALine !== 0) write('\n');
       print(describeTestRun(report, durations, BUG_NOTICE));

@@ -65,7 +65,7 @@ function annotateCase(
   const title = formatCaseTitle(report);
   const file = toRepositoryPath(of, context.environment);
   // The first annotation explains what happened, for readers who do not know the scenario.
-  const explanation = report.story === null ? [] : formatExplanationLines(report.story).map(toPrintable);
+  const explanation = formatExplanationLines(report).map(toPrintable);
   // The verdict on the baseline shares an annotation with its metrics: GitHub shows only ten.
   const shown = listShownFindings(report, context.details);
   const [moved, ...furtherMoved] = shown.filter(({ kind }) => kind === 'moved');

@@ -10,7 +10,8 @@ import {
   formatCaseTitle,
   formatFinding,
   isInvalid,
-  describeLosses,
+  formatCaseComment,
+  hasOnlyGaps,
   listReplays,
   showFindings,
   formatProblem,
@@ -71,7 +72,7 @@ function toInvalidFileCase({ file, problems }: FileReport): JunitCase {
 
 function toJunitCase(file: string, report: CaseReport, durations: Durations): JunitCase {
   const ms = durations.of(file, report);
-  const loss = describeLosses(report);
+  const comment = formatCaseComment(report);
   return {
     name: formatCaseTitle(report),
     classname: toClassName(file),
@@ -79,7 +80,7 @@ function toJunitCase(file: string, report: CaseReport, durations: Durations): Ju
     problem: toJunitProblem(file, report),
     output: [
       ...listAssumedLines(report),
-      ...(loss === '' ? [] : [loss]),
+      ...(comment === '' ? [] : [comment]),
       ...report.notes.map((note) => `note: ${note}`),
     ],
   };
@@ -92,17 +93,20 @@ function toJunitProblem(file: string, report: CaseReport): JunitProblem | undefi
   const first = findings.find(({ replay }) => replay === summary?.replay) ?? findings[0];
   const rest = findings.length > 1 ? ` (and ${findings.length - 1} more)` : '';
   const finding = first === undefined ? [] : [formatFinding(first, report) + rest];
+  const located = findings.map(
+    (each) => `${file}:${each.line}:${each.column}: ${formatFinding(each, report)}`,
+  );
   const opening = formatOpeningLines(report);
   // Many readers see only the message and do not know the scenario, so it starts with what happened.
-  const explanation = summary === null ? [] : formatExplanationLines(summary);
+  const explanation = formatExplanationLines(report);
+  const headline = summary === null || hasOnlyGaps(report) ? [] : explanation.slice(0, 1);
   return {
     kind: status === 'failed' || status === 'unknown' ? 'failure' : 'error',
-    message: [...opening.slice(0, 1), ...explanation.slice(0, 1), ...finding].join(' ') || status,
+    message: [...opening.slice(0, 1), ...headline, ...finding].join(' ') || status,
     type: first?.kind ?? status,
     lines: [
       ...opening,
-      ...explanation,
-      ...findings.map((each) => `${file}:${each.line}:${each.column}: ${formatFinding(each, report)}`),
+      ...(headline.length === 0 ? [...located, ...explanation] : [...explanation, ...located]),
       // GitLab shows only this text of a failed case, and not its output.
       ...listReplays(report).map((replay) => `Rerun: ${replay}`),
     ],

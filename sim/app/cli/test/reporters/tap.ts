@@ -5,7 +5,8 @@ import {
   formatCaseTitle,
   formatFinding,
   isInvalid,
-  describeLosses,
+  formatCaseComment,
+  hasOnlyGaps,
   showFindings,
   formatProblem,
 } from '../../../../core/features/test/wording.ts';
@@ -48,9 +49,10 @@ function formatInvalidFilePoint({ file, problems }: FileReport, nth: number): st
 }
 
 function formatCasePoint(file: string, report: CaseReport, nth: number): string {
-  const { status, findings, notes, story: summary } = report;
+  const { status, findings, notes, accept } = report;
+  const answer = hasOnlyGaps(report) ? undefined : report.story?.answer;
   const name = escapeDescription(`${file} > ${formatCaseTitle(report)}`);
-  const comments = [...listAssumedLines(report), describeLosses(report), ...notes]
+  const comments = [...listAssumedLines(report), formatCaseComment(report), ...notes]
     .filter((note) => note !== '')
     .map((note) => `# ${toPrintable(note)}`);
   if (status === 'skipped') return `ok ${nth} - ${name} # SKIP after --bail`;
@@ -62,8 +64,9 @@ function formatCasePoint(file: string, report: CaseReport, nth: number): string 
     ['message', said.join('\n')],
     ['severity', status === 'failed' || status === 'unknown' ? 'fail' : 'error'],
     ...(first === undefined ? [] : listPlaceFields(file, first)),
-    ...(summary === null ? [] : [['story', summary.answer.headline.sentence] as const]),
-    ...(summary?.accept === undefined ? [] : [['accept', summary.accept] as const]),
+    ...(answer === undefined ? [] : [['story', answer.headline.sentence] as const]),
+    ...(answer?.why ? [['why', answer.why] as const] : []),
+    ...(accept === undefined ? [] : [['accept', accept] as const]),
     ...(replay === null ? [] : [['replay', replay] as const]),
   ]);
   return [`not ok ${nth} - ${name}`, ...lines, ...comments].join('\n');

@@ -25,8 +25,18 @@ export function listRunFailures({ verdict, failures }: RunResult): readonly Fail
   return verdict === 'unknown' ? failures.filter(({ limit }) => limit !== undefined) : failures;
 }
 
+/** One cause often fails several checks, and only the first of them states it. A gap has nothing but its cause. */
+export function omitRepeatedCauses(failures: readonly Failure[]): readonly Failure[] {
+  return failures.map((failure, nth) => {
+    const { cause, ...withoutCause } = failure;
+    const isRepeated = failures.slice(0, nth).some((earlier) => earlier.cause === cause);
+    return isRepeated && failure.gap === undefined ? withoutCause : failure;
+  });
+}
+
 /** A failed expectation with the observed value: `expected confirmed_lost = 0, observed 6`. */
-export function formatFailure({ expected, observed, limit, cause }: Omit<Failure, 'line'>): string {
+export function formatFailure({ expected, observed, limit, cause, gap }: Omit<Failure, 'line'>): string {
+  if (gap !== undefined && cause !== undefined) return toExcerpt(cause, 2 * EXPECTED_CHARACTERS_MAX);
   const saw = observed === null ? 'nothing' : String(observed);
   if (limit === 'interrupt') return `the run was ${toPrintable(saw)}`;
   if (limit !== undefined)
@@ -38,8 +48,8 @@ export function formatFailureCause(cause: Failure['cause']): string {
   return cause === undefined ? '' : `. ${toExcerpt(cause, 2 * EXPECTED_CHARACTERS_MAX)}`;
 }
 
-/** For each file whose strict check has failed, the line that would accept all its runs. */
-export function describeAcceptingLines(sets: readonly SeedSet[], { asNote = false } = {}): Blocks {
+/** For each file whose check has failed, the line that would accept all its runs. */
+export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
   const files = [
     ...groupBy(
       sets.filter((set) => set.hasOwnExpectations),
@@ -56,9 +66,8 @@ export function describeAcceptingLines(sets: readonly SeedSet[], { asNote = fals
     if (line === null) return null;
     const warning = warnOfAcceptance({ checkedRuns, checks });
     return [
-      asNote && field('Note', 'If this result is acceptable, write:'),
-      command(asNote ? '' : 'Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
-      warning !== null && field(asNote ? '' : 'Warning', warning),
+      command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
+      warning !== null && field('Warning', warning),
     ];
   });
 }

@@ -19,7 +19,13 @@ import { describeWorseRun, pointToNext } from '../../../document/first-screen.ts
 import { describeRecovery, describeRunbook } from '../../../document/recovery.ts';
 import { describeConclusion, describeIncident } from '../../../document/run-answer.ts';
 import type { ScenarioRun } from '../../../experiments/engine-types.ts';
-import { announceFailure, describeNotJudged, FAILURES_MAX, listRunFailures } from './failures.ts';
+import {
+  announceFailure,
+  describeNotJudged,
+  FAILURES_MAX,
+  listRunFailures,
+  omitRepeatedCauses,
+} from './failures.ts';
 import { describeRunDetails, type RunSetting } from './run-details.ts';
 
 export interface RunDocumentOptions extends RunSetting {
@@ -31,15 +37,28 @@ export interface RunDocumentOptions extends RunSetting {
   readonly omitsHead?: boolean;
   /** The same for `describeRunRecovery`. */
   readonly omitsRecovery?: boolean;
-  /** The line that would accept a failed strict check. */
+  /** The line that would accept a failed check. */
   readonly acceptance?: Blocks;
+  /** The line about a check that has passed. */
+  readonly pass?: Blocks;
 }
 
-/** What no trial changes: failed expectations, the headline, the timeline and why. */
-export function describeRunHead(result: RunResult, file: string, setFailures: readonly Failure[]): Blocks {
-  const failures = [...listRunFailures(result), ...setFailures].map((each) => announceFailure(each, file));
+/** What no trial changes: failed expectations and the line that accepts them, the headline, the timeline and why. */
+export function describeRunHead(
+  result: RunResult,
+  file: string,
+  setFailures: readonly Failure[],
+  acceptance: Blocks,
+): Blocks {
+  const failures = omitRepeatedCauses([...listRunFailures(result), ...setFailures]).map((each) =>
+    announceFailure(each, file),
+  );
   const shown = shortenTexts({ answer: result.answer, lanes: result.lanes }, Object.keys(result.nodes));
-  return [keepFirst(failures, FAILURES_MAX), describeIncident({ ...result, ...shown })];
+  return [
+    keepFirst(failures, FAILURES_MAX),
+    only(TERMINAL, acceptance),
+    describeIncident({ ...result, ...shown }),
+  ];
 }
 
 /** Follows the head directly, because it is known long before the fix. */
@@ -56,7 +75,7 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
     rerun,
     blocks: flatten(
       firstScreen(
-        !omitsHead && describeRunHead(result, file, setFailures),
+        !omitsHead && describeRunHead(result, file, setFailures, options.acceptance),
         !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
         describeWorseRun(answer),
         describeConclusion({
@@ -64,7 +83,7 @@ export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Docu
           answer: { ...answer, do_this: answer.do_this && omitRecovery(answer.do_this) },
         }),
         describeChangeInFull(result.answer.do_this, answer.do_this),
-        only(TERMINAL, describeNotJudged(notJudged, file), options.acceptance),
+        only(TERMINAL, describeNotJudged(notJudged, file), options.pass),
         !writesFiles && pointToNext(answer.do_this, {}, { rerun, first: options.nextCommand }),
         only('markdown', topic('Lines to copy', describeLines(answer.do_this?.lines))),
       ),

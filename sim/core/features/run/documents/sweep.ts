@@ -42,7 +42,9 @@ import {
   describeAcceptingLines,
   formatFailureCause,
   formatFailure,
+  omitRepeatedCauses,
 } from './failures.ts';
+import { describePassedCheck } from './pass.ts';
 import {
   describeConfigurations,
   describeEachWorstRun,
@@ -78,6 +80,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
     blocks: flatten(
       firstScreen(
         only(AS_TEXT, options && describeFailures(options.sets)),
+        only(TERMINAL, options && describeAcceptingLines(options.sets)),
         only('page', countFailures(cells)),
         isComparison ? describeComparison(sweep) : describeSpread(sweep, options && findFailedRerun(options)),
         only(TERMINAL, options && describeNextSteps(options)),
@@ -188,13 +191,15 @@ function describeFailures(sets: readonly SeedSet[]): Blocks {
     const where = sets.length > 1 && names[nth] !== '' ? ` (${names[nth]})` : '';
     const share = `${formatNumber(counts.failed)} of ${formatCounted(plan.seeds, 'run')} failed`;
     const describe = (failure: Failure): string =>
-      plan.seeds === 1
+      plan.seeds === 1 || failure.gap !== undefined
         ? formatFailure(failure)
         : `expected ${toExcerpt(failure.expected, EXPECTED_CHARACTERS_MAX)}; ${share}${formatFailureCause(failure.cause)}`;
     const ofRuns = failing.flatMap(({ failures }) => failures).toReversed();
     const distinct = new Map(ofRuns.map((failure) => [`${failure.line} ${failure.expected}`, failure]));
     return [
-      ...[...distinct.values()].map((each) => announceFailure(each, plan.file, describe(each) + where)),
+      ...omitRepeatedCauses([...distinct.values()]).map((each) =>
+        announceFailure(each, plan.file, describe(each) + where),
+      ),
       ...set.setFailures().map((each) => announceFailure(each, plan.file, formatFailure(each) + where)),
     ];
   });
@@ -213,7 +218,7 @@ function describeNextSteps(options: SweepDocumentOptions): Blocks {
   return [
     sets.slice(0, 1).map((set) => describeNotJudged(set.notJudged(), set.plan.file)),
     interrupted && remark('Seeds', formatInterruption(interrupted)),
-    describeAcceptingLines(sets),
+    sets.length === 1 && describePassedCheck(sets[0]!),
     rerun !== undefined && titledCommand('Rerun', rerun),
     !defersMore && pointToMore(null, options.rerun),
   ];
