@@ -17,6 +17,7 @@ ${RUN_PANEL_STYLE}.entry>.grid-and-run{max-width:none}.run-panel{min-height:420p
 .grid-and-run>.run-panel{flex:0 0 648px}.grid-and-run:has(.run-panel) .grid{font-size:13px;line-height:1.25}.grid-and-run .opens>span{padding-inline:2px}.grid-and-run:has(.run-panel) .grid :is(td,th){padding-inline:3px;white-space:normal}}
 @media screen and (max-width:800px){.grid.matrix{min-width:0;font-size:11px;line-height:1.25}.grid.matrix :is(td,th){min-width:0;padding-inline:2px;font-size:inherit;white-space:normal}.grid.matrix .numbers{writing-mode:vertical-rl;text-align:end;vertical-align:top;white-space:nowrap}.opens>span{min-width:24px;padding:6px 2px}}
 #scenarios .grid tbody th{font-weight:600}
+.grid:not(.matrix) th code{white-space:normal;overflow-wrap:anywhere}.fold>div[id]{scroll-margin-top:10rem}
 `.replaceAll('\n', '');
 
 export interface CarriedReport {

@@ -23,7 +23,7 @@ import { formatCounted } from '../../sim/core/output/words/phrases.ts';
 import { layOutBands, encodeColumns, type Room, labelBands } from './chart-style.ts';
 
 const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {
-  failed: 'expectation failed',
+  failed: 'expectation not met',
   unknown: 'reached a limit',
   ...(Object.fromEntries(jobOutcomes.map((outcome) => [outcome, outcome])) as Record<JobOutcome, string>),
   delivered_after_ack: 'redelivered after ack',
@@ -34,7 +34,6 @@ const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {
 
 /** The colours that these outcomes have on every page. Other outcomes are amber. */
 const COLOURS: Readonly<Partial<Record<SweepOutcome, ColourName>>> = {
-  failed: 'bad',
   lost: 'lost',
   ...Object.fromEntries(refusalOutcomes.map((outcome) => [outcome, 'unconfirmed'] as const)),
   stuck: 'stalled',

@@ -1,7 +1,9 @@
 // Promise: the page of a suite is accessible, fits a phone, and opens the report of a failed run from the same file.
 import { readFileSync } from 'node:fs';
+import type { Locator } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
-import { fileWith, inFolder, perform } from '../app/cli/captured.ts';
+import type { Simulate } from '../../sim/core/experiments/engine-types.ts';
+import { engine, fileWith, inFolder, perform, scenarioText } from '../app/cli/captured.ts';
 import { byName, hostile, scenario } from '../app/cli/test/setting.ts';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
@@ -49,7 +51,7 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
     runner: simulate,
   });
   const { page, complaints } = await opener!.open(readFileSync(file, 'utf8'), { width: 390 });
-  expect(await page.locator('table').count()).toBe(1);
+  expect(await page.locator('table.matrix').count()).toBe(1);
   expect(await page.locator('table a').count()).toBe(14);
   expect(await page.locator('details', { hasText: 'Accept' }).locator('.command').isVisible()).toBe(false);
   expect(await barriers(page)).toEqual([]);
@@ -57,10 +59,10 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
 
   const readSelected = () => page.locator('[aria-current=true]').innerText();
   const worst = await readSelected();
-  const losses = (await page.locator('table').innerText()).match(/\d+(?= lost)/g)!.map(Number);
+  const losses = (await page.locator('table.matrix').innerText()).match(/\d+(?= lost)/g)!.map(Number);
   expect(worst).toContain(`${Math.max(...losses)} lost`);
-  expect(await page.locator('thead').isVisible()).toBe(true);
-  expect((await page.locator('table').boundingBox())!.width).toBeLessThan(390);
+  expect(await page.locator('table.matrix thead').isVisible()).toBe(true);
+  expect((await page.locator('table.matrix').boundingBox())!.width).toBeLessThan(390);
 
   const cell = page.getByRole('link', { name: /^kill mq1/ });
   const [, lost] = /(\d+) lost/.exec(await cell.innerText())!;
@@ -75,7 +77,7 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   expect(key.y).toBeLessThan((await page.locator('.run-panel').boundingBox())!.y);
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
   await page.setViewportSize({ width: 1366, height: 768 });
-  const grid = (await page.locator('table').boundingBox())!;
+  const grid = (await page.locator('table.matrix').boundingBox())!;
   expect((await page.locator('.run-panel').boundingBox())!.x).toBeGreaterThan(grid.x + grid.width);
   // Its address opens the same cell.
   await page.reload();
@@ -83,4 +85,99 @@ test.skipIf(opener === null)('the grid comes first, and a cell opens a run with 
   await page.goBack();
   await page.locator('[aria-current=true]', { hasText: worst }).waitFor();
   expect(complaints.filter((each) => !each.startsWith('request: file:'))).toEqual([]);
+});
+
+async function openPage(words: readonly string[], runner: Simulate, width = 1280) {
+  const file = inFolder('page.html');
+  await perform([...words, '--no-remedies', '--report', file], { runner });
+  return (await opener!.open(readFileSync(file, 'utf8'), { width })).page;
+}
+
+async function readChecks(part: Locator): Promise<readonly (readonly string[])[]> {
+  const rows = await part.locator('table', { hasText: 'Observed' }).locator('tbody tr').allInnerTexts();
+  return rows.map((row) => row.split('\t').map((cell) => cell.trim().replaceAll(/\s+/g, ' ')));
+}
+
+/** With `transient`, the restart loses all 8 messages. */
+function writeRestart(name: string, persistent: string, rest: string): string {
+  return fileWith(
+    `${name}.yaml`,
+    `name: ${name}
+description: The only node restarts while eight messages wait.
+rabbitmq: "4.2"
+nodes: [mq1]
+queues: [{ name: slips, type: classic }]
+workloads:
+  - { name: till, publish: { routing_key: slips, rate: 4/s, messages: 8, confirms: true, persistent: ${persistent} } }
+chaos: [{ at: 5s, kill: mq1, for: 2s }]
+seeds: 2
+${rest}
+`,
+  );
+}
+
+test.skipIf(opener === null).each([1280, 390])(
+  'a link opens a scenario with its heading, description and checks, and accepted damage reads as such (%i px)',
+  async (width) => {
+    const others = ['b', 'c', 'd', 'e', 'f', 'g'].map((name) => writeRestart(`sound-${name}`, 'true', ''));
+    const accepting = writeRestart('accepting', 'false', 'expect: { lost: 8, messages: { published: 8 } }');
+    const page = await openPage(['test', accepting, ...others], simulate, width);
+    await page.setViewportSize({ width, height: 400 });
+    const readRow = (name: string) => page.locator('#scenarios tr', { hasText: name }).innerText();
+    expect(await readRow('accepting')).toMatch(/^~ accepting[^]*8 accepted/);
+    expect(await readRow('sound-b')).toMatch(/^✓ sound-b/);
+
+    await page.getByRole('link', { name: 'accepting' }).click();
+    const part = page.locator('details[open]');
+    await part.getByText('The only node restarts').waitFor();
+    expect((await part.locator('summary').boundingBox())!.y).toBeGreaterThanOrEqual(0);
+    expect(await readChecks(part)).toEqual([
+      ['lost = 8 (line 10)', '8', '~ accepted'],
+      ['published = 8 (line 10)', '8', '✓ passed'],
+      ['no other damage (by default)', 'none', '✓ passed'],
+    ]);
+    expect(await barriers(page)).toEqual([]);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
+  },
+);
+
+const DEMANDS_LOSS =
+  'matrix: { workloads.till.publish.persistent: [true, false] }\nexpect: { lost: { min: 1 } }';
+
+test.skipIf(opener === null)(
+  'a suite gives no tick to the cell of a matrix that loses as expected',
+  async () => {
+    const page = await openPage(['test', writeRestart('cells', 'true', DEMANDS_LOSS)], simulate);
+    expect(await page.locator('#scenarios').innerText()).not.toContain('✓');
+    const failed = page.locator('.entry');
+    expect(await failed.locator('h2').first().innerText()).toContain('Expected lost >= 1, observed 0');
+    expect((await readChecks(failed))[0]).toEqual(['lost >= 1 (line 11)', '0', '✗ failed in 2 of 2 seeds']);
+  },
+);
+
+test.skipIf(opener === null)(
+  'a matrix names the expectation that failed, and marks no winner by it',
+  async () => {
+    const page = await openPage(['matrix', writeRestart('cells', 'true', DEMANDS_LOSS)], simulate);
+    expect(await page.locator('.alert').allInnerTexts()).toEqual([
+      expect.stringMatching(
+        /lost >= 1 \(line 11\) was not met in (\d+) of \1 runs with .*persistent.* \(observed 0\)/,
+      ),
+    ]);
+    await page.evaluate('document.querySelectorAll("details").forEach((each) => (each.open = true))');
+    const cells = await page.locator('td[data-head=expectations]').allInnerTexts();
+    expect(cells).toEqual(expect.arrayContaining(['met', 'not met; lost >= 1 (line 11)']));
+    expect(cells.join(' ')).not.toMatch(/[✓✗]|passed|failed/);
+  },
+);
+
+test.skipIf(opener === null)('the mean of a distribution lies between its extremes', async () => {
+  const file = fileWith('spread.yaml', `${scenarioText}matrix: { net_ticktime: [8s, 60s] }\n`);
+  const runner = engine((_, { seed }) => ({
+    messages: { published: 1_799 - (seed % 2) * 2, confirmed: 1_700 },
+  }));
+  const page = await openPage(['matrix', file, '--seeds', '4'], runner);
+  const rows = page.locator('#spreads table', { hasText: '1,799' }).locator('tbody tr');
+  const figures = (await rows.first().locator('td').allTextContents()).map((text) => text.trim());
+  expect([figures[2], ...figures.slice(-2)]).toEqual(['1,797', '1,799', '1,798']);
 });

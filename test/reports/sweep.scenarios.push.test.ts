@@ -43,7 +43,7 @@ describe('the page of a sweep', () => {
     expect(page).toMatch(
       /id="recommended"[^]*?pause_minority, net_ticktime 8 \(nothing lost, outage 13\ss\) beats \d\. autoheal, net_ticktime 8 \(1,300 lost\)\./,
     );
-    expect(page).toContain('An expectation failed in 11 runs.');
+    expect(page).toContain('(line 9) was not met across the seeds with ');
   });
 
   test('the picture of a sweep draws the worst seed of each configuration, or of the best and the worst ones', () => {

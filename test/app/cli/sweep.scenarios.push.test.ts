@@ -118,7 +118,7 @@ describe('the command `matrix`', () => {
     const page = readFileSync(report, 'utf8');
     expect(page).toMatch(/<h1>Use [^<]*60s\.<\/h1>/);
     expect(page).toContain('(19 lost)');
-    expect(page).toContain('An expectation failed in 10 runs.');
+    expect(page).toMatch(/confirmed_lost = 0<\/code> \(line 4\) was not met in 10 of 20 runs with /);
     const listed = [...page.matchAll(/<th scope="row"[^>]*>[^<]*, seed (\d+)/g)].map(([, seed]) =>
       Number(seed),
     );

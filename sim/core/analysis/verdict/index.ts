@@ -67,6 +67,7 @@ export type {
   ConfigurationTraits,
   DrawnRun,
   SeedPoint,
+  CountedFailure,
   SweepCell,
   SweepOutcome,
   SweepReport,

@@ -1,5 +1,5 @@
 /** The results of one configuration over its seeds. To save memory, only metrics and the first failures are kept. */
-import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
+import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
 import {
   compareRuns,
   type Judgement,
@@ -7,6 +7,7 @@ import {
   type RankedRun,
   rankRun,
   type SeedsExpectation,
+  type CountedFailure,
 } from '../../analysis/verdict/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { findWorstKind } from '../../analysis/result/headlines.ts';
@@ -50,9 +51,11 @@ export class SeedSet {
   /** Number of runs that could not start because the cluster cannot form. */
   refused = 0;
   readonly failing: FailingSeed[] = [];
-  /** Empty unless the check is strict. */
+  /** By line and expectation, over all runs that ended. */
+  readonly runFailures = new Map<string, CountedFailure>();
+  /** Empty without expectations. */
   readonly checkedRuns: CheckedRunSummary[] = [];
-  /** What the first run shows about the setup; null unless the check is strict. */
+  /** What the first run shows about the setup; null without expectations. */
   setup: SetupEvidence | null = null;
   /** Set once all seeds have run, if the scenario expects `survives`. */
   survival: SurvivalCheck | null = null;
@@ -96,7 +99,15 @@ export class SeedSet {
     }
     const metrics = { ...result.messages, ...result.availability };
     for (const metric of setMetrics) getOrInsert(this.values, metric, () => []).push(metrics[metric]);
+    if (result.verdict === 'failed') this.countFailures(result.failures);
     if (!this.isExtra(result.seed)) this.judge(run);
+  }
+
+  private countFailures(failures: readonly Failure[]): void {
+    for (const [key, [failure]] of groupBy(failures, ({ line, expected }) => `${line} ${expected}`)) {
+      const known = this.runFailures.get(key) ?? { ...failure!, runs: 0 };
+      this.runFailures.set(key, { ...known, runs: known.runs + 1 });
+    }
   }
 
   private judge(run: ScenarioRun): void {

@@ -182,6 +182,7 @@ function buildCell(
     drawnCommand: drawn && replay(set, drawn.seed),
     worstCommand: replay(set, statistics.worstSeed ?? plan.firstSeed),
     setFailures: set.setFailures(),
+    ...(set.runFailures.size > 0 && { runFailures: [...set.runFailures.values()] }),
     outcomes: [...statistics.outcomes, ...ofDeliveries],
     figures: setMetrics.flatMap((metric) => computeSpread(set, metric)),
     replayCommand: replay(set, plan.firstSeed),

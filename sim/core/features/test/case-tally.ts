@@ -15,6 +15,7 @@ import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
 import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
+import { CaseChecks } from './case-checks.ts';
 import {
   type CaseReport,
   isOfBaseline,
@@ -98,6 +99,7 @@ export class CaseTally {
   private readonly runs: RunMetrics[] = [];
   private readonly variedRuns: VariedRunReport[] = [];
   private readonly findings: CaseFindings;
+  private readonly checks = new CaseChecks();
   private readonly causes = new ColumnCauses();
   private readonly problemCauses = new ProblemCauses();
 
@@ -223,6 +225,7 @@ export class CaseTally {
       fingerprint: computeFingerprint(this.planned.plan.scenario),
       ...collectAssumed([this.planned.plan.scenario]),
       runs: this.runs,
+      checks: this.checks.list(ofTheSet),
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),
       ...(this.flows && { flows: this.flows }),
       ...(this.coverage && { coverage: reportCoverage(this.coverage) }),
@@ -380,6 +383,7 @@ export class CaseTally {
   private addRun(run: ScenarioRun): void {
     const { result, judgement } = run;
     this.judgements.push(keepForSeeds(judgement));
+    this.checks.add(result, judgement.checked);
 
     this.ofFile.checkedRuns.push(summariseChecks(result, judgement));
     const { seed, verdict } = result;

@@ -92,6 +92,19 @@ const finding = z.strictObject({
   replay: z.string().nullable(),
 });
 
+/** An expectation, or a check that applies by default, over all seeds of the scenario as it is written. */
+const check = z.strictObject({
+  /** Absent if the file does not spell it out. */
+  line: place.optional(),
+  expected: z.string(),
+  /** If it failed, only what the failing seeds showed. */
+  observed: z.string(),
+  /** `accepted`: it held, and allows damage that a run had. */
+  result: z.enum(['passed', 'accepted', 'failed', 'undecided']),
+  /** Absent unless it failed in single seeds. */
+  failed_seeds: z.int().min(1).optional(),
+});
+
 const value = z.union([z.number(), z.string()]).nullable();
 
 /** A metric, series or `trace_hash` of one seed that differs from the baseline. */
@@ -294,6 +307,8 @@ const caseReport = z.strictObject({
   expects: z.boolean(),
   seeds: z.strictObject({ first: z.int(), count: z.int().min(1) }),
   runs: z.array(run),
+  /** Absent for a skipped case, and in reports of earlier versions. */
+  checks: z.array(check).optional(),
   findings: z.array(finding),
   /** Every metric of every seed that moved; null without a baseline. */
   moved: z.array(moved).nullable(),
@@ -417,6 +432,7 @@ export type ProblemCost = ReadonlyDeep<z.infer<typeof problemCost>>;
 export type GridMove = ReadonlyDeep<z.infer<typeof gridMove>>;
 export type BaselineShortfall = ReadonlyDeep<z.infer<typeof shortfall>>;
 export type ScenarioFingerprint = ReadonlyDeep<z.infer<typeof fingerprint>>;
+export type ReportedCheck = ReadonlyDeep<z.infer<typeof check>>;
 export type TestFinding = ReadonlyDeep<z.infer<typeof finding>>;
 export type ReportedAnswer = NonNullable<RunSummary['answer']>;
 export type RunSummary = ReadonlyDeep<z.infer<typeof runSummary>>;

@@ -25,12 +25,14 @@ import {
   section,
   strong,
   tint,
+  prose,
 } from '../../document/blocks.ts';
 import type { Document, Inline, TableColumn, TableRow, TextSpan } from '../../document/document.ts';
 import { formatFaultId } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import { describeFix, describeProblem, listDeviations } from './document.ts';
-import { type CaseReport, type FileReport, type RunMetrics, type TestFinding, type TestReport } from './report.ts';
+import type { CaseReport, FileReport, RunMetrics, TestFinding, TestReport } from './report.ts';
+import { ACCEPTED_MARK, tabulateChecks } from './suite-checks.ts';
 import { describeSurvival } from './survival-report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import {
@@ -52,11 +54,14 @@ import { collectAssumed } from '../../output/words/assumed.ts';
 import { describeMoves, describeOpening, listFurtherFindings } from './failure-opening.ts';
 import { formatGridMove } from './grid-moves.ts';
 import { describeObsolete, nameObsolete } from './obsolete-entries.ts';
-import { formatScorecardCell, listShownColumns, nameColumn } from '../../output/index.ts';
+import { formatScorecardCell, listShownColumns, nameColumn, listDamageColumns } from '../../output/index.ts';
 
 export interface SuiteCase {
   readonly file: string;
   readonly report: CaseReport;
+  readonly description: string;
+  /** The scenario has `other_damage: any`. */
+  readonly allowsOtherDamage: boolean;
   /** The command for the run that shows the case best; empty if no run ended. */
   readonly rerun: string;
   /** The index of that run's report among those that the page carries; null if it carries none. */
@@ -126,7 +131,11 @@ function describeOutcome(suite: TestReport): Blocks {
       : ` ${formatCounted(gone, 'scenario of the baseline is', 'scenarios of the baseline are')} gone.`);
   const ofBaseline = formatBaselineCounts(baseline);
   const hasOthers = cases.passed + cases.failed < casesTotal;
+  const accepting = suite.files.flatMap((file) => file.cases).filter(hasAcceptedDamage).length;
   const further = [
+    ...(accepting === 0
+      ? []
+      : [`${formatCounted(accepting, 'scenario')} passed with accepted damage (${ACCEPTED_MARK.text}).`]),
     ...(hasOthers ? [`${formatCounts(cases)}.`] : []),
     ...(ofBaseline === '' ? [] : [`Against the baseline: ${ofBaseline}.`]),
   ].join(' ');
@@ -198,7 +207,25 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
   };
 }
 
+/** Damage in a run that has passed is damage that the scenario accepts. */
+function isAccepted(runs: readonly SuiteRun[]): boolean {
+  return (
+    runs.every(({ verdict }) => verdict === 'passed') &&
+    listDamageColumns(runs.map(({ scorecard }) => scorecard)).length > 0
+  );
+}
+
+function hasAcceptedDamage(report: CaseReport): boolean {
+  return report.status === 'passed' && isAccepted(listRuns(report));
+}
+
+function markRun(run: SuiteRun): TextSpan {
+  if (isAccepted([run])) return ACCEPTED_MARK;
+  return tint(run.verdict === 'passed' ? 'good' : 'bad', statuses[run.verdict].mark);
+}
+
 function markCase(report: CaseReport): TextSpan {
+  if (hasAcceptedDamage(report)) return ACCEPTED_MARK;
   const { status } = report;
   const tone = isGood(report) ? 'muted' : 'bad';
   return tint(status === 'passed' ? 'good' : tone, statuses[status].mark);
@@ -225,8 +252,10 @@ function listHeadings(
 
 function listCells(runs: readonly SuiteRun[], columns: readonly ScorecardColumn[]): readonly Inline[] {
   const scorecards = runs.map(({ scorecard }) => scorecard);
+  const accepted = isAccepted(runs) ? listDamageColumns(scorecards) : [];
   return columns.map((each) => {
     const { text, mark, value } = formatScorecardCell(scorecards, each, formatInSeconds);
+    if (accepted.includes(each)) return [text, ' ', tint('unsure', 'accepted')];
     return mark === 'lost' ? [{ ...strong(text), tone: 'lost' }] : [value === 0 ? tint('muted', text) : text];
   });
 }
@@ -271,20 +300,24 @@ function describeFailure(entry: SuiteEntry): Blocks {
       ' ',
       literal(first === undefined ? file : `${file}:${first.line}`),
     ]),
+    prose(entry.description),
     describeOpening(report),
     describeMoves(report),
     describeCells(entry),
     describeWorstRun(entry),
+
     field('Also failed', '', bullets(others.map((each) => formatFinding(each, report)))),
     ofBaseline === null
       ? field('Baseline', verdict?.textBesideGrid ? `${verdict.label}: ${verdict.textBesideGrid}` : '')
       : field('Why', '', ofBaseline.why.map(paragraph)),
+    describeChecks(entry),
     describeRuns(entry),
     details(
       { title: 'Accept', summary: 'the expectation that would tolerate this failure' },
       field('Warning', report.story?.accept_warning ?? ''),
       command('Accept', report.accept ?? ''),
     ),
+
     details(
       { title: 'Metrics that differ from the baseline' },
       bullets([...listDeviations(report), ...(report.comparison?.grid ?? []).map(formatGridMove)]),
@@ -321,10 +354,13 @@ function describeCells({ report, number, opensCells }: SuiteEntry): Blocks {
 
 function describeSurvivor(entry: SuiteEntry): Blocks {
   const { file, report, id } = entry;
+  const mark = markCase(report);
   return section(
-    { id, title: capitalise(summariseCase(report)), tag: { text: statuses.passed.mark, tone: 'good' } },
+    { id, title: capitalise(summariseCase(report)), tag: { text: mark.text, tone: mark.tone! } },
     paragraph([strong(formatCaseTitle(report)), ' ', literal(file)]),
+    prose(entry.description),
     describeCells(entry),
+    describeChecks(entry),
     describeRuns(entry),
   );
 }
@@ -333,15 +369,23 @@ function describePass(entry: SuiteEntry): Blocks {
   const { file, report, id } = entry;
   // The section is closed, so it must show that the pass has a caveat.
   const notes = report.notes.length === 0 ? '' : formatCounted(report.notes.length, 'note');
-  const summary = [statuses[report.status].words, file, formatCaseRemark(report), notes].filter(
-    (each) => each !== '',
-  );
+  const outcome = [statuses[report.status].words, report.status === 'passed' && summariseCase(report)];
+  const summary = [...outcome, file, notes].filter(Boolean);
   return details(
-    { id, title: formatCaseTitle(report), summary: summary.join(', ') },
-
+    { id, title: formatCaseTitle(report), summary: summary.join('; ') },
+    prose(entry.description),
+    describeChecks(entry),
     describeCells(entry),
     describeRuns(entry),
   );
+}
+
+function describeChecks({ report, allowsOtherDamage }: SuiteEntry): Blocks {
+  return [
+    tabulateChecks(report),
+    allowsOtherDamage &&
+      field('Not checked', ['Any other damage, because of ', literal('other_damage: any'), '.']),
+  ];
 }
 
 function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): Blocks {
@@ -352,7 +396,7 @@ function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): B
     .toSorted((a, b) => Number(a.verdict === 'passed') - Number(b.verdict === 'passed'))
     .slice(0, RUNS_MAX)
     .map((run): TableRow => ({
-      mark: tint(run.verdict === 'passed' ? 'good' : 'bad', statuses[run.verdict].mark),
+      mark: markRun(run),
       cells: [run.name, ...listCells([run], columns)],
     }));
   const table: Blocks = [

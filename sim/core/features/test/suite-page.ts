@@ -39,7 +39,9 @@ export async function renderSuitePage(
       reports.map((report) => {
         const own = planned[nth]!.cases.find((each) => each.nth === report.nth)!;
         const grid = form === 'static' ? null : describeOpenableGrid(report, own.plan);
-        return { file, report, grid, shown: findTellingRun(report, own, load) };
+        const { description, expect } = own.plan.scenario;
+        const about = { description, allowsOtherDamage: expect?.otherDamage === 'any' };
+        return { file, report, ...about, grid, shown: findTellingRun(report, own, load) };
       }),
     )
     .toSorted((a, b) => Number(isGood(a.report)) - Number(isGood(b.report)));

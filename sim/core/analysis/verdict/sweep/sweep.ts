@@ -149,6 +149,8 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   readonly verdict: Verdict;
   /** Failed expectations that only a set of seeds can answer. */
   readonly setFailures: readonly Failure[];
+  /** The expectations that failed in single runs. Absent if there are none. */
+  readonly runFailures?: readonly CountedFailure[];
   readonly figures: readonly MetricSpread[];
   /** What happened in the worst run, and why; null if no run ended. */
   readonly worstAnswer: Answer | null;
@@ -162,6 +164,11 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   readonly exposure?: readonly Exposure[];
   /** The command that repeats the first run of the configuration. */
   readonly replayCommand: string;
+}
+
+/** A failure as the first run showed it, with the number of runs that have it. */
+export interface CountedFailure extends Failure {
+  readonly runs: number;
 }
 
 export interface WorstRun {

@@ -1,9 +1,9 @@
 /** The tables of a sweep: the means of each configuration, the worst runs, and how to repeat each configuration. */
 import { formatCellLabel, formatCellName, seconds } from '../../../../../reports/sweep/label.ts';
 import { getRating } from '../../../analysis/result/headlines.ts';
-import { describeExpectations, outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
+import { outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/verdict/index.ts';
-import type { HeadlineKind } from '../../../analysis/result/result.ts';
+import type { HeadlineKind, ExpectationCounts } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import { type JobOutcome, jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
 import { describeWhy } from '../../../document/why.ts';
@@ -24,7 +24,8 @@ import { tabulateMeasures } from '../../../document/measures.ts';
 import { nameOutcome, readVocabulary } from '../../../output/words/vocabulary.ts';
 import { formatMean } from '../../../output/index.ts';
 
-const VERDICTS = { passed: '✓ passed', failed: '✗ failed', unknown: '? undecided' } as const;
+/** An expectation may demand damage, so a tick or a cross would point to the wrong configuration. */
+const VERDICTS = { passed: 'met', failed: 'not met', unknown: 'undecided' } as const;
 const RANKING = 'Ranked by their worst outcome, and then by the columns of the scorecard.';
 
 /** What happened in the worst run of each configuration, and why. */
@@ -97,7 +98,7 @@ export function describeWorstRuns({ worst, cells }: SweepReport): Blocks {
         ? `${formatCellLabel(cells[run.cell]!, run.cell)}, seed ${run.seed}`
         : `seed ${run.seed}`,
       markKind(run.outcome),
-      describeExpectations(run.expectations),
+      countMet(run.expectations),
       ...outcomes.map((outcome) => formatNumber(run.jobs[outcome])),
       seconds(run.withoutConfirm),
       seconds(run.withoutDelivery),
@@ -124,6 +125,11 @@ export function describeConfigurations({ cells, expects }: SweepReport): Blocks 
       cell.worst === null ? 'no run finished' : markKind(cell.worst),
       [
         expects ? VERDICTS[cell.verdict] : 'none',
+        ...(cell.runFailures ?? []).flatMap(({ line, expected }) => [
+          '; ',
+          literal(expected),
+          ` (line ${line})`,
+        ]),
         ...cell.setFailures.map(
           ({ line, expected, observed }) =>
             `; across all seeds, line ${line}: ${expected}, observed ${String(observed)}`,
@@ -146,6 +152,11 @@ export function describeConfigurations({ cells, expects }: SweepReport): Blocks 
     { id: 'configurations', title: 'Configurations', summary: 'their settings and expectations' },
     { kind: 'table', columns: headings.map((heading) => column('prose', heading)), rows },
   );
+}
+
+function countMet({ held, failed, undecided }: ExpectationCounts): string {
+  const all = held + failed + undecided;
+  return all === 0 ? 'none' : `${held} of ${all} met${undecided === 0 ? '' : `, ${undecided} undecided`}`;
 }
 
 function markKind(kind: HeadlineKind): Inline {

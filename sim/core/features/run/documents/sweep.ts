@@ -1,17 +1,17 @@
 /** Many runs: the expectations that failed, the answer of all runs, and the configurations side by side. */
 import { formatCellLabel, formatCellName } from '../../../../../reports/sweep/label.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import {
   countRunsWith,
   countUnfinishedRuns,
   scorecardColumns,
   selectEligible,
   type SweepCell,
-  type SweepOutcome,
   type SweepReport,
   hasImpact,
 } from '../../../analysis/verdict/index.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../../output/words/phrases.ts';
 import { toExcerpt } from '../../../output/words/printable.ts';
 import { describeChoice, describeTried } from '../../../document/tried-changes.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../document/advice.ts';
@@ -32,8 +32,9 @@ import {
   remark,
   TERMINAL,
   titledCommand,
+  literal,
 } from '../../../document/blocks.ts';
-import type { Document } from '../../../document/document.ts';
+import type { Document, Block } from '../../../document/document.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { setNames } from '../set-names.ts';
 import {
@@ -58,6 +59,7 @@ import { describeMapLead, describeLead, isInconclusive } from '../../../output/i
 const FAILURES_MAX = 6;
 const EXPECTED_CHARACTERS_MAX = 160;
 const RIVALS_MAX = 12;
+const PLACES_MAX = 3;
 
 /** What only the command that made the runs knows. */
 export interface SweepDocumentOptions {
@@ -81,7 +83,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
       firstScreen(
         only(AS_TEXT, options && describeFailures(options.sets)),
         only(TERMINAL, options && describeAcceptingLines(options.sets)),
-        only('page', countFailures(cells)),
+        only('page', nameFailures(cells)),
         isComparison ? describeComparison(sweep) : describeSpread(sweep, options && findFailedRerun(options)),
         only(TERMINAL, options && describeNextSteps(options)),
       ),
@@ -164,17 +166,27 @@ function explainChoice(
   return keepFirst(sentences.map(paragraph), RIVALS_MAX);
 }
 
-function countFailures(cells: readonly SweepCell[]): Blocks {
-  const count = (outcome: SweepOutcome): number =>
-    cells.reduce((sum, cell) => sum + countRunsWith(cell, outcome), 0);
-  const failed = count('failed');
-  const unknown = count('unknown');
-  return [
-    failed > 0 && {
-      kind: 'alert',
-      label: '',
-      text: `An expectation failed in ${formatCounted(failed, 'run')}.`,
+/** For a page: each failed expectation once, with the configurations in which it failed. */
+function nameFailures(cells: readonly SweepCell[]): Blocks {
+  const failures = cells.flatMap((cell) => {
+    const where = cells.length > 1 ? ` with ${formatCellName(cell)}` : '';
+    const ofRuns = (cell.runFailures ?? []).map((each) => ({
+      ...each,
+      where: `in ${formatNumber(each.runs)} of ${formatCounted(cell.runs, 'run')}${where}`,
+    }));
+    return [...ofRuns, ...cell.setFailures.map((each) => ({ ...each, where: `across the seeds${where}` }))];
+  });
+  const alerts = [...groupBy(failures, ({ line, expected }) => `${line} ${expected}`).values()].map(
+    (own): Block => {
+      const { line, expected } = own[0]!;
+      const places = own.map(({ where, observed }) => `${where} (observed ${String(observed ?? 'nothing')})`);
+      const text = ` (line ${line}) was not met ${formatShortList(places, PLACES_MAX)}.`;
+      return { kind: 'alert', label: '', text: ['The expectation ', literal(expected), text] };
     },
+  );
+  const unknown = cells.reduce((sum, cell) => sum + countRunsWith(cell, 'unknown'), 0);
+  return [
+    keepFirst(alerts, FAILURES_MAX),
     unknown > 0 && {
       kind: 'alert',
       label: '',
