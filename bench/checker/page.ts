@@ -12,7 +12,7 @@ import type { Violation } from './violation.ts';
 import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
 import { toTimelineKind } from '../../sim/core/output/index.ts';
 import { countRows, NO_FILTER } from '../../reports/outcomes/select.ts';
-import { groupByCause } from '../../sim/core/output/words/fate-events.ts';
+import { groupByCause } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const ROWS_MAX = 25;
 const ORIGINS: readonly string[] = ['published', 'bulk_published', 'followed', 'republished'];

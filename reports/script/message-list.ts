@@ -29,7 +29,7 @@ import { renderExportCommand, renderRangeTable, renderSaveButton } from './list-
 import { openDamageList } from './damage-list.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 import { isServiceDamage, listUnprocessed } from '../../sim/core/analysis/result/services.ts';
-import { groupByCause, spanCells } from '../../sim/core/output/words/fate-events.ts';
+import { groupByCause, spanCells } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const SUBSCRIBERS_MAX = 8;
 

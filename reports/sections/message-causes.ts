@@ -11,7 +11,11 @@ import { formatPeriod } from '../views/bursts.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { selectGroups } from '../outcomes/ranges.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { type CausedCells, groupByCause, spanCells } from '../../sim/core/output/words/fate-events.ts';
+import {
+  type CausedCells,
+  groupByCause,
+  spanCells,
+} from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const CAUSES_MAX = 40;
 

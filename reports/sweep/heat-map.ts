@@ -27,7 +27,7 @@ const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {
   unknown: 'reached a limit',
   ...(Object.fromEntries(jobOutcomes.map((outcome) => [outcome, outcome])) as Record<JobOutcome, string>),
   delivered_after_ack: 'redelivered after ack',
-  out_of_order: 'out of order',
+  delivered_out_of_order: 'out of order',
   partitioned: 'still partitioned',
   stalled: 'still stalled',
 };

@@ -20,7 +20,7 @@ const FIRST: readonly MetricName[] = [
   'missed',
   'duplicated',
   'delivered_after_ack',
-  'out_of_order',
+  'delivered_out_of_order',
   'confirm_latency_p99',
 ];
 /** The chart of unavailability has the worst client's time instead, which is longer. */

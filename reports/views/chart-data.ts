@@ -25,7 +25,7 @@ import {
 } from '../../sim/core/output/words/vocabulary.ts';
 import { listDatedLinks } from '../../sim/core/output/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
-import { describeFates } from '../../sim/core/output/words/fate-events.ts';
+import { describeFates } from '../../sim/core/output/report-data/format/fate-events.ts';
 import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
 
 /** A time in which clients, queues or nodes could not work. */

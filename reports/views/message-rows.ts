@@ -31,7 +31,7 @@ import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 import { clipCells } from '../outcomes/select.ts';
 import { renderOpener } from '../outcomes/words.ts';
-import { spanCells } from '../../sim/core/output/words/fate-events.ts';
+import { spanCells } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
 

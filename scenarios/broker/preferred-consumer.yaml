@@ -20,5 +20,5 @@ workloads:
 settle: 5s
 
 expect:
-  messages: { delivered_unique: "= published", duplicated: 0, out_of_order: 0 }
+  messages: { delivered_unique: "= published", duplicated: 0, delivered_out_of_order: 0 }
   workloads: { preferred: { delivered: { min: 95, max: 105 } } }

@@ -26,8 +26,8 @@ expect:
   messages: { published: 160, confirmed: 160, confirmed_lost: 0 }
   queues:
     # 12 messages each with priority 3 and 9, then 2, 1 and 0: each group of 12 follows later messages of the previous group.
-    waiting: { delivered: 60, out_of_order: 36 }
-    flowing: { delivered: 60, out_of_order: 0 }
+    waiting: { delivered: 60, delivered_out_of_order: 36 }
+    flowing: { delivered: 60, delivered_out_of_order: 0 }
     # Every 21st message pushes out the oldest message with the highest priority, until only the 20 without a priority
     # are left.
-    short: { delivered: 20, dropped_by_limit: 20, out_of_order: 0 }
+    short: { delivered: 20, dropped_by_limit: 20, delivered_out_of_order: 0 }

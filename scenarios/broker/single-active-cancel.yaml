@@ -25,6 +25,6 @@ expect:
   messages: { confirmed_lost: 0 }
   workloads:
     successor: { delivered: { min: 150 }, redelivered: { min: 30 } }
-    automatic: { delivered: { min: 155, max: 165 }, out_of_order: { min: 35 } }
+    automatic: { delivered: { min: 155, max: 165 }, delivered_out_of_order: { min: 35 } }
   timeline:
     - { event: consumer_cancelled, workload: successor, queue: crashes, count: 1, after: 5s }

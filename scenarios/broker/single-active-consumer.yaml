@@ -23,7 +23,7 @@ chaos:
 settle: 8s
 
 expect:
-  messages: { published: 400, confirmed: 400, confirmed_lost: 0, out_of_order: 0 }
+  messages: { published: 400, confirmed: 400, confirmed_lost: 0, delivered_out_of_order: 0 }
   workloads:
     # 20 messages/s for 5 s, and none since. The other consumer has the rest.
     first: { delivered: { min: 98, max: 102 } }

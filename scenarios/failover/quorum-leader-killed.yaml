@@ -19,7 +19,7 @@ chaos:
 settle: 10s
 
 expect:
-  messages: { confirmed_lost: 0, unconfirmed_lost: 0, duplicated: 0, redelivered: 0, out_of_order: 0 }
+  messages: { confirmed_lost: 0, unconfirmed_lost: 0, duplicated: 0, redelivered: 0, delivered_out_of_order: 0 }
   availability: { longest_without_confirm: { max: 1.2 } }
   at:
     - { time: 10s, queues: { orders: { leader: [rabbit2, rabbit3], online: [rabbit2, rabbit3] } } }

@@ -27,5 +27,5 @@ expect:
     rule: Q4-26
     cells: { workloads.postman.consume.prefetch: 100 }
     shows:
-      queues: { post: { ahead_of_urgent: "> 50" } }
+      queues: { post: { delivered_ahead_of_urgent: "> 50" } }
   other_damage: any

@@ -12,7 +12,7 @@ export function expectCauses({ causes, messages }: RunResult): void {
   const sum = (...outcomes: MessageOutcome[]): number =>
     causes.reduce((all, cause) => (outcomes.includes(cause.outcome) ? all + cause.messages : all), 0);
   expect(sum('duplicated')).toBe(messages.duplicated);
-  expect(sum('reordered')).toBe(messages.out_of_order);
+  expect(sum('reordered')).toBe(messages.delivered_out_of_order);
   // A message that was routed to several queues is counted as lost once for each queue.
   expect(sum('lost', 'stuck')).toBeGreaterThanOrEqual(messages.confirmed_lost + messages.unconfirmed_lost);
 }

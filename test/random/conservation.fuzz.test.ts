@@ -62,7 +62,7 @@ function findLeastImpact(
 const affected = ({ messages }: RunResult): readonly number[] => [
   messages.confirmed_lost,
   messages.duplicated,
-  messages.out_of_order,
+  messages.delivered_out_of_order,
 ];
 
 test.each([

@@ -13,7 +13,7 @@ import { loadText } from '../../sim/core/scenario/load.ts';
 import { SECOND_US } from '../../sim/model/time.ts';
 import { delivered } from '../../sim/model/world/records/messages.ts';
 import { REDELIVERIES } from './services.ts';
-import { groupByCause } from '../../sim/core/output/words/fate-events.ts';
+import { groupByCause } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const recorded: { timeUs: number; sequence: number; queue: string }[] = [];
 const report = simulate(loadText('redeliveries.yaml', REDELIVERIES)[0]!, {

@@ -212,10 +212,10 @@ export function sampleReport(): RunReport {
         rejected: 0,
         purged: 0,
         missed: 0,
-        out_of_order: 9,
+        delivered_out_of_order: 9,
+        delivered_ahead_of_urgent: 0,
+        out_of_order: 0,
         ahead_of_urgent: 0,
-        processed_out_of_order: 0,
-        processed_ahead_of_urgent: 0,
       },
       work: NO_WORK,
       series: {

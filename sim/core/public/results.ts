@@ -80,3 +80,8 @@ export { type CitedHazard, type HazardId, isHazardId } from '../../model/catalog
 export { idPattern } from '../../model/catalog/rules/registry.ts';
 export { collectAssumed } from '../output/words/assumed.ts';
 export { formatOutage } from '../output/words/outages.ts';
+export {
+  renameFormerMetric,
+  renameFormerMetrics,
+  renameFormerMetricsOfEach,
+} from '../analysis/result/former-metrics.ts';

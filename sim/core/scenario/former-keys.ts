@@ -5,6 +5,8 @@ import type { WorkMetric } from './results.ts';
 export const formerKeys = {
   /** Its entries join those of this key. */
   allow: 'accept',
+  /** The former names of these counters. */
+  counters: { out_of_order: 'processed_out_of_order', ahead_of_urgent: 'processed_ahead_of_urgent' },
   /** Each key under `work` and `work.by_consumer` is a sum of outcomes. */
   work: {
     total: { total: 1 },

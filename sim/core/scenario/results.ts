@@ -44,11 +44,11 @@ const ofMessages = {
   rejected: 'messages rejected by a consumer without requeueing',
   purged:
     'messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection',
-  out_of_order: 'messages first delivered after a later message from the same publisher',
-  processed_out_of_order:
+  delivered_out_of_order: 'messages first delivered after a later message from the same publisher',
+  out_of_order:
     'messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers',
-  ahead_of_urgent: 'messages delivered while a higher-priority message was waiting',
-  processed_ahead_of_urgent:
+  delivered_ahead_of_urgent: 'messages delivered while a higher-priority message was waiting',
+  ahead_of_urgent:
     'messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer',
   missed: 'stream messages that a consumer skipped: it received later messages from the same publisher',
 };

@@ -1567,15 +1567,17 @@ interface DefinedExpectMessages {
   /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
-  readonly out_of_order?: number | string | DefinedExpectLost;
+  readonly delivered_out_of_order?: number | string | DefinedExpectLost;
   /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
-  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
-  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
   /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
-  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
+  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
 }
 
 interface DefinedExpectAvailability {
@@ -1659,13 +1661,13 @@ interface DefinedExpectWorkloads {
   /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
-  readonly out_of_order?: number | string | DefinedExpectLost;
+  readonly delivered_out_of_order?: number | string | DefinedExpectLost;
   /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
-  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
-  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
   /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
-  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
   /** the longest period without a confirm to any publisher, in seconds */
@@ -1706,6 +1708,8 @@ interface DefinedExpectWorkloads {
   readonly declarations?: number | string | DefinedExpectLost;
   /** the longest wait for such a reply, in seconds */
   readonly longest_declaration?: number | string | DefinedExpectLost;
+  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */
@@ -1794,13 +1798,13 @@ interface DefinedExpectQueues {
   /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
-  readonly out_of_order?: number | string | DefinedExpectLost;
+  readonly delivered_out_of_order?: number | string | DefinedExpectLost;
   /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
-  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
-  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
   /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
-  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
+  readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
   /** the longest period without a confirm to any publisher, in seconds */
@@ -1817,6 +1821,8 @@ interface DefinedExpectQueues {
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
   /** the maximum time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_max?: number | string | DefinedExpectLost;
+  readonly processed_out_of_order?: number | string | DefinedExpectLost;
+  readonly processed_ahead_of_urgent?: number | string | DefinedExpectLost;
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that a limit, a TTL, a purge, a consumer or a wrong route discarded unprocessed */

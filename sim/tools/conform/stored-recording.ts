@@ -1,5 +1,10 @@
 /** Opens a recording that `conform --out` saved. */
 import { parseJsonFile } from '../../core/public/files.ts';
+import {
+  renameFormerMetric,
+  renameFormerMetrics,
+  renameFormerMetricsOfEach,
+} from '../../core/public/results.ts';
 import { isPublisher, type Scenario } from '../../core/public/scenario.ts';
 import { quote } from '../../core/public/wording.ts';
 import { type ConformanceRecording, recordingShape } from './conformance/recording.ts';
@@ -35,12 +40,32 @@ export function readRecording(
   return migrateRecording(recording, scenario);
 }
 
+function migrateRecording(recording: ConformanceRecording, scenario: Scenario): ConformanceRecording {
+  return forgetPartialLosses(renameOrderMetric(recording), scenario);
+}
+
+/** A real run only shows the order of deliveries, which releases up to 2.9.0 called `out_of_order`. */
+function renameOrderMetric(recording: ConformanceRecording): ConformanceRecording {
+  const { figures, queue_figures: byQueue, workload_figures: byWorkload, answers } = recording;
+  const questions = Object.entries(answers).map(([question, counts]) => [
+    question.replace(/(?<=^figure )\w+/, renameFormerMetric),
+    counts,
+  ]);
+  return {
+    ...recording,
+    figures: renameFormerMetrics(figures),
+    queue_figures: renameFormerMetricsOfEach(byQueue),
+    ...(byWorkload && { workload_figures: renameFormerMetricsOfEach(byWorkload) }),
+    answers: Object.fromEntries(questions),
+  };
+}
+
 /**
  * Before recordings had `queues`, `lost` left out the losses of single queues, and those of services and RPC clients
  * without confirms. Where the scenario can have such losses, the count becomes unknown. Measurements that an earlier
  * release did not make stay absent.
  */
-function migrateRecording(recording: ConformanceRecording, scenario: Scenario): ConformanceRecording {
+function forgetPartialLosses(recording: ConformanceRecording, scenario: Scenario): ConformanceRecording {
   const { timelines } = recording;
   if (timelines === undefined || timelines.some(({ queues }) => queues !== undefined)) return recording;
   const { hasFanOut, senders } = new MessageRoutes(scenario);

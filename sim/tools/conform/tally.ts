@@ -186,7 +186,7 @@ export class MessageTally {
       confirmed_lost: count((one) => one.confirmedUs !== null && !one.isReturned && !isSeen(one)),
       unconfirmed_lost: count((one) => one.confirmedUs === null && !one.isReturned && !isSeen(one)),
       never_seen: count((one) => !isSeen(one)),
-      out_of_order: this.outOfOrder,
+      delivered_out_of_order: this.outOfOrder,
     };
   }
 

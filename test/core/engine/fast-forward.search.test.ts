@@ -96,7 +96,7 @@ describe('fast-forward', () => {
       1,
     );
     expect([isComputed(fast, 30), isComputed(fast, 95)]).toEqual([true, true]);
-    expect(fast.messages.out_of_order).toBe(exact.messages.out_of_order);
+    expect(fast.messages.delivered_out_of_order).toBe(exact.messages.delivered_out_of_order);
     const ratio = fast.availability.end_to_end_latency_p50! / exact.availability.end_to_end_latency_p50!;
     expect(ratio).toBeCloseTo(1, 1);
   });
@@ -106,7 +106,9 @@ describe('fast-forward', () => {
     const keys = { ...quorum({ backlog: 9_000 }), workloads: [workers], settle: '19s' };
     const fast = simulate(scenario(keys), { fastForward: true }).result;
     expect(isComputed(fast, 12)).toBe(true);
-    expect(fast.messages.out_of_order).toBe(simulate(scenario(keys)).result.messages.out_of_order);
+    expect(fast.messages.delivered_out_of_order).toBe(
+      simulate(scenario(keys)).result.messages.delivered_out_of_order,
+    );
   });
 
   test('reorders as many messages of a backlog as the exact run, if one consumer is far away', () => {
@@ -123,7 +125,7 @@ describe('fast-forward', () => {
     };
     const { fast, exact } = both(keys);
     expect(isComputed(fast, 10)).toBe(true);
-    expect(fast.messages.out_of_order / exact.messages.out_of_order).toBeCloseTo(1, 1.7);
+    expect(fast.messages.delivered_out_of_order / exact.messages.delivered_out_of_order).toBeCloseTo(1, 1.7);
   });
 
   test('loses a computed backlog with its only replica', () => {
@@ -253,8 +255,8 @@ describe('fast-forward with applications', () => {
       chaos: [{ at: '20s', restart_client: 'billing', downtime: '30s' }],
     });
     expect([10, 40, 65, 95].map((second) => isComputed(fast, second))).toEqual([true, true, true, true]);
-    const { acked, traces, out_of_order } = exact.by_workload['worker']!;
-    expect(fast.by_workload['worker']).toMatchObject({ acked, traces, out_of_order });
+    const { acked, traces, delivered_out_of_order } = exact.by_workload['worker']!;
+    expect(fast.by_workload['worker']).toMatchObject({ acked, traces, delivered_out_of_order });
   });
 
   test.each([

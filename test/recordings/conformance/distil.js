@@ -42,7 +42,7 @@ const METRICS = [
   ['drained', 'drained_deliveries'],
   ['confirmed_lost', 'confirmed_lost'],
   ['unconfirmed_lost', 'unconfirmed_lost'],
-  ['out_of_order', 'out_of_order'],
+  ['out_of_order', 'delivered_out_of_order'],
 ];
 const HERE = new Map(METRICS);
 

@@ -1,7 +1,7 @@
 # What is known about the differences between the recordings of RabbitMQ 4.3.6 and the simulator; the keys are those of notes.yaml.
 everywhere:
   laboratory:
-    - on: ["out_of_order", "figure out_of_order"]
+    - on: ["delivered_out_of_order", "figure delivered_out_of_order"]
       within: 240
       reason: Two consumers read from two sockets. For each message of a backlog, chance decides which socket the client's event loop reads first, and a delivery through another node comes a little later. The simulator treats both sockets alike.
     - on: ["confirm_latency_p99"]
@@ -199,7 +199,7 @@ experiments:
       - on: [duplicated, "figure duplicated( of st)?", delivered_after_ack, "figure delivered_after_ack"]
         within: 2000
         reason: As in v33-stream-cut-off.
-      - on: [unconfirmed_lost, "figure unconfirmed_lost", out_of_order, "figure out_of_order"]
+      - on: [unconfirmed_lost, "figure unconfirmed_lost", delivered_out_of_order, "figure delivered_out_of_order"]
         within: 40
         reason: On the busy machine it took 0.2 to 0.8 s until the stream had a new writer, in the simulator 0.03 s.
   v63-declared-while-a-node-is-down:

@@ -30,7 +30,7 @@ everywhere:
       rules: [MIR-31]
       reason: Chance decides whether a message was in flight at the moment of the fault.
   laboratory:
-    - on: ["out_of_order", "figure out_of_order"]
+    - on: ["delivered_out_of_order", "figure delivered_out_of_order"]
       within: 240
       reason: Two consumers read from two sockets. For each message of a backlog, chance decides which socket the client's event loop reads first, and a delivery through another node comes a little later. The simulator treats both sockets alike.
     - on: ["confirm_latency_p99"]
@@ -308,7 +308,7 @@ experiments:
       - on: [confirm_latency_p50, confirm_latency_p99]
         within: 3
         reason: One JavaScript process wrote 6000 messages as fast as it could, on a machine that had ten times too much to do.
-      - on: [out_of_order]
+      - on: [delivered_out_of_order]
         within: 1100
         reason: The order of two publishes depends on the time between them and on how long the hop takes. The simulator's channel publishes every 80 µs, and a sixth of the messages through the delegate are overtaken. With RabbitMQ's own delegates, tried alone, 14 % were overtaken at 80 µs and 49 % at 20 µs. On a machine that had ten times too much to do, like this one, 15 to 72 % were overtaken at 20 to 80 µs.
   t20-watermark-after-restart:

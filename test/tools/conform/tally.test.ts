@@ -74,7 +74,7 @@ test('the tally counts repeated, late, lost and returned messages', () => {
     confirmed_lost: 1,
     unconfirmed_lost: 1,
     never_seen: 3,
-    out_of_order: 1,
+    delivered_out_of_order: 1,
   });
   // The latency of a message that was published again is counted from its last publish, as in the simulator.
   expect(tally.confirmLatencies()).toEqual([0.001, 0.006, 0.007, 0.009]);

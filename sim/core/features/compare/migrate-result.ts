@@ -1,6 +1,7 @@
 /** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
 import { SECOND_US } from '../../../model/time.ts';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
+import { renameFormerMetrics, renameFormerMetricsOfEach } from '../../analysis/result/former-metrics.ts';
 import { getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
@@ -102,12 +103,12 @@ export function migrateResult(stored: object): SavedResult {
       do_this: null,
       caveats: [...(answer?.caveats ?? []), ...notes.map(({ sentence }) => sentence)],
     },
-    by_queue: addQueueOutcomes(former),
-    by_workload: former.by_workload ?? {},
+    by_queue: renameFormerMetricsOfEach(addQueueOutcomes(former)),
+    by_workload: renameFormerMetricsOfEach(former.by_workload ?? {}),
     series: plotFormerSeries(former),
     steps: former.steps,
     timeline: joinBursts(former.timeline),
-    messages,
+    messages: renameFormerMetrics(messages),
     availability,
     services: former.services,
     clients: former.clients,

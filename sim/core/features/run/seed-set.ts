@@ -199,7 +199,7 @@ const impactMetrics = [
   'missed',
   'duplicated',
   'delivered_after_ack',
-  'out_of_order',
+  'delivered_out_of_order',
 ] as const satisfies readonly MessageMetric[];
 
 export function listSurvivalFailures({ survival }: SeedSet): readonly Failure[] {

@@ -164,7 +164,7 @@ function buildCell(
   const { plan, defects, refused } = set;
   const statistics = computeStatistics(set.runs);
   const drawn = set.drawable.choose();
-  const ofDeliveries = (['delivered_after_ack', 'out_of_order'] as const).map((metric) =>
+  const ofDeliveries = (['delivered_after_ack', 'delivered_out_of_order'] as const).map((metric) =>
     computeShare(metric, set.sorted(metric).filter((value) => value > 0).length, statistics.runs),
   );
   return {

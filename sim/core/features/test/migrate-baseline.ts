@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod';
+import { renameFormerMetric, renameFormerMetrics } from '../../analysis/result/former-metrics.ts';
 import { type ScorecardColumn, scorecardColumns } from '../../analysis/verdict/index.ts';
 import { concealCookie } from '../../scenario/redaction/cookies.ts';
 import { burstTotals } from './bursts.ts';
@@ -30,6 +31,7 @@ export const formerBaseline = z.looseObject({
   watership_baseline: z.literal(1),
   version: z.string(),
   figures: z.array(z.string()),
+  tolerances: z.record(z.string(), z.unknown()).optional(),
   entries: z.array(formerEntry),
 });
 
@@ -41,7 +43,7 @@ type FormerBaseline = z.infer<typeof formerBaseline>;
 type ScenarioReader = (file: string) => string | null;
 
 /** These came in 2.9.0, together with `services`. */
-const METRICS_OF_2_9 = ['confirm_timeouts', 'processed_out_of_order', 'processed_ahead_of_urgent'];
+const METRICS_OF_2_9 = ['confirm_timeouts', 'out_of_order', 'ahead_of_urgent'];
 
 /** Returns the content in format 2, for the caller to validate. */
 export function migrateBaseline(stored: FormerBaseline, readScenario: ScenarioReader): unknown {
@@ -56,12 +58,23 @@ export function migrateBaseline(stored: FormerBaseline, readScenario: ScenarioRe
         figures: listUnknownMetrics(entry, stored.figures),
         columns: scorecardColumns.filter((column) => !runs.every((run) => hasColumn(run, column))),
       },
-      runs: runs.map((run) => ({ ...run, scorecard: run.scorecard ?? storeScorecard(readScorecard({})) })),
+      runs: runs.map((run) => ({
+        ...run,
+        figures: renameFormerMetrics(run.figures),
+        scorecard: run.scorecard ?? storeScorecard(readScorecard({})),
+      })),
       resilience:
         resilience && migrateResilience(resilience, { first: runs[0]?.seed ?? 1, count: runs.length }),
     };
   });
-  return { ...stored, watership_baseline: 2, entries };
+  const { figures, tolerances } = stored;
+  return {
+    ...stored,
+    watership_baseline: 2,
+    figures: figures.map(renameFormerMetric),
+    ...(tolerances && { tolerances: renameFormerMetrics(tolerances) }),
+    entries,
+  };
 }
 
 /** The file names only the release of its last update. Null for an entry from before 2.3.0 that such an update kept. */

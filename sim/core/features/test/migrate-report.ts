@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
+import { renameFormerMetrics } from '../../analysis/result/former-metrics.ts';
 import { getRating, headlineKinds } from '../../analysis/result/headlines.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
 import { getHeadlineLabel } from '../../output/words/headline-labels.ts';
@@ -100,8 +101,9 @@ export function migrateResilience(
 }
 
 function migrateRun({ outcome, corrections: _corrections, ...run }: z.infer<typeof formerRun>) {
-  const counts = scoreCounters({ messages: run.figures as MessageMetrics, nodes: {} });
-  return { ...run, headline: run.headline ?? outcome ?? classifyCounts(run, counts) };
+  const figures = renameFormerMetrics(run.figures);
+  const counts = scoreCounters({ messages: figures as MessageMetrics, nodes: {} });
+  return { ...run, figures, headline: run.headline ?? outcome ?? classifyCounts(run, counts) };
 }
 
 function migrateSummary(

@@ -14,7 +14,7 @@ import type { Explanation, Reason } from '../../analysis/why/evidence/explanatio
 import { nameHost } from './client-words.ts';
 import { describeLastingOutages, describeStatement } from './reason-texts.ts';
 import { describeRecord } from './record-clauses.ts';
-import { describeCauseRow } from '../causes/describe-row.ts';
+import { describeCauseRow } from './causes/describe-row.ts';
 import { describeChainFinding } from './chain-finding-texts.ts';
 
 /** How a reason reads outside a chain, without its full stop. */

@@ -51,7 +51,7 @@ import { listSubscriberWaits } from '../../analysis/why/stalls/subscriber-waits.
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listDamagedRoots } from './outcomes/damaged-roots.ts';
 import { createStepWording } from '../clauses/step-clauses.ts';
-import { listCauseSentences } from '../causes/describe-causes.ts';
+import { listCauseSentences } from '../clauses/causes/describe-causes.ts';
 
 export interface ReportParts {
   readonly result: RunResult;

@@ -12,7 +12,10 @@ export function createHeadline(sentences: readonly StatedProblem[], messages: Me
   return { kind: worst.kind, gravity, level: worst.level };
 }
 
-function classifyCleanRun({ published, out_of_order: outOfOrder }: MessageMetrics): Headline['kind'] {
+function classifyCleanRun({
+  published,
+  delivered_out_of_order: outOfOrder,
+}: MessageMetrics): Headline['kind'] {
   if (published === 0) return 'nothing_published';
   return outOfOrder > 0 ? 'out_of_order' : 'nothing_lost';
 }

@@ -1,5 +1,6 @@
 /** Builds the expectations, each with its line in the file. */
 import type { Node } from 'yaml';
+import { formerKeys } from '../former-keys.ts';
 import type { FieldTable } from '../model-parts.ts';
 import type {
   ExpectBlock,
@@ -132,9 +133,11 @@ function buildMetrics<Metric extends string>(
   known: readonly Metric[],
 ): readonly MetricExpectation<Metric>[] {
   return known.flatMap((metric) => {
-    const value = written[metric];
+    const former: Readonly<Record<string, string | undefined>> = formerKeys.counters;
+    const key = written[metric] === undefined ? (former[metric] ?? metric) : metric;
+    const value = written[key];
     if (value === undefined) return [];
-    const at = block.in(metric);
+    const at = block.in(key);
     if (metric.startsWith('highest_')) at.needs(({ hasTimedQuorumQueues }) => hasTimedQuorumQueues);
     const bounds = (isTimeMetric(metric) ? buildTimeBounds : buildBounds)(at, value, known);
     return [{ figure: metric, bounds, text: `${metric} ${formatBounds(bounds)}`, line: at.line }];

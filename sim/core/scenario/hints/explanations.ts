@@ -104,7 +104,7 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
   'chaos.drop': ONE_DIRECTION,
   'chaos.throttle': ONE_DIRECTION,
   expect: {
-    'ordered order ordering in_order': 'write messages: { processed_out_of_order: 0 }',
+    'ordered order ordering in_order': 'write messages: { out_of_order: 0 }',
     'timeouts timed_out': 'calls that fail count as "refused"',
     'nacked returned unsent never_sent': 'such messages count as "refused"',
   },

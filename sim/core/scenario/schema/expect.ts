@@ -1,5 +1,6 @@
 /** Schema of `expect`. */
 import * as z from 'zod';
+import { formerKeys } from '../former-keys.ts';
 import {
   addedFaultKinds,
   type AddedFaultKind,
@@ -56,7 +57,12 @@ const metricBounds = new Map(
 
 function metrics<Metric extends keyof typeof metricLabels>(names: readonly Metric[]) {
   const entries = names.map((metric) => [metric, metricBounds.get(metric)]);
-  return z.strictObject(Object.fromEntries(entries) as Record<Metric, z.ZodOptional<typeof bound>>);
+  const former = Object.entries(formerKeys.counters).flatMap(([metric, key]) =>
+    names.some((each) => each === metric) ? [[key, bound.optional().meta({ deprecated: true })]] : [],
+  );
+  return z.strictObject(
+    Object.fromEntries([...entries, ...former]) as Record<Metric, z.ZodOptional<typeof bound>>,
+  );
 }
 
 const serviceKeys = {

@@ -23,7 +23,7 @@ const promises = new Set([
   'never_seen',
   'duplicated',
   'delivered_after_ack',
-  'out_of_order',
+  'delivered_out_of_order',
   'nacked',
 ]);
 

@@ -46,12 +46,7 @@ describe('a loop that is computed in bulk ends like one that is simulated', () =
     expect(exact.computed).toBe(0);
     expect(bulk.computed).toBeGreaterThan(10_000);
     // When a dependency returns, the order of its messages depends on the phase of each loop.
-    const {
-      delivered: _delivered,
-      processed_out_of_order: _order,
-      redelivered,
-      ...others
-    } = bulk.result.messages;
+    const { delivered: _delivered, out_of_order: _order, redelivered, ...others } = bulk.result.messages;
     expect(exact.result.messages).toMatchObject(others);
     expect(Math.abs(redelivered / exact.result.messages.redelivered - 1)).toBeLessThan(0.03);
     expect(bulk.result.answer.label).toBe(exact.result.answer.label);

@@ -18,9 +18,9 @@ import { confirmed, published } from '../../../../sim/model/world/records/messag
 import type { ClientId, NodeId } from '../../../../sim/model/world/records/names.ts';
 import { consumer, publisher, Script } from '../../analysis/script.ts';
 import { tabulateDamage } from '../../../../sim/core/output/report-data/outcomes/tabulate-outcomes.ts';
-import { describeFates } from '../../../../sim/core/output/words/fate-events.ts';
+import { describeFates } from '../../../../sim/core/output/report-data/format/fate-events.ts';
 import { readVocabulary } from '../../../../sim/core/output/words/vocabulary.ts';
-import { listCauseSentences } from '../../../../sim/core/output/causes/describe-causes.ts';
+import { listCauseSentences } from '../../../../sim/core/output/clauses/causes/describe-causes.ts';
 
 const workloads = [publisher('shop'), consumer('warehouse')];
 const S = 1_000_000;

@@ -44,7 +44,7 @@ describe('NET-31: a socket that nobody reads fills up', () => {
         'via: oak',
         '{ at: 2s, fill_memory: oak, for: 20s }',
       );
-      expect(messages).toMatchObject({ confirmed: 100, delivered: 100, out_of_order: 0 });
+      expect(messages).toMatchObject({ confirmed: 100, delivered: 100, delivered_out_of_order: 0 });
     },
   );
 
@@ -54,7 +54,7 @@ describe('NET-31: a socket that nobody reads fills up', () => {
       `via: ${via}, ack: auto`,
       '{ at: 2s, freeze_client: archive, for: 45s }',
     );
-    expect(messages).toMatchObject({ delivered: 400, confirmed_lost: 0, out_of_order: 0 });
+    expect(messages).toMatchObject({ delivered: 400, confirmed_lost: 0, delivered_out_of_order: 0 });
   });
 
   test('a proxy adds only its buffers to what a frozen consumer loses', () => {

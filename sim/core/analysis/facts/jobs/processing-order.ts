@@ -21,12 +21,12 @@ export class ProcessingOrder {
       return;
     }
     this.counted = [copies.queue.counts, jobs.accounts.workload(client).counts];
-    for (const counts of this.counted) counts.processed_out_of_order += 1;
+    for (const counts of this.counted) counts.out_of_order += 1;
   }
 
   /** Undoes the count for the latest success, because the consumer turned out to have discarded the message. */
   withdraw(): void {
-    for (const counts of this.counted) counts.processed_out_of_order -= 1;
+    for (const counts of this.counted) counts.out_of_order -= 1;
     this.counted = [];
   }
 }

@@ -83,8 +83,8 @@ export function watchBulk(
     for (const { counts } of [accounts.workload(workload), copies.queue]) {
       counts.delivered += messages;
       counts.delivered_unique += unique;
+      counts.delivered_out_of_order += late;
       counts.out_of_order += late;
-      counts.processed_out_of_order += late;
       if (availability.acknowledges(workload)) counts.acked += messages;
     }
     if (late > 0) disorder.lateInBulk(copies, sequence, late);

@@ -173,7 +173,7 @@ class Deliveries {
     if (!isRepeat) this.receive(timeUs, client, copies, sequence);
     if (isAfterAck) this.count(client, copies, 'delivered_after_ack');
     if (isLate) {
-      this.count(client, copies, 'out_of_order');
+      this.count(client, copies, 'delivered_out_of_order');
       this.listeners.onLate(timeUs, copies, sequence, word);
     }
     const deliveries = word & CopyFlag.deliveries;
@@ -208,7 +208,7 @@ class Deliveries {
       return;
     }
     if (isRefill) return;
-    this.count(client, copies, 'out_of_order');
+    this.count(client, copies, 'delivered_out_of_order');
     this.listeners.onLate(timeUs, copies, sequence, word);
   }
 

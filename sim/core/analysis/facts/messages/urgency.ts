@@ -128,7 +128,7 @@ export class Urgency {
     journal.on(copyTaken, ({ publisher, sequence, queue }) => {
       leaves(publisher, sequence, queue);
       if (!hasMoreUrgent(queues.get(queue), this.getPriority(publisher, sequence))) return;
-      this.count(accounts.copies(publisher, sequence, queue, 'copy_taken'), 'ahead_of_urgent');
+      this.count(accounts.copies(publisher, sequence, queue, 'copy_taken'), 'delivered_ahead_of_urgent');
       this.overtakers.add(`${queue} ${publisher}-${sequence}`);
     });
     journal.on(copyFinished, ({ publisher, sequence, queue }) => leaves(publisher, sequence, queue));
@@ -162,8 +162,7 @@ export class Urgency {
       const priority = this.getPriority(publisher, sequence);
       const isAhead =
         hasWaited && [this.queues, buffers].some((all) => hasMoreUrgent(all.get(queue), priority));
-      if (this.overtakers.delete(`${queue} ${id}`) || isAhead)
-        this.count(copies, 'processed_ahead_of_urgent');
+      if (this.overtakers.delete(`${queue} ${id}`) || isAhead) this.count(copies, 'ahead_of_urgent');
     });
     const leaves = (record: PrioritisedCopy): void =>
       void getBuffer(record).delete(`${record.publisher}-${record.sequence}`);

@@ -33,6 +33,7 @@ const impactByMetric: {
   delivered_after_ack: { outcomes: ['duplicated'], confirmed: null },
   missed: { outcomes: ['missed'], confirmed: null },
   out_of_order: { outcomes: ['reordered'], confirmed: null },
+  delivered_out_of_order: { outcomes: ['reordered'], confirmed: null },
 };
 
 /** Metrics that are 0 if nothing was measured: no message has such a header before its first return. */

@@ -24,7 +24,7 @@ export type SweepOutcome =
   | 'stalled'
   | JobOutcome
   | 'delivered_after_ack'
-  | 'out_of_order';
+  | 'delivered_out_of_order';
 
 /** The number of a configuration's runs with an outcome, and Wilson's interval of their share. */
 export interface OutcomeShare {

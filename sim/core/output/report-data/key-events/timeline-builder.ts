@@ -7,7 +7,7 @@ import type { Journal } from '../../../../model/kernel/journal.ts';
 import * as records from '../../../../model/world/records/cluster.ts';
 import { LONG_WAIT_US } from '../../../analysis/facts/messages/accounts.ts';
 import type { ClientWait } from '../../../analysis/result/wait.ts';
-import type { FateEvent } from '../../words/fate-events.ts';
+import type { FateEvent } from '../format/fate-events.ts';
 import type { TimelineStep } from '../format/run-report.ts';
 import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';

@@ -8,7 +8,7 @@ import type { RunReport, TimelineCell, TimelineKind } from '../format/run-report
 import { CONSUMER_KINDS, hasLane, toTimelineKind } from '../format/result-lanes.ts';
 import { CellBins } from './cell-bins.ts';
 import { RowGroups, describeJobReason } from './row-groups.ts';
-import type { DamageCells } from '../../words/fate-events.ts';
+import type { DamageCells } from '../format/fate-events.ts';
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { WITHOUT_LEDGER_CAUSE } from '../../../analysis/facts/jobs/job-sources.ts';
 

@@ -53,7 +53,7 @@ describe('figures of messages', () => {
       duplicated: 0,
       confirmed_lost: 0,
       unconfirmed_lost: 0,
-      out_of_order: 0,
+      delivered_out_of_order: 0,
     });
     expect(byWorkload.get('shop')).toMatchObject({ published: 5, confirmed: 5, delivered: 0 });
     expect(byWorkload.get('warehouse')).toMatchObject({ published: 0, delivered: 5, acked: 5 });
@@ -146,7 +146,7 @@ describe('figures of messages', () => {
     }
     script.confirm('shop-1');
     const { messages, causes } = close(ledger);
-    expect(messages.out_of_order).toBe(1);
+    expect(messages.delivered_out_of_order).toBe(1);
     expect(causes.find(({ outcome }) => outcome === 'reordered')).toMatchObject({
       messages: 1,
       confirmed: 1,

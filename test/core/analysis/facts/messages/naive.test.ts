@@ -52,7 +52,7 @@ class Naive {
       drained_deliveries: this.drains,
       confirmed_lost: lost.filter((id) => this.confirmed.has(id)).length,
       unconfirmed_lost: lost.filter((id) => !this.confirmed.has(id)).length,
-      out_of_order: this.outOfOrder,
+      delivered_out_of_order: this.outOfOrder,
     };
   }
 }

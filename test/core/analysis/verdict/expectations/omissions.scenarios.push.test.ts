@@ -51,11 +51,11 @@ workloads:
 `;
 
 describe.each([
-  [requeues, '{ messages: { out_of_order: 0 } }'],
-  [requeues, '{ queues: { jobs: { out_of_order: "<= 1" } } }'],
-  [requeues, '{ workloads: { packer: { out_of_order: 0 } } }'],
-  [prefetches, '{ messages: { ahead_of_urgent: 0 } }'],
-  [prefetches, '{ workloads: { shop: { ahead_of_urgent: 0 } } }'],
+  [requeues, '{ messages: { delivered_out_of_order: 0 } }'],
+  [requeues, '{ queues: { jobs: { delivered_out_of_order: "<= 1" } } }'],
+  [requeues, '{ workloads: { packer: { delivered_out_of_order: 0 } } }'],
+  [prefetches, '{ messages: { delivered_ahead_of_urgent: 0 } }'],
+  [prefetches, '{ workloads: { shop: { delivered_ahead_of_urgent: 0 } } }'],
   [queuedTwice, '{ guarantee: exactly_once }'],
   [queuedTwice, '{ duplicates: 0 }'],
   [queuedTwice, '{ work: { processed_repeatedly: 0 } }'],
@@ -76,9 +76,12 @@ describe.each([
 });
 
 test.each([
-  [sound, '{ guarantee: exactly_once, messages: { out_of_order: 0, ahead_of_urgent: 0 } }'],
+  [
+    sound,
+    '{ guarantee: exactly_once, messages: { delivered_out_of_order: 0, delivered_ahead_of_urgent: 0 } }',
+  ],
   [sound, '{ availability: { confirm_latency_p99: "< 1s", end_to_end_latency_max: "< 1s" } }'],
-  [requeues, '{ messages: { out_of_order: 0, processed_out_of_order: "< 100" } }'],
+  [requeues, '{ messages: { delivered_out_of_order: 0, out_of_order: "< 100" } }'],
   [queuedTwice, '{ guarantee: at_least_once }'],
   [expires, '{ dropped: "< 100", availability: { end_to_end_latency_max: "< 5s" } }'],
   [expires, '{ availability: { end_to_end_latency_max: "> 1s" } }'],
@@ -96,7 +99,7 @@ test('a suite and `verify` have the note', async () => {
   expect((await verify(file, { seeds: 1 })).warnings).toContainEqual(note);
 });
 
-describe('processed_out_of_order', () => {
+describe('out_of_order', () => {
   /**
    * Returns the reported number of messages processed out of order, and the number by the acknowledgements in the
    * trace. A consumer that retries by requeueing only acknowledges a success.
@@ -110,7 +113,7 @@ describe('processed_out_of_order', () => {
     const { result } = simulate(defineScenario(parse(text) as ScenarioDefinition), { onTraceLine });
     const late = [...acked].filter((sequence, nth, all) => sequence < Math.max(...all.slice(0, nth)));
     expect(acked.size).toBe(result.messages.published);
-    return [result.messages.processed_out_of_order, late.length];
+    return [result.messages.out_of_order, late.length];
   }
 
   test.each([
@@ -135,18 +138,18 @@ describe('processed_out_of_order', () => {
       `${write(QUORUM, '', 'prefetch: 10, processing_time: 250ms').replace('8s', '10m')}fast_forward: true\n`,
     ],
   ])('is 0 for %s', (_, text) => {
-    expect(run(text).messages.processed_out_of_order).toBe(0);
+    expect(run(text).messages.out_of_order).toBe(0);
   });
 
   test('a copy that is published for a retry counts in the place of its original', () => {
     const { messages } = run(
       write(QUORUM, '', 'prefetch: 1, fail: 20%, retry: { mode: delay_queue, delay: 2s, attempts: 9 }'),
     );
-    expect(messages.processed_out_of_order).toBeGreaterThan(0);
+    expect(messages.out_of_order).toBeGreaterThan(0);
   });
 });
 
 test('with a prefetch of 1, no message is processed ahead of an urgent one', () => {
   const text = write(PRIORITIES, 'priority: [0, 0, 5]', 'prefetch: 1, processing_time: 400ms');
-  expect(run(text).messages.processed_ahead_of_urgent).toBe(0);
+  expect(run(text).messages.ahead_of_urgent).toBe(0);
 });

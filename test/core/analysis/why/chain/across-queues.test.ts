@@ -6,9 +6,9 @@ import { describe, expect, test } from 'vitest';
 import type { CauseGroup } from '../../../../../sim/core/analysis/why/message-fates/cause-tally.ts';
 import { NO_NAMES } from '../../../../../sim/core/analysis/why/message-fates/cause.ts';
 import { describeReason } from '../../../../../sim/core/output/clauses/describe-reason.ts';
-import { describeFates } from '../../../../../sim/core/output/words/fate-events.ts';
+import { describeFates } from '../../../../../sim/core/output/report-data/format/fate-events.ts';
 import { readVocabulary } from '../../../../../sim/core/output/words/vocabulary.ts';
-import { listCauseSentences } from '../../../../../sim/core/output/causes/describe-causes.ts';
+import { listCauseSentences } from '../../../../../sim/core/output/clauses/causes/describe-causes.ts';
 
 /** 37 lost messages in each queue, all by the same decision. */
 function wiped(queues: number): CauseGroup[] {

@@ -43,7 +43,7 @@ describe('a confirmed message', () => {
     const starts = ['5s', '7s', '9s'].map((at, i) => ({ at, rabbitmqctl: 'start_app', on: all[i] }));
     const workloads = [publisher('rabbit3', { stop: '7s' }), consumer('rabbit3', { stop: '7500ms' })];
     const result = run({ workloads, chaos: [...chaos.slice(0, 2), ...starts.slice(0, 2)] });
-    expect(result.messages).toMatchObject({ duplicated: 0, out_of_order: 0, unconfirmed_lost: 0 });
+    expect(result.messages).toMatchObject({ duplicated: 0, delivered_out_of_order: 0, unconfirmed_lost: 0 });
   });
 });
 

@@ -1,6 +1,6 @@
 /** The sentences for the causes of losses of messages for which routing found no queue. */
-import { capitalise } from '../words/phrases.ts';
-import { missingRouteTexts } from '../clauses/missing-route.ts';
+import { capitalise } from '../../words/phrases.ts';
+import { missingRouteTexts } from '../missing-route.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 
 export const unroutableTexts = {

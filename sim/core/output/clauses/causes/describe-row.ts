@@ -8,8 +8,8 @@ import { protocolTexts } from './lost-in-protocols.ts';
 import { repeatedTexts } from './repeated.ts';
 import { reorderedTexts } from './reordered.ts';
 import { stuckTexts } from './stuck.ts';
-import type { RowSource } from '../../analysis/why/evidence/explanation-source.ts';
-import { describeOutage } from '../words/outages.ts';
+import type { RowSource } from '../../../analysis/why/evidence/explanation-source.ts';
+import { describeOutage } from '../../words/outages.ts';
 
 const TEXTS: Required<CauseTexts> = {
   ...classicQueueTexts,

@@ -1,6 +1,6 @@
 /** The key events that count messages: a line for each burst of an outcome and cause. A page redoes them to filter. */
-import { groupBy } from '../../../model/kernel/get-or-insert.ts';
-import { type Burst, cutBursts, isInstant } from '../../analysis/result/bursts.ts';
+import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import { type Burst, cutBursts, isInstant } from '../../../analysis/result/bursts.ts';
 import {
   formatCounted,
   formatMoment,
@@ -9,8 +9,8 @@ import {
   quote,
   quoteFew,
   list,
-} from './phrases.ts';
-import type { Vocabulary } from './vocabulary.ts';
+} from '../../words/phrases.ts';
+import type { Vocabulary } from '../../words/vocabulary.ts';
 import type {
   CountedMessages,
   MessageTimelines,
@@ -19,9 +19,9 @@ import type {
   TimelineKind,
   TimelineStep,
   RowGroup,
-} from '../report-data/format/run-report.ts';
-import { LANE_TITLES, nameLane } from '../report-data/format/result-lanes.ts';
-import { QUEUES_NAMED_MAX } from '../../analysis/result/substantial.ts';
+} from './run-report.ts';
+import { LANE_TITLES, nameLane } from './result-lanes.ts';
+import { QUEUES_NAMED_MAX } from '../../../analysis/result/substantial.ts';
 
 const FATES_MAX = 4;
 /** Lines for the later bursts of all fates together. A fate with more bursts shows its first, and sums up. */

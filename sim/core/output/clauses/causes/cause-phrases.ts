@@ -1,10 +1,10 @@
 /** What the sentences for the causes of fates are made of. */
-import type { CauseNames } from '../../analysis/why/evidence/cause-names.ts';
-import { type Vocabulary, getVocabulary } from '../words/vocabulary.ts';
-import type { FateCauseKind, CauseVariant } from '../../analysis/why/evidence/cause-kinds.ts';
-import { nameQueue, nameLink } from '../words/names.ts';
-import { formatMissingRoute } from '../clauses/missing-route.ts';
-import { formatBrokerError } from '../words/phrases.ts';
+import type { CauseNames } from '../../../analysis/why/evidence/cause-names.ts';
+import { type Vocabulary, getVocabulary } from '../../words/vocabulary.ts';
+import type { FateCauseKind, CauseVariant } from '../../../analysis/why/evidence/cause-kinds.ts';
+import { nameQueue, nameLink } from '../../words/names.ts';
+import { formatMissingRoute } from '../missing-route.ts';
+import { formatBrokerError } from '../../words/phrases.ts';
 
 /** `queue`, `source` and `link` are noun phrases, such as `queue "orders"`. */
 export interface CausePhrases extends Omit<CauseNames, 'missingRoute' | 'reply'> {

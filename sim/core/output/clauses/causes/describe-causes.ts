@@ -1,24 +1,24 @@
 /** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
-import { getPeriod } from '../../analysis/result/stall.ts';
-import type { CauseGroup } from '../../analysis/why/message-fates/cause-tally.ts';
-import { countUnconfirmed } from '../../analysis/why/message-fates/unconfirmed.ts';
-import { describeRemark, describeReason } from '../clauses/describe-reason.ts';
-import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
-import { UNEXPLAINED } from '../../analysis/why/message-fates/cause.ts';
-import { FATE_NAMES } from '../words/fate-names.ts';
-import { formatCounted, formatNumber, formatTenths } from '../words/phrases.ts';
-import { describeUnconfirmed } from '../words/unconfirmed.ts';
-import { listGroupBursts } from '../../analysis/why/message-fates/group-bursts.ts';
-import { formatBurstTimes } from '../words/burst-times.ts';
+import { getPeriod } from '../../../analysis/result/stall.ts';
+import type { CauseGroup } from '../../../analysis/why/message-fates/cause-tally.ts';
+import { countUnconfirmed } from '../../../analysis/why/message-fates/unconfirmed.ts';
+import { describeRemark, describeReason } from '../describe-reason.ts';
+import type { FoundStall } from '../../../analysis/why/stalls/stalls.ts';
+import { UNEXPLAINED } from '../../../analysis/why/message-fates/cause.ts';
+import { FATE_NAMES } from '../../words/fate-names.ts';
+import { formatCounted, formatNumber, formatTenths } from '../../words/phrases.ts';
+import { describeUnconfirmed } from '../../words/unconfirmed.ts';
+import { listGroupBursts } from '../../../analysis/why/message-fates/group-bursts.ts';
+import { formatBurstTimes } from '../../words/burst-times.ts';
 import {
   type TracedCause,
   type DescribedCause,
   traceCauses,
   type CauseAcrossQueues,
-} from '../../analysis/why/chain/cause-list.ts';
-import { describeStallReason } from '../clauses/describe-found-stall.ts';
-import { SECOND_US } from '../../../model/time.ts';
-import { getVocabulary } from '../words/vocabulary.ts';
+} from '../../../analysis/why/chain/cause-list.ts';
+import { describeStallReason } from '../describe-found-stall.ts';
+import { SECOND_US } from '../../../../model/time.ts';
+import { getVocabulary } from '../../words/vocabulary.ts';
 
 export function describeCause({
   basis,
