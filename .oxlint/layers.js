@@ -132,7 +132,7 @@ const PARTS = {
     survival: ['find'],
     run: ['find', 'survival'],
     test: ['run', 'survival'],
-    verify: ['run', 'survival', 'test'],
+    verify: ['run', 'survival'],
   },
   'tools/review': {
     upgrade: ['rules'],

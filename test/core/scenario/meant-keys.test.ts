@@ -156,16 +156,3 @@ test.each(['queues:\n  - name: q\n    type: quorum\n    type: stream', 'queues: 
     expect(reported(`${head}${lines}\n`)).toEqual([expect.stringMatching(/duplicate key$/)]);
   },
 );
-
-test.each(
-  ['lost', 'dropped', 'stuck', 'parked'].flatMap((column) =>
-    ['under_faults: { LIMITS }', 'under_faults: { kill: { LIMITS } }'].map((block) =>
-      block.replace('LIMITS', `workloads: { c: { ${column}: 0 } }`),
-    ),
-  ),
-)('under added faults, a column of a workload points to "unprocessed": %s', (block) => {
-  const setup = 'queues: [{ name: q }]\nworkloads: [{ name: c, consume: { queue: q } }]';
-  expect(reported(`${head}${setup}\nexpect: { survives: any_node, ${block} }\n`)[0]).toContain(
-    'write "unprocessed"',
-  );
-});

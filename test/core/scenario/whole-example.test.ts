@@ -49,7 +49,7 @@ test('a whole scenario loads with the right values', () => {
   expect(scenario).toMatchObject({
     name: 'autoheal-drops-confirmed',
     seed: 7,
-    seeds: 1,
+    seeds: null,
     netTicktimeUs: 8_000_000,
     partitionHandling: { kind: 'autoheal' },
     settleUs: 20_000_000,

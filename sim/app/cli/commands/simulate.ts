@@ -101,7 +101,7 @@ const test: Command = {
     'Without DIR or FILE, all scenarios under scenarios/ run. "watership merge" combines the reports of shards.',
   exitCodes: {
     0: 'all expectations held',
-    1: 'an expectation failed, a run hit a limit, or it differs from the baseline',
+    1: 'a check failed, a run hit a limit, or the baseline fails it',
     2: 'invalid command line or scenario (the other scenarios still run)',
   },
   options: {

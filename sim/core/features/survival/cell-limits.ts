@@ -16,7 +16,7 @@ import {
 } from '../../analysis/verdict/index.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
 import type { Bound, ServiceExpectation } from '../../scenario/expect-model.ts';
-import { type CellTraffic, nestLimits, writeMetricLimits, listOutcomeLimits } from './metric-limits.ts';
+import { type CellTraffic, nestLimits, writeMetricLimits, listMetricLimits } from './metric-limits.ts';
 
 /** Whatever the file allows in these columns for its own steps, it allows under the added faults, too. */
 export const INHERITED_COLUMNS: readonly ScorecardColumn[] = [
@@ -131,14 +131,13 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     path: ['workloads', workload, measure],
     limit: writeUpperLimit(measure, bounds),
   }));
-  const ofOutcomes = listOutcomeLimits(scenario.expect!);
-  const open = ofOutcomes.flatMap(({ path, bounds }) => (bounds.length === 0 ? { path, limit: 'any' } : []));
+  const scoped = listMetricLimits(scenario, kind).filter(
+    ({ section }) => section === 'queues' || section === 'workloads',
+  );
   // A limit of 0 for the whole run would forbid what a queue or a workload allows. The rule for passing covers the rest.
   const isLeftToRule = (column: ScorecardColumn): boolean =>
     findCellLimit(scenario, kind, column).isImplied === true &&
-    ofOutcomes.some(
-      ({ figure }) => figure === column || (figure === 'unprocessed' && !failoverCosts.includes(column)),
-    );
+    scoped.some(({ metric }) => metric === column || metric === 'unprocessed');
   const columns = scorecardColumns.filter((column) => !isLeftToRule(column));
   // Poison messages are parked with and without a fault.
   const parked = write('parked', traffic.probes.parked);
@@ -149,7 +148,7 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     // The clients in a zone wait as long as it is away, so `checkFailover` applies the limit to the others.
     ...(findFaultScope(kind) === 'any_zone' && { outage: 'any' }),
     ...(columns.includes('parked') && parked !== 'any' && { work: { parked_healthy: parked } }),
-    ...nestLimits({}, [...open, ...services, ...writeMetricLimits(scenario, kind, traffic)]),
+    ...nestLimits({}, [...services, ...writeMetricLimits(scenario, kind, traffic)]),
   };
 }
 

@@ -1,15 +1,9 @@
 /** The limits on counters and latencies in a run with an added fault. */
 import { SECOND_US } from '../../../model/time.ts';
 import { selectUpperLimits } from '../../analysis/verdict/index.ts';
-import type {
-  Bound,
-  MetricExpectation,
-  MetricLimit,
-  Expectations,
-  OutcomeLimit,
-} from '../../scenario/expect-model.ts';
+import type { Bound, MetricExpectation, MetricLimit } from '../../scenario/expect-model.ts';
 import type { FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
-import type { AddedFaultKind, metricLabels } from '../../scenario/results.ts';
+import { type AddedFaultKind, type metricLabels, scopedOutcomes } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import type { DeadLetterProbes } from './cell-traffic.ts';
@@ -29,6 +23,8 @@ interface WrittenLimit {
 }
 
 type CellMetric = keyof typeof metricLabels;
+
+const OUTCOMES: readonly string[] = [...scopedOutcomes, 'unprocessed'];
 
 /** These count every message, and so also a probe. */
 const VOLUMES: readonly string[] = [
@@ -97,21 +93,15 @@ export function listMetricLimits(
     ...inherit('availability', null, upper.availability),
     ...upper.workloads.flatMap(({ name, figures }) => inherit('workloads', name, figures)),
     ...upper.queues.flatMap(({ name, figures }) => inherit('queues', name, figures)),
-    ...listOutcomeLimits(expect!).flatMap((each) =>
-      inherit(`${each.subject!.of}s`, each.subject!.name, [each]),
+    ...upper.outcomes.flatMap((each) =>
+      each.subject && !each.sums ? inherit(`${each.subject.of}s`, each.subject.name, [each]) : [],
     ),
     ...upper.resources.flatMap(({ node, figures }) => inherit('resources', node, figures)),
     ...[limits.all, limits[kind]].flatMap((each) => each?.metrics ?? []),
   ];
   const byPath = new Map(all.map((each) => [JSON.stringify(toLimitPath(each)), each]));
-  return [...byPath.values()].filter(({ bounds }) => bounds.length > 0);
-}
-
-/** The upper limits on outcomes of queues and workloads, including `any`. */
-export function listOutcomeLimits(expect: Expectations): readonly OutcomeLimit[] {
-  return selectUpperLimits(expect).outcomes.filter(
-    ({ subject, sums }) => subject !== null && sums === undefined,
-  );
+  // For an outcome, `any` names the damage, and does not merely lift a limit.
+  return [...byPath.values()].filter(({ metric, bounds }) => bounds.length > 0 || OUTCOMES.includes(metric));
 }
 
 /** The limits of the file, with room for what the cell adds. */
@@ -122,6 +112,7 @@ export function writeMetricLimits(
 ): readonly WrittenLimit[] {
   return listMetricLimits(scenario, kind).map((each) => {
     const { metric, bounds, isInherited } = each;
+    if (bounds.length === 0) return { path: toLimitPath(each), limit: 'any' };
     const growth = isInherited && GROWING.includes(metric) ? traffic.growth : 1;
     const probes = VOLUMES.includes(metric) ? countProbes(scenario, each, traffic.probes) : 0;
     const hangSeconds = DELAYED.includes(metric) ? traffic.hangUs / SECOND_US : 0;

@@ -1,7 +1,7 @@
 /** Builds the limits on counters and latencies in `under_faults`. */
 import type { Checker } from '../checks/checker.ts';
 import type { Bound, MetricLimit } from '../expect-model.ts';
-import { isTimeMetric, metricLabels } from '../results.ts';
+import { isTimeMetric, serviceMeasures } from '../results.ts';
 import type { WrittenBound, WrittenLimits } from '../schema/expect.ts';
 import { buildBounds, buildByteBounds, buildTimeBounds } from './bounds.ts';
 
@@ -11,8 +11,9 @@ type WrittenMetricBounds = { readonly [metric: string]: WrittenBound | undefined
 export function buildMetricLimits(block: Checker, written: WrittenLimits): readonly MetricLimit[] {
   const build = (section: MetricLimit['section'], name: string | null, own: WrittenMetricBounds = {}) =>
     Object.entries(own).flatMap(([metric, bound]): readonly MetricLimit[] => {
-      // The other keys of a workload are its outcomes.
-      if (bound === undefined || !(section === 'resources' || metric in metricLabels)) return [];
+      // The service graph answers some keys of a workload, which are built apart.
+      const isOfService = section === 'workloads' && serviceMeasures.some((measure) => measure === metric);
+      if (bound === undefined || isOfService) return [];
       const at = name === null ? block.in(section, metric) : block.in(section, name, metric);
       return [{ section, name, metric, bounds: buildMetricBounds(at, metric, bound), line: at.line }];
     });

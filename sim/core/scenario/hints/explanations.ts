@@ -1,5 +1,5 @@
 /** Hints for keys that no single edit corrects, because the language expresses the thing in another way. */
-import { addedFaultKinds, countLabels } from '../results.ts';
+import { countLabels } from '../results.ts';
 import { EXAMPLES } from './examples.ts';
 import { VARYING_TIME } from '../value-hints.ts';
 
@@ -11,11 +11,6 @@ const ONE_DIRECTION = { direction: 'for one direction, write from: NODE, to: PEE
 const WHOLE_RUN = {
   [[...Object.keys(countLabels), 'outage', 'ends'].join(' ')]:
     'it applies to the whole run: write it directly under "expect"',
-};
-const OF_ONE_WORKLOAD = {
-  'lost dropped stuck parked':
-    'for one consumer, write "unprocessed", which counts all that it missed; this key applies to the whole run, outside "workloads"',
-  ...WHOLE_RUN,
 };
 const PLUGINS =
   'remove it: the modelled plugins, such as MQTT, STOMP, shovel and federation, are always enabled';
@@ -112,11 +107,5 @@ export const EXPLANATIONS: Readonly<Record<string, Readonly<Record<string, strin
     'messages availability work queues workloads sometimes any_of hazard.shows'
       .split(' ')
       .map((block) => [`expect.${block}`, WHOLE_RUN]),
-  ),
-  ...Object.fromEntries(
-    ['under_faults.', ...addedFaultKinds.map((kind) => `under_faults.${kind}.`)].map((block) => [
-      `expect.${block}workloads`,
-      OF_ONE_WORKLOAD,
-    ]),
   ),
 };

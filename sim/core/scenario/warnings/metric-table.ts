@@ -218,7 +218,7 @@ function hasSender({ scenario, workload }: MeasuredScope, fits: (workload: Workl
 }
 
 /** A commit counts as a confirm. */
-export function usesConfirms(workload: Workload): boolean {
+function usesConfirms(workload: Workload): boolean {
   const { confirms = false, transaction = false } = describeRole(workload).publishes ?? {};
   return confirms || transaction !== false || ('confirms' in workload && workload.confirms === true);
 }

@@ -68,3 +68,23 @@ test('varied faults keep the same limits', () => {
     messages: [{ figure: 'redelivered' }],
   });
 });
+
+test('the outcomes that a queue names hold in a cell, and under_faults replaces them', () => {
+  const expiring = (limits: string): readonly string[] => {
+    const text = load(`expect: { survives: any_node, ${limits} }`).source.text;
+    const [scenario] = loadText(
+      'depot.yaml',
+      text.replace(/x-dead-letter-exchange.*failed/, 'x-message-ttl: 500'),
+    );
+    return runCell(scenario!, 'consumer_crash')
+      .listFailures()
+      .map(({ expected }) => expected);
+  };
+  const named = 'queues: { parcels: { dropped: any } }';
+  expect(expiring('')).toEqual([expect.stringMatching(/^dropped = 0/)]);
+  expect(expiring(named)).toEqual([]);
+  expect(expiring('queues: { failed: { dropped: any } }')).toEqual([expect.stringMatching(/^dropped = 0/)]);
+  expect(expiring(`${named}, under_faults: { queues: { parcels: { dropped: 0 } } }`)).toEqual([
+    expect.stringContaining('parcels: dropped'),
+  ]);
+});

@@ -1,1 +1,0 @@
-/** What other features may import: checks of expectations. */
