@@ -21,6 +21,8 @@ const run = (scenario: object): RunResult =>
 const getNode = ({ services }: RunResult, name: string) =>
   services!.nodes.find((node) => node.name === name)!;
 const listObserved = ({ failures }: RunResult) => failures.map(({ observed }) => observed);
+/** The failures of the scenario's own expectations, without those of the default limits. */
+const listWritten = ({ failures }: RunResult) => failures.filter((failure) => !failure.by_default);
 const COMPLETE = { workloads: { ledger: { unprocessed: 0 } } };
 
 interface BacklogSetup {
@@ -156,7 +158,10 @@ test.each(['8s', '9s', '10s', '11s'])(
       ledger: { processing_time: '2300ms' },
     };
     const expected = { guarantee: 'at_least_once' };
-    expect(listObserved(runBacklog(setup, settle, expected))).toEqual(['unknown']);
+    expect(runBacklog(setup, settle, expected).failures).toMatchObject([
+      { expected: 'guarantee: at_least_once', observed: 'unknown' },
+      { expected: 'dropped = 0 (by default)', observed: 'unknown' },
+    ]);
     expect(runBacklog(setup, '10m', expected).work.gone).toBeGreaterThan(0);
   },
 );
@@ -194,7 +199,7 @@ describe('IDs that "keep_id" makes collide', () => {
     { receives: { auditor: 'order.paid' } },
     COMPLETE,
   ])('leave %j unknown', (expected) => {
-    expect(runShared('order.*', expected).failures).toMatchObject([
+    expect(listWritten(runShared('order.*', expected))).toMatchObject([
       { observed: 'unknown', cause: expect.stringContaining('keep_id') },
     ]);
     expect(runShared('order.paid', expected).failures).toEqual([]);
@@ -212,7 +217,9 @@ describe('IDs that "keep_id" makes collide', () => {
       receives: { biller: 'order.placed' },
       workloads: { biller: { unprocessed: 0 } },
     };
-    expect(runShared('order.*', expected).failures).toEqual([]);
+    expect(runShared('order.*', expected).failures).toMatchObject([
+      { expected: 'dropped = 0 (by default)', observed: 'unknown' },
+    ]);
   });
 });
 
@@ -387,7 +394,10 @@ describe.each([
 
   test('misses none if it overlaps, or has a queue of its own', () => {
     expect(runHandover('orders', { start: '2s' }).failures).toEqual([]);
-    expect(runHandover('other', { start: '8s' }).failures).toEqual([]);
+    // Without another subscriber, the messages of the gap reach no queue.
+    expect(runHandover('other', { start: '8s' }).failures).toMatchObject(
+      others.length === 0 ? [{ expected: 'unroutable = 0 (by default)', observed: 5 }] : [],
+    );
   });
 });
 
@@ -415,7 +425,7 @@ describe('a fan-in with an idle binding', () => {
     ['a misspelt queue', ['maill', 'order.placed', 'order.placed', '']],
   ])('is unknown, also further down, after %s', (_, setup) => {
     const result = runFanIn(...setup);
-    expect(listObserved(result)).toEqual(['unknown']);
+    expect(listWritten(result)).toMatchObject([{ observed: 'unknown' }]);
     expect(getNode(result, 'mailer').doubts).toMatchObject([{ kind: 'unmatched_key', publisher: 'shipper' }]);
   });
 

@@ -319,7 +319,7 @@ expect: { workloads: { c0: { end_to_end_latency_max: "<= 1" } } }`);
       (nth) => `x-max-length: ${1 + nth * 17}`,
       () => 'start: 3s',
     )}
-expect: { workloads: { c1: { unprocessed: 0 } } }`);
+expect: { workloads: { c0: { dropped: any }, c1: { unprocessed: 0 } } }`);
     expect(answer.problems!.filter(({ fails }) => fails)).toMatchObject([{ service: 'c1', size: 2 }]);
   });
 });
