@@ -51,7 +51,8 @@ describe('a failure', () => {
     const { message } = error as Error;
     expect(message).toMatch(/^\S*expiring\.yaml failed with 2 of 2 seeds, first with seed 7\./);
     const labels = message.match(/^(?:[A-Z]{4,}|Why|Do this|Compare|Rerun|Report)(?=\s)/gm);
-    expect(labels).toEqual(['FAILED', 'DROPPED', 'Why', 'Do this', 'Compare', 'Rerun', 'Report']);
+    // The drops break the guarantee, and the scenario does not name them.
+    expect(labels).toEqual(['FAILED', 'FAILED', 'DROPPED', 'Why', 'Do this', 'Compare', 'Rerun', 'Report']);
     expect((await rerun(/^Compare +(.*)$/m.exec(message)![1]!)).verdict).toBe('passed');
     expect(readFileSync(report, 'utf8')).toContain('--seed 7');
   });
@@ -85,7 +86,7 @@ describe('a failure', () => {
 
   test('across seeds is rerun with all of them', async () => {
     const never = { sometimes: { messages: { published: 1000 } } };
-    const { status, rerun: command } = await verify(file, { seeds: 2, expect: never });
+    const { status, rerun: command } = await verify(file, { ...sound, seeds: 2, expect: never });
     expect([status, command]).toEqual(['failed', expect.stringMatching(/ --seeds 2$/)]);
   });
 });
@@ -96,10 +97,10 @@ test('`.not` inverts a check', async () => {
   await expect(expect(file).not.toHold({ ...sound, ...once })).rejects.toThrow('expected a failure');
 });
 
-test('each guarantee is stricter than the one before', async () => {
+test('each matcher holds without damage, and is refuted by the damage that it names', async () => {
   const stuck = { ...once, set: { ...sound.set, 'workloads.warehouse.consume.ack': 'never' } };
   await expect(file).not.toLoseNoMessages(once);
-  await expect(file).toLoseNoMessages(stuck);
+  await expect(file).toLoseNoMessages({ ...sound, ...once });
   await expect(file).not.toProcessAtLeastOnce(stuck);
   await expect(file).toProcessExactlyOnce({ ...sound, ...once });
 });
@@ -137,17 +138,28 @@ test('a run that proves nothing fails with and without `.not`', async () => {
   await expect(expect(file).not.toLoseNoMessages(idle)).rejects.toThrow('for another reason');
 });
 
-test('a passing check warns of a loss that its expectation does not cover', async () => {
-  const { passed, warnings } = await verify(file, { ...once, expect: { messages: { confirmed_lost: 0 } } });
-  expect([passed, warnings]).toEqual([true, [expect.stringContaining('"dropped: 0"')]]);
+test('damage that the expectation does not name fails a check, but does not refute it', async () => {
+  const verification = await verify(file, { ...once, expect: { messages: { confirmed_lost: 0 } } });
+  expect(verification).toMatchObject({ status: 'failed', refuted: false });
+  expect(verification.message).toContain('expected dropped = 0 (by default)');
+});
+
+test.each([undefined, {}])('with %j as its expectation, a check fails on any damage', async (expected) => {
+  const scenario = defineScenario({ ...expiring, expect: expected });
+  await expect(expect(scenario).toHold(once)).rejects.toThrow('expected dropped = 0 (by default)');
+  await expect(scenario).toHold({ ...sound, ...once });
 });
 
 test.each([
-  ['no expectation', () => defineScenario({ ...expiring, expect: undefined }), {}, 'expects nothing'],
-  ['an empty expectation', () => file, { expect: {} }, 'expects nothing'],
+  ['nothing but "other_damage: any"', () => file, { expect: { other_damage: 'any' } }, 'expects nothing'],
   ['a run that hits a limit', () => file, { set: { 'limits.messages': 2 } }, 'hit a limit'],
   ['no messages', () => file, { set: { workloads: [] } }, 'accepted no message'],
-  ['one seed for "sometimes"', () => file, { expect: { sometimes: { work: { gone: 0 } } } }, 'one seed'],
+  [
+    'one seed for "sometimes"',
+    () => file,
+    { ...sound, expect: { sometimes: { work: { gone: 0 } } } },
+    'one seed',
+  ],
   ['no seeds', () => file, { seeds: 0 }, 'seeds must be a whole number'],
   ['no scenarios', () => [], {}, 'not an empty list'],
   ['a missing file', () => 'nowhere.yaml', {}, 'nowhere.yaml:1:1: cannot read the file'],

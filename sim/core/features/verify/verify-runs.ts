@@ -147,10 +147,11 @@ function* listJobs(sets: readonly VerifiedSet[]) {
 /** Metrics whose bounds show that the author has thought about how many messages get in. */
 const INTAKE_METRICS: ReadonlySet<unknown> = new Set(['published', 'confirmed', 'total', 'refused']);
 
-/** True if all expectations are about the fate of messages, and there were none. */
+/** True if all written expectations are about the fate of messages, and there were none. */
 function holdsForLackOfMessages(checked: readonly CheckedExpectation[], { work }: RunResult): boolean {
   const isAboutFate = ({ path }: CheckedExpectation): boolean =>
     ['guarantee', 'work', 'messages', ...expectedCounts].includes(String(path[1])) &&
     !INTAKE_METRICS.has(path.at(-1));
-  return work.total + work.intended === work.refused && checked.length > 0 && checked.every(isAboutFate);
+  const written = checked.filter(({ impliedBy }) => impliedBy !== 'default');
+  return work.total + work.intended === work.refused && written.length > 0 && written.every(isAboutFate);
 }
