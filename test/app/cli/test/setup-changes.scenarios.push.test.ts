@@ -23,16 +23,19 @@ expect: { survives: any_node }
 function survey(text: string) {
   const scenario = loadText('print-shop.yaml', text, { allowUnmodelled: true })[0]!;
   const check = new SurvivalCheck({ file: 'print-shop.yaml', scenario, firstSeed: 1, seeds: 1 });
+  const setup = findSetupRisks(scenario);
+  const failing = setup.risks.filter(({ failsSurvives }) => failsSurvives);
   check.coverage = {
-    setup: findSetupRisks(scenario),
+    setup,
     channelErrors: [],
-    gaps: [],
+    gaps: failing.flatMap(({ gaps }) => gaps.map((gap) => ({ ...gap, allowed: false }))),
     proofGaps: [],
     sparedNodes: [],
   };
   return {
     ...reportSurvival(check, { latencies: {} }, undefined, () => ''),
     caveats: check.caveats.join(' '),
+    failures: check.leadingRisks.map(({ text }) => text).join(' '),
   };
 }
 
@@ -76,9 +79,9 @@ test.each([
   expect(compare(sound.resilience, survey(PRINT_SHOP.replaceAll(from, to)))).toEqual([]);
 });
 
-test('a retry copy without a confirm is named as a risk', () => {
-  expect(sound.caveats).not.toContain('unconfirmed_copies');
-  expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).caveats).toContain('unconfirmed_copies');
+test('a retry copy without a confirm fails as a risk', () => {
+  expect(sound.failures).not.toContain('unconfirmed_copies');
+  expect(survey(PRINT_SHOP.replace('confirm_copies: true, ', '')).failures).toContain('unconfirmed_copies');
 });
 
 test.each([
@@ -115,13 +118,29 @@ const addArguments = (text: string) =>
   PRINT_SHOP.replace('spoiled, type: quorum', `$&, arguments: { ${text} }`);
 const tlsProbe = addProbe('readinessProbe: { tcpSocket: { port: 5671 } }');
 
+function expectStoredRisk(edited: typeof sound, text: string): void {
+  expect(compare(sound.resilience, edited).join()).toContain(text);
+  expect(compare(released, edited).join()).not.toContain(text);
+  expect(compare(edited.resilience, edited)).toEqual([]);
+}
+
 test.each([
   ['"later" has no consumer, so it is deleted', PRINT_SHOP.replace('4000', '4000, x-expires: 1800000')],
-  ['"spoiled" discards messages', addArguments('x-message-ttl: 86400000')],
   ['"spoiled" rejects messages', addArguments('x-max-length: 5000, x-overflow: reject-publish')],
   ['"pages" dead-letters messages once', PRINT_SHOP.replace('3600000', '3600000, x-max-length: 5000')],
   ['"pages" dead-letters messages that wait', PRINT_SHOP.replace('3600000', '360000')],
   ['publisher "desk" expire', PRINT_SHOP.replace('stop: 5s', 'stop: 5s, expiration: 600s')],
+])(
+  'a latent risk is a note, and a regression only if the baseline stores such risks: %s',
+  (text, scenario) => {
+    const edited = survey(scenario);
+    expect(edited.caveats).toContain(text);
+    expectStoredRisk(edited, text);
+  },
+);
+
+test.each([
+  ['"spoiled" discards messages', addArguments('x-message-ttl: 86400000')],
   [
     'depends on other nodes',
     addProbe('livenessProbe: { exec: rabbitmq-queues check_if_node_is_quorum_critical }').replace(
@@ -137,16 +156,11 @@ test.each([
   ['not below the memory limit', `${PRINT_SHOP}config: { vm_memory_high_watermark.absolute: 90GB }`],
   ['uses port 5671', tlsProbe],
   ['uses port 5672', `${PRINT_SHOP}config: { listeners.tcp.default: 5673 }`],
-])(
-  'a latent risk is a note, and a regression only if the baseline stores such risks: %s',
-  (text, scenario) => {
-    const edited = survey(scenario);
-    expect(edited.caveats).toContain(text);
-    expect(compare(sound.resilience, edited).join()).toContain(text);
-    expect(compare(released, edited).join()).not.toContain(text);
-    expect(compare(edited.resilience, edited)).toEqual([]);
-  },
-);
+])('a latent risk above a note fails the check, and is stored like a note: %s', (text, scenario) => {
+  const edited = survey(scenario);
+  expect(edited.failures).toContain(text);
+  expectStoredRisk(edited, text);
+});
 
 test.each([
   ['a recommended value', `${PRINT_SHOP}config: { consumer_timeout: 300000 }`],
