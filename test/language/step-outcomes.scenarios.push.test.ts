@@ -190,7 +190,8 @@ test.each([
 });
 
 test.each([
-  ['{ lost: 0 }', 0],
+  ['{ lost: 0, other_damage: any }', 0],
+  ['{ lost: 0 }', 1],
   ['{ lost: 1 }', 1],
   ['{ strict: true }', 1],
 ])('`test` states a failed command under expect: %s', async (expected, exitCode) => {

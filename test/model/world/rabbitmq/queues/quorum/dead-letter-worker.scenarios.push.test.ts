@@ -148,7 +148,12 @@ describe('the same figures as on a real broker (QQ-25)', () => {
       { time: '185s', queues: { q: { messages_dlx: 0 }, parked: { messages_ready: 10 } } },
     ];
     const workloads = [few(5), { ...few(5, { start: '15s' }), name: 'second' }];
-    const result = dead([source(args), target()], { chaos, workloads, settle: '175s', expect: { at } });
+    const result = dead([source(args), target()], {
+      chaos,
+      workloads,
+      settle: '175s',
+      expect: { at, other_damage: 'any' },
+    });
     expect(result.failures).toEqual([]);
   });
 
@@ -161,7 +166,12 @@ describe('the same figures as on a real broker (QQ-25)', () => {
     const chaos = [{ at: '22s', rabbitmqctl: command, on: 'rabbit1' }];
     const at = [{ time: '20s', queues: { q: { messages_dlx: 7 } } }];
     const queues = [{ name: 'q', declare_on: 'rabbit1', arguments: { 'x-queue-type': 'quorum' } }];
-    const result = dead(queues, { policies, chaos, workloads: [few(7)], expect: { at } });
+    const result = dead(queues, {
+      policies,
+      chaos,
+      workloads: [few(7)],
+      expect: { at, other_damage: 'any' },
+    });
     expect(result.failures).toEqual([]);
     expect(result.messages).toMatchObject({ purged: 7, confirmed_lost: 0 });
     expect(kept(result)).toBe(0);
@@ -183,7 +193,7 @@ describe('the same figures as on a real broker (QQ-25)', () => {
     ];
     const args = { 'x-dead-letter-exchange': 'later', 'x-dead-letter-routing-key': undefined };
     const workloads = [few(40, { rate: '20/s' })];
-    const result = dead([source(args), target()], { chaos, workloads, expect: { at } });
+    const result = dead([source(args), target()], { chaos, workloads, expect: { at, other_damage: 'any' } });
     expect(result.failures).toEqual([]);
   });
 
