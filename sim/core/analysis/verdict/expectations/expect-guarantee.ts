@@ -1,8 +1,8 @@
 /** Checks `expect.guarantee` against the jobs of a run. */
 import type { ExpectBlock } from '../../../scenario/model.ts';
 import { guarantees } from '../../../scenario/results.ts';
-import type { Work } from '../../result/work.ts';
-import type { CountColumn, Scorecard } from '../scorecard/scorecard.ts';
+import type { CountColumn } from '../scorecard/scorecard.ts';
+import type { RunEvidence } from './evidence.ts';
 import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
 /** A broken guarantee is reported in the words of the scorecard. */
@@ -12,13 +12,19 @@ const COLUMNS: Readonly<Record<string, readonly CountColumn[]>> = {
   processed_repeatedly: ['duplicates'],
 };
 
-export function checkGuarantee({ guarantee }: ExpectBlock, work: Work, scorecard: Scorecard): JudgedCheck[] {
+export function checkGuarantee(
+  { guarantee }: ExpectBlock,
+  { work, scorecard, messages }: Pick<RunEvidence, 'work' | 'scorecard' | 'messages'>,
+): JudgedCheck[] {
   if (guarantee === undefined) return [];
   // An alarm holds messages without refusing them, so their publisher may take them for sent.
   const blocked = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'blocked' ? jobs : 0), 0);
+  // The next consumer would process both copies of a message that waits twice.
+  const waitingTwice = guarantee.name === 'exactly_once' ? (messages['waiting_twice'] ?? 0) : 0;
   const broken = [
     ...guarantees[guarantee.name].map((metric) => [metric, work[metric]] as const),
     ['blocked', blocked] as const,
+    ['waiting_twice', waitingTwice] as const,
   ].filter(([, jobs]) => jobs > 0);
   const figures = broken.flatMap(([metric, jobs]): readonly (readonly [string, number])[] => {
     const columns = (COLUMNS[metric] ?? []).filter((column) => scorecard[column] > 0);

@@ -95,7 +95,7 @@ function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
   const checked = [
     ...checkColumns(block.scorecard ?? [], includeMisrouted(block, evidence), evidence.services?.nodes),
     ...checkOutcomes(block.outcomes ?? [], evidence),
-    ...checkGuarantee(block, evidence.work, evidence.scorecard),
+    ...checkGuarantee(block, evidence),
     ...prefixPaths(['messages'], checkMetrics(block.messages, evidence.messages)),
     ...prefixPaths(['availability'], checkMetrics(block.availability, evidence.availability)),
     ...block.workloads.flatMap(({ name, figures: expectations }) => {
