@@ -21,31 +21,41 @@ function listDropped({ column_keys: columns, rows }: AnswerTable): readonly (num
 }
 
 describe('test', () => {
+  const version = ['--set', 'rabbitmq="3.13"'];
+
   test.each(['default', 'junit', 'tap', 'json', 'github'])(
-    'the %s reporter notes a loss behind confirmed_lost: 0',
+    'the %s reporter fails on a loss behind confirmed_lost: 0',
     async (reporter) => {
-      const { code, out } = await perform(['test', limit, '--reporter', reporter]);
-      expect(code).toBe(0);
-      expect(out.replaceAll(/\s+/g, ' ')).toMatch(/19 confirmed messages were lost or dropped.*dropped: 0/);
+      const { code, out } = await perform([
+        'test',
+        limit,
+        ...version,
+        '--no-remedies',
+        '--reporter',
+        reporter,
+      ]);
+      expect(code).toBe(1);
+      expect(out).toMatch(/dropped = 0 .*observed 19/);
     },
   );
 
   test('so does the Markdown summary', async () => {
     const summary = fileWith('note-summary.md', '');
-    await perform(['test', limit, '--reporter', 'github'], { environment: { GITHUB_STEP_SUMMARY: summary } });
-    expect(readFileSync(summary, 'utf8')).toMatch(/note \|.*19 confirmed messages were lost or dropped/);
+    await perform(['test', limit, ...version, '--reporter', 'github'], {
+      environment: { GITHUB_STEP_SUMMARY: summary },
+    });
+    expect(readFileSync(summary, 'utf8')).toMatch(/dropped = 0 .*observed 19/);
   });
 
-  test.each([`${LENGTH}=100`, 'expect.work.gone=19'])('there is no such note with %s', async (change) => {
-    const { out } = await perform(['test', limit, '--set', change, '--reporter', 'json']);
-    expect((JSON.parse(out) as TestReport).files[0]!.cases).toMatchObject([
-      { status: 'passed', notes: [expect.stringMatching(/^No fault hit /)] },
-    ]);
+  test.each([`${LENGTH}=100`, 'expect.work.gone=19'])('it passes with %s', async (change) => {
+    const { out } = await perform(['test', limit, ...version, '--set', change, '--reporter', 'json']);
+    expect((JSON.parse(out) as TestReport).files[0]!.cases).toMatchObject([{ status: 'passed' }]);
   });
 
   test('a baseline notices a change in the jobs', async () => {
-    const options = ['--baseline', inFolder('work-baseline.json'), '--reporter', 'json'];
-    await perform(['test', limit, ...options, '--update']);
+    const accepted = [...version, '--set', 'expect.dropped=any'];
+    const options = [...accepted, '--baseline', inFolder('work-baseline.json'), '--reporter', 'json'];
+    expect((await perform(['test', limit, ...options, '--update'])).code).toBe(0);
     const { code, out } = await perform(['test', limit, ...options, '--set', `${LENGTH}=5`]);
     expect(code).toBe(1);
     expect((JSON.parse(out) as TestReport).files[0]!.cases[0]!.moved).toContainEqual(
@@ -73,9 +83,14 @@ describe('compare', () => {
     );
   });
 
-  test('a result of 1.0.0 equals the same run of today, as far as they can be compared', async () => {
+  test('a result of 1.0.0 differs from the same run of today only in its verdict', async () => {
     const { better, figures: differences, answer } = await compare(released('result'), limit);
-    expect({ better, figures: differences }).toEqual({ better: null, figures: [] });
+    expect(better).toBeNull();
+    expect(differences.map(({ path }) => path)).toEqual([
+      'verdict',
+      'failed: a release of RabbitMQ (by default)',
+      'failed: dropped = 0 (by default)',
+    ]);
     expect(answer!.caveats).toMatchInlineSnapshot(`
       [
         "A saved result does not say what was processed, so only the broker's counters were compared.",
@@ -98,6 +113,6 @@ describe('many runs', () => {
   test('seeds does not call rejected and discarded messages "nothing lost"', async () => {
     const changes = ['--set', `${LENGTH}=100`, '--set', 'workloads.packer.consume.fail=50%'];
     const { out } = await perform(['seeds', limit, '--seeds', '2', ...changes, '--no-remedies']);
-    expect(out).toMatch(/^DROPPED +2 of 2 runs dropped/);
+    expect(out).toMatch(/^DROPPED +2 of 2 runs dropped/m);
   });
 });

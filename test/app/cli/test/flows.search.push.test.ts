@@ -31,7 +31,7 @@ describe('receives', () => {
       'No such message was published',
     ],
   ] as const)('fails on %s', async (_, edit, cause) => {
-    const { code, findings } = await check('{ receives: { biller: order.paid } }', edit);
+    const { code, findings } = await check('{ receives: { biller: order.paid }, other_damage: any }', edit);
     expect(code).toBe(1);
     expect(findings).toMatchObject([{ line: 25, message: expect.stringContaining(cause) }]);
   });

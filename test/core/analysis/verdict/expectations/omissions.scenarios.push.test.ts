@@ -1,13 +1,9 @@
-// If a limit passes only because its metric leaves some damage out, the answer names another limit, which does fail.
+// A limit fails on the damage that its name suggests, also if that happens after the delivery or would happen later.
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { rulesHook } from '../../../../../sim/app/shared/rules-hook.ts';
-import { verify } from '../../../../../sim/app/api/verify.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
-import { test as testScenarios } from '../../../../../sim/core/features/test/test.ts';
 import { defineScenario } from '../../../../../sim/core/inputs/define-scenario.ts';
 import type { ScenarioDefinition } from '../../../../../sim/core/scenario/scenario-definition.ts';
-import { fileWith } from '../../../../app/cli/captured.ts';
 
 const NODES = 'name: omissions\nrabbitmq: "4.2"\nnodes: [mq1, mq2, mq3]\n';
 const SHOP = 'routing_key: jobs, via: [mq1, mq2, mq3], rate: 5/s, stop: 8s, confirms: true';
@@ -22,8 +18,6 @@ function write(queues: string, publish: string, consume: string | null, more = '
 
 const run = (text: string, limits = '{}') =>
   simulate(defineScenario(parse(`${text}expect: ${limits}`) as ScenarioDefinition)).result;
-const listNotes = (text: string, limits: string) =>
-  run(text, limits).answer.caveats.filter((caveat) => caveat.includes('leaves out'));
 
 const sound = write(QUORUM, '', 'prefetch: 10, processing_time: 20ms');
 const requeues = write(QUORUM, '', 'prefetch: 10, processing_time: 300ms, fail: 20%, requeue: true');
@@ -50,53 +44,32 @@ workloads:
   - { name: server, rpc: { role: server, queue: jobs, stop: 3s } }
 `;
 
-describe.each([
-  [requeues, '{ messages: { delivered_out_of_order: 0 } }'],
-  [requeues, '{ queues: { jobs: { delivered_out_of_order: "<= 1" } } }'],
-  [requeues, '{ workloads: { packer: { delivered_out_of_order: 0 } } }'],
-  [prefetches, '{ messages: { delivered_ahead_of_urgent: 0 } }'],
-  [prefetches, '{ workloads: { shop: { delivered_ahead_of_urgent: 0 } } }'],
-  [queuedTwice, '{ guarantee: exactly_once }'],
-  [queuedTwice, '{ duplicates: 0 }'],
-  [queuedTwice, '{ work: { processed_repeatedly: 0 } }'],
-  [queuedTwice, '{ queues: { jobs: { duplicated: 0 } } }'],
-  [unanswered, '{ workloads: { web: { call_latency_p99: "< 500ms" } } }'],
-  [overflows, '{ availability: { confirm_latency_p50: "< 1s" } }'],
-  [overflows, '{ workloads: { shop: { confirm_latency_p99: "< 1s" } } }'],
-  [expires, '{ availability: { end_to_end_latency_max: "< 5s" } }'],
-  [expires, '{ queues: { jobs: { end_to_end_latency_p99: "< 5s" } } }'],
-  [expires, '{ workloads: { packer: { end_to_end_latency_p50: "< 5s" } } }'],
-])('case %#', (text, limits) => {
-  test(`${limits} passes, and its note names a limit that fails`, () => {
-    expect(run(text, limits).verdict).toBe('passed');
-    const notes = listNotes(text, limits);
-    expect(notes).toHaveLength(1);
-    expect(run(text, `{ ${/expect (.*)\.$/.exec(notes[0]!)![1]} }`).verdict).toBe('failed');
-  });
+test.each([
+  [requeues, 'messages: { out_of_order: 0 }'],
+  [requeues, 'queues: { jobs: { out_of_order: "<= 1" } }'],
+  [requeues, 'workloads: { packer: { out_of_order: 0 } }'],
+  [prefetches, 'messages: { ahead_of_urgent: 0 }'],
+  [prefetches, 'workloads: { shop: { ahead_of_urgent: 0 } }'],
+  [queuedTwice, 'guarantee: exactly_once'],
+  [unanswered, 'workloads: { web: { call_latency_p99: "< 500ms" } }'],
+  [overflows, 'availability: { confirm_latency_p50: "< 1s" }'],
+  [overflows, 'workloads: { shop: { confirm_latency_p99: "< 1s" } }'],
+  [expires, 'availability: { end_to_end_latency_max: "< 5s" }'],
+  [expires, 'queues: { jobs: { end_to_end_latency_p99: "< 5s" } }'],
+  [expires, 'workloads: { packer: { end_to_end_latency_p50: "< 5s" } }'],
+])('case %# fails its limit', (text, limit) => {
+  expect(run(text, `{ other_damage: any, ${limit} }`).failures).toHaveLength(1);
 });
 
 test.each([
-  [
-    sound,
-    '{ guarantee: exactly_once, messages: { delivered_out_of_order: 0, delivered_ahead_of_urgent: 0 } }',
-  ],
+  [sound, '{ guarantee: exactly_once, messages: { out_of_order: 0, ahead_of_urgent: 0 } }'],
   [sound, '{ availability: { confirm_latency_p99: "< 1s", end_to_end_latency_max: "< 1s" } }'],
-  [requeues, '{ messages: { delivered_out_of_order: 0, out_of_order: "< 100" } }'],
+  [requeues, '{ messages: { delivered_out_of_order: 0 } }'],
+  [prefetches, '{ messages: { delivered_ahead_of_urgent: 0 } }'],
   [queuedTwice, '{ guarantee: at_least_once }'],
-  [expires, '{ dropped: "< 100", availability: { end_to_end_latency_max: "< 5s" } }'],
-  [expires, '{ availability: { end_to_end_latency_max: "> 1s" } }'],
-])('case %# leaves nothing out', (text, limits) => {
-  expect(run(text, limits).verdict).toBe('passed');
-  expect(listNotes(text, limits)).toEqual([]);
-});
-
-test('a suite and `verify` have the note', async () => {
-  const file = fileWith('twice.yaml', `${queuedTwice}expect: { guarantee: exactly_once }`);
-  const note = expect.stringContaining('messages: { waiting_twice: 0 }') as string;
-  expect(
-    (await testScenarios({ files: [file] }, { ...rulesHook, jobs: 1 })).files[0]!.cases[0]!.notes,
-  ).toContainEqual(note);
-  expect((await verify(file, { seeds: 1 })).warnings).toContainEqual(note);
+  [expires, '{ dropped: "< 100", availability: { end_to_end_latency_max: "> 1s" } }'],
+])('case %# passes', (text, limits) => {
+  expect(run(text, limits).failures).toEqual([]);
 });
 
 describe('out_of_order', () => {

@@ -101,11 +101,7 @@ describe('a strict check', () => {
   test('gets one line for all seeds and cells, from test and verify alike', async () => {
     const rest = 'seeds: 2\nmatrix: { workloads.scanner.publish.rate: [1/s, 4/s] }\n';
     const file = save(`${rest}expect: { lost: 0, messages: { published: "> 5" } }`);
-    const lenient = await runTests({ files: [file], set: TYPO }, { jobs: 1 });
-    expect([lenient.passed, lenient.files[0]!.cases[0]!.notes]).toEqual([
-      true,
-      [expect.stringContaining('unroutable'), expect.stringContaining('No fault hit mq1')],
-    ]);
+    expect((await runTests({ files: [file] }, { jobs: 1 })).passed).toBe(true);
 
     const { status, message } = await verify(file, { set: TYPO, strict: true, seeds: 2, fix: false });
     const accept = /expect: .*/.exec(message)![0];
@@ -118,8 +114,11 @@ describe('a strict check', () => {
   test.each(['', 'expect: { strict: false }', 'matrix: { expect: [{ lost: 0 }] }'])(
     'can be imposed on a file with "%s"',
     async (rest) => {
-      const { files } = await runTests({ files: [save(rest)], set: TYPO, strict: true }, { jobs: 1 });
-      expect(files[0]!.cases).toMatchObject([{ status: 'failed' }]);
+      const files = [save(`${rest}\nseeds: 1\nchaos: ${CRASH.chaos}`)];
+      const set = { 'workloads.scanner.publish.republish_unconfirmed': true };
+      expect((await runTests({ files, set }, { jobs: 1 })).passed).toBe(true);
+      const strict = await runTests({ files, set, strict: true }, { jobs: 1 });
+      expect(strict.files[0]!.cases).toMatchObject([{ status: 'failed' }]);
     },
   );
 });
@@ -132,11 +131,11 @@ describe('a message that reached no queue', () => {
     'workloads.sorter.consume.declare': '{ durable: false }',
   };
 
-  test('is counted, but fails no lenient check, if it never had a route', () => {
+  test('is counted as unroutable, and fails only as that, if it never had a route', () => {
     const recording = new RunRecording(load(TYPO, GUARANTEE));
     const { result } = recording.run;
     expect(result).toMatchObject({
-      verdict: 'passed',
+      failures: [{ expected: 'unroutable = 0 (by default)', observed: 19 }],
       scorecard: { unroutable: 19 },
       proof: { processed: 20 },
     });
@@ -147,7 +146,7 @@ describe('a message that reached no queue', () => {
   });
 
   test('fails a limit on unroutable messages even if it counts as dropped', () => {
-    const { result } = simulate(load({ bindings: '[]' }, 'expect: { unroutable: 0 }'));
+    const { result } = simulate(load({ bindings: '[]' }, 'expect: { unroutable: 0, dropped: any }'));
     expect(result.failures).toMatchObject([{ observed: result.scorecard.dropped }]);
   });
 
