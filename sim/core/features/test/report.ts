@@ -307,8 +307,6 @@ const caseReport = z.strictObject({
   expects: z.boolean(),
   seeds: z.strictObject({ first: z.int(), count: z.int().min(1) }),
   runs: z.array(run),
-  /** Absent for a skipped case, and in reports of earlier versions. */
-  checks: z.array(check).optional(),
   findings: z.array(finding),
   /** Every metric of every seed that moved; null without a baseline. */
   moved: z.array(moved).nullable(),
@@ -327,6 +325,8 @@ const caseReport = z.strictObject({
   accept: z.string().optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   fingerprint: fingerprint.optional(),
+  /** Absent for a skipped case, and in reports of earlier versions. */
+  checks: z.array(check).optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   settings: storedSettings.optional(),
   /** Only for a case that did not pass, if its baseline has settings. */
