@@ -58,7 +58,14 @@ const CASES: readonly (readonly [kinds: string, parts: Partial<typeof DEFAULTS>]
       clerk: 'start: 10s',
     },
   ],
-  ['left_over', { clerk: `client: java, prefetch: 10, ${SLOW}`, step: 'reset_client: clerk' }],
+  [
+    'left_over',
+    {
+      top: 'expect: { duplicates: 0 }',
+      clerk: `client: java, prefetch: 10, ${SLOW}`,
+      step: 'reset_client: clerk',
+    },
+  ],
   [
     'no_confirms proxy_reset',
     {
