@@ -90,7 +90,7 @@ test.each(Object.entries(EXAMPLES))('%s', (names, example) => {
     const scenario = load({
       ...data,
       chaos: [{ after: pattern, rabbitmqctl: 'cluster_status' }, ...toList(data['chaos'])],
-      expect: { timeline: [{ ...pattern, never: true }] },
+      expect: { timeline: [{ ...pattern, never: true }], other_damage: 'any' },
     });
     const { history, judgement } = simulate(scenario);
     const step = history.steps.all.find(({ line }) => line === scenario.chaos[0]!.line);

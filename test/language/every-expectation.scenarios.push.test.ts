@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { verify } from '../../sim/app/api/verify.ts';
 import { simulate } from '../../sim/core/engine/simulate.ts';
+import { formerKeys } from '../../sim/core/scenario/former-keys.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import {
   expectedCounts,
@@ -48,9 +49,11 @@ function judgeAll(example: string, chooseLimit: (cases: readonly string[]) => nu
   const data = readExample(example);
   const plain = load(data);
   const casesByPath = new Map<string, readonly string[]>();
-  let written: Data = { series: [{}], at: [{ time: 'before_drain' }] };
+  let written: Data = { other_damage: 'any', series: [{}], at: [{ time: 'before_drain' }] };
   const add = (path: Path, subjects: readonly string[], metrics = listKeys(...path)): void => {
     for (const metric of metrics) {
+      // The former name of a counter is the same limit as its name.
+      if (Object.values<string>(formerKeys.counters).includes(metric)) continue;
       if (metric.startsWith('highest_') && !getVersion(plain.rabbitmq).hasTimedQuorumQueues) continue;
       const cases = subjects.map((subject) => `${subject} ${metric}`);
       casesByPath.set(['expect', ...path, metric].join(), cases);
@@ -119,8 +122,8 @@ test('every other key has an example', () => {
     listKeys(...path).flatMap((key) => (others.includes(key) ? [] : `${name}${key}`));
   const ofMetrics = [...COLUMNS, 'messages', 'availability', 'workloads', 'queues', 'work', 'resources'];
   const wanted = [
-    ...below('', [], [...ofMetrics, 'at', 'timeline', 'series', 'causes', 'hazard', 'allow']),
-    ...[...proofGapKinds, ...coverageGapKinds].map((kind) => `allow.${kind}`),
+    ...below('', [], [...ofMetrics, 'at', 'timeline', 'series', 'causes', 'hazard']),
+    ...[...proofGapKinds, ...coverageGapKinds].map((kind) => `accept.${kind}`),
     ...below('at.', ['at', 0]),
     ...below('at.queues.', ['at', 0, 'queues', 'QUEUE'], SECTIONS.at),
     // The test of every event has their fields.
@@ -135,7 +138,12 @@ test('every other key has an example', () => {
 test.each(OTHER_KEYS)('%s passes and fails', async (_, setup, expectation) => {
   const statuses: string[] = [];
   for (const side of ['$1', '$2']) {
-    const text = `name: example\n${setup}\nexpect: { ${expectation} }`.replaceAll(
+    // Unless an example is about the rule for passing, only its own key may decide.
+    const isOfRule = /strict|survives|other_damage|accept/.test(expectation);
+    const release =
+      /^rabbitmq:/m.test(setup) || expectation.includes('no_version') ? '' : 'rabbitmq: "3.10"\n';
+    const written = isOfRule ? expectation : `other_damage: any, ${expectation}`;
+    const text = `name: example\n${release}${setup}\nexpect: { ${written} }`.replaceAll(
       /\(([^|)]*)\|([^)]*)\)/g,
       side,
     );

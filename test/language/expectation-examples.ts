@@ -100,7 +100,7 @@ const PROOF_GAPS = {
 const COVERAGE_GAPS = {
   idle_binding: `${SINGLE.replace('routing_key', 'exchange: amq.direct, routing_key')}
 bindings: [{ source: amq.direct, destination: q, routing_key: q }, { source: amq.direct, destination: q, routing_key: other }]`,
-  ineffective_setting: `${SINGLE}\npolicies: [{ name: p, pattern: q, definition: { max-length: 99 } }, { name: top, pattern: q, priority: 1, definition: { delivery-limit: 50 } }]`,
+  ineffective_setting: `${SINGLE}\npolicies: [{ name: p, pattern: q, definition: { max-length: 99 } }, { name: top, pattern: q, priority: 1, definition: { queue-leader-locator: balanced } }]`,
   shared_queue: `${SINGLE}\n  - { name: billing, consume: { queue: q, prefetch: 1 } }`,
   risk: SINGLE.replace('confirms: true', 'confirms: true, heartbeat: 0'),
 };
@@ -111,16 +111,26 @@ const observeQueue = (keys: string): string => at(`queues: { q: { ${keys} } }`);
 /** Each `(x|y)` is `x` in the run that passes, and `y` in the one that fails. */
 export const OTHER_KEYS: readonly (readonly [key: string, setup: string, expectation: string])[] = [
   ['strict', CLASSIC + KILL, 'strict: true'],
+  [
+    'other_damage',
+    `${CLASSIC}\nchaos: [{ at: 2s, kill: a }]`,
+    '(other_damage: any, |)duplicates: any, accept: risk, messages: { published: "> 0" }',
+  ],
+  [
+    'allow',
+    `${CLASSIC}\nchaos: [{ at: 9m, kill: a, for: 1s }]`,
+    'accept: risk, allow: (idle_fault|idle_policy)',
+  ],
+  ['total', CLASSIC, 'total: ("> 0"|0)'],
+  ['processed', CLASSIC, 'processed: ("= total"|"< total")'],
+  ['accept.no_version', CLASSIC, 'accept: (no_version|risk)'],
+  ['accept.idle_expectation', CLASSIC, 'messages: { published: ">= 0" }, accept: (idle_expectation|risk)'],
   ...Object.entries(PROOF_GAPS).map(
-    ([kind, setup]) => [`allow.${kind}`, setup, `strict: true, allow: (${kind}|risk)`] as const,
+    ([kind, setup]) => [`accept.${kind}`, setup, `strict: true, accept: (${kind}|risk)`] as const,
   ),
   ...Object.entries(COVERAGE_GAPS).map(
     ([kind, setup]) =>
-      [
-        `allow.${kind}`,
-        setup,
-        `survives: any_node, accept: too_few_nodes, allow: (${kind}|idle_fault)`,
-      ] as const,
+      [`accept.${kind}`, setup, `survives: any_node, accept: [too_few_nodes, (${kind}|idle_fault)]`] as const,
   ),
   ['ends', QUORUM + KILL, 'ends: healthy'],
   [

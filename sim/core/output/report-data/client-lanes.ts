@@ -59,7 +59,7 @@ export class ClientLanes {
         [
           ...clipSpans([...unconnected, ...select('disconnected')], Math.min(endUs, stopUs ?? Infinity)),
           ...select('blocked'),
-          ...clipSpans(selectDrawn(workload, metrics.waitsByWorkload.get(name) ?? []), endUs),
+          ...clipSpans(selectDrawn(workload, metrics.waitsByWorkload.get(name) ?? [], endUs), endUs),
         ],
         workload.count,
       );
@@ -87,14 +87,14 @@ export class ClientLanes {
 }
 
 /** Omits blocks, which the clients' states have, and endless waits of a publisher that uses confirms. */
-function selectDrawn(workload: Workload, waits: readonly ClientWait[]): ClientWaitSpan[] {
+function selectDrawn(workload: Workload, waits: readonly ClientWait[], endUs: number): ClientWaitSpan[] {
   const hasConfirms = isPublisher(workload) && workload.confirms;
   return waits
     .filter(({ awaited, end }) => awaited !== 'unblock' && !(hasConfirms && end === 'never'))
-    .map(({ fromUs, untilUs, isAfterStop }) => ({
+    .map(({ fromUs, untilUs, end, isAfterStop }) => ({
       kind: isAfterStop ? 'awaiting confirms' : 'stalled',
       fromUs,
-      toUs: untilUs,
+      toUs: end === 'never' ? endUs : untilUs,
     }));
 }
 

@@ -83,7 +83,8 @@ export class UnfinishedLatencies {
 
   /** A backlog that drains counts with the time that its oldest message has waited, and that it would still need. */
   private measureEndToEnd(processed: LatencyHistogram, groups: readonly JobGroup[]): MetricSet {
-    if (groups.length === 0) return {};
+    // Without any consumer there is nothing to measure, and an unmeasured latency meets no limit either.
+    if (groups.length === 0 || Object.keys(this.metrics.work.by_consumer).length === 0) return {};
     const finished = new LatencyHistogram();
     finished.include(processed);
     const drainedUs = this.durationUs + this.metrics.work.time_to_drain * SECOND_US;
