@@ -12,7 +12,7 @@ import { fileWith, inFolder, perform } from '../captured.ts';
 const one = fileWith('one.yaml', 'name: one\nnodes: [rabbit1]\n');
 const expecting = fileWith(
   'expecting.yaml',
-  'name: one\nnodes: [rabbit1]\nexpect: { messages: { published: 1 } }\n',
+  'name: one\nrabbitmq: "4.2"\nnodes: [rabbit1]\nexpect: { messages: { published: 1 } }\n',
 );
 const two = fileWith('two.yaml', 'name: two\nnodes: [rabbit1]\nmatrix: { net_ticktime: [8s, 60s] }\n');
 const node = process.execPath;
@@ -58,7 +58,7 @@ test.each([
 test('`serve` ends with 1 if the program succeeds and an expectation fails', async () => {
   const { code, out } = await perform(['serve', expecting, '--port', '0', '--', node, '-e', '']);
   expect(code).toBe(1);
-  expect(out).toMatch(/^FAILED {2}.*:3 {2}expected published = 1, observed 0$/m);
+  expect(out).toMatch(/^FAILED {2}.*:4 {2}expected published = 1, observed 0$/m);
   expect(out).toMatch(/^Next\n {2}npx watership serve --replay \S+ --report report\.html$/m);
 });
 
