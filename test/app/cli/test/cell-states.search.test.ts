@@ -139,7 +139,7 @@ describe('the split-brain of Mnesia', () => {
       passed: 0,
       seeds: { tried: 5 },
     });
-    expect(accept).toContain('accept: [ mnesia_split_brain ]');
+    expect(accept).toContain('accept: mnesia_split_brain }');
     expect(accept).not.toContain('receives_only');
     const { code, out } = await perform([
       'test',

@@ -66,7 +66,7 @@ test('`accept` covers variations, but no other damage in them', async () => {
         .replace('stop: 5s', 'stop: 30s')
         .replace(
           'any_node }',
-          'any_node, accept: mnesia_split_brain, outage: any, refused: any, duplicates: any }\nseeds: 1\nchaos: [{ at: 3s, partition: [mq1], for: 40s }]',
+          'any_node, accept: [mnesia_split_brain, { risk: "delivery_limit:orders" }], outage: any, refused: any, duplicates: any }\nseeds: 1\nchaos: [{ at: 3s, partition: [mq1], for: 40s }]',
         ),
       '--vary-faults',
     );

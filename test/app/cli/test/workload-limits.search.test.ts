@@ -29,7 +29,7 @@ async function check(expectation: string, ...words: string[]) {
 }
 
 test('the reruns behind Why, and the fix, leave the other pipeline alone', async () => {
-  const { report } = await check(`${CRASHES}expect: { ${LIMIT} }`);
+  const { report } = await check(`${CRASHES}expect: { ${LIMIT}, other_damage: any }`);
   const { why, do_this: advice } = report.story!.answer;
   expect(why).toContain('"biller" crashed');
   expect(advice).toContain('"biller" acknowledge');
