@@ -14,7 +14,7 @@ workloads:
   - { name: shop, publish: { routing_key: orders, ${VIA}, rate: 1/s, stop: 5s, confirms: true, mandatory: true, buffer: outbox } }
   - { name: biller, service: { queue: orders, ${VIA}, prefetch: 5, ack: manual, dedupe: shared, shutdown: finish_running, retry: { attempts: 4, delay: 1s }, error_queue: failed, publish: { routing_key: payments, confirms: true, mandatory: true, keep_id: true } } }
   - { name: ledger, consume: { queue: payments, ${VIA}, prefetch: 5, dedupe: true, fail: 10%, requeue: true, resubscribe: true, consumer_cancel_notify: true, reconnect: never, supervisor: { delay: 1s } } }`,
-  streams: `${CLUSTER}
+  streams: `${CLUSTER.replace('stalled_stream_client', '[$&, { risk: "stream_without_retention:orders" }]')}
 queues: [{ name: orders, type: stream }]
 workloads:
   - { name: shop, publish: { routing_key: orders, ${VIA}, rate: 1/s, start: 1s, stop: 5s, confirms: true, republish_unconfirmed: true, watchdog: 8s, buffer: 100 } }
