@@ -12,6 +12,8 @@ import {
   type TimelineCell,
   hasLane,
   roundToUs,
+  groupByCause,
+  spanCells,
 } from '../../sim/core/output/index.ts';
 import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
@@ -29,7 +31,6 @@ import { renderExportCommand, renderRangeTable, renderSaveButton } from './list-
 import { openDamageList } from './damage-list.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 import { isServiceDamage, listUnprocessed } from '../../sim/core/analysis/result/services.ts';
-import { groupByCause, spanCells } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const SUBSCRIBERS_MAX = 8;
 

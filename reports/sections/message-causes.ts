@@ -1,5 +1,5 @@
 /** Lists affected messages by outcome and cause, on the Messages tab and on the card of a count. */
-import type { TimelineCell } from '../../sim/core/output/index.ts';
+import { type TimelineCell, type CausedCells, groupByCause, spanCells } from '../../sim/core/output/index.ts';
 import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, countRows, filterTimelines, isFiltering } from '../outcomes/select.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -11,11 +11,6 @@ import { formatPeriod } from '../views/bursts.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { selectGroups } from '../outcomes/ranges.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import {
-  type CausedCells,
-  groupByCause,
-  spanCells,
-} from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const CAUSES_MAX = 40;
 

@@ -1,15 +1,16 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
 import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
 import { hasInherited, listSourceQueues } from '../../sim/core/analysis/result/services.ts';
-import type {
-  DepthSeries,
-  MessageTimelines,
-  NodeLaneSpan,
-  QueueLane,
-  RunReport,
-  TimelineLine,
-  CountedMessages,
-  TimelineStep,
+import {
+  type DepthSeries,
+  type MessageTimelines,
+  type NodeLaneSpan,
+  type QueueLane,
+  type RunReport,
+  type TimelineLine,
+  type CountedMessages,
+  type TimelineStep,
+  describeFates,
 } from '../../sim/core/output/index.ts';
 import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
@@ -25,7 +26,6 @@ import {
 } from '../../sim/core/output/words/vocabulary.ts';
 import { listDatedLinks } from '../../sim/core/output/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
-import { describeFates } from '../../sim/core/output/report-data/format/fate-events.ts';
 import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
 
 /** A time in which clients, queues or nodes could not work. */

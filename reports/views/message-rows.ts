@@ -6,6 +6,7 @@ import {
   nameLane,
   type TimelineCell,
   type TimelineKind,
+  spanCells,
 } from '../../sim/core/output/index.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
@@ -31,7 +32,6 @@ import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 import { clipCells } from '../outcomes/select.ts';
 import { renderOpener } from '../outcomes/words.ts';
-import { spanCells } from '../../sim/core/output/report-data/format/fate-events.ts';
 
 const KINDS = Object.keys(LANE_TITLES) as readonly TimelineKind[];
 

@@ -56,6 +56,12 @@ export {
   type TimelineLine,
   type TimelineStep,
 } from './report-data/format/run-report.ts';
+export {
+  type CausedCells,
+  describeFates,
+  groupByCause,
+  spanCells,
+} from './report-data/format/fate-events.ts';
 export type { ExhibitCell, GalleryReport, HazardDemo } from './report-data/gallery.ts';
 export { TimelineBuilder } from './report-data/key-events/timeline-builder.ts';
 export { buildNodeLanes } from './report-data/lanes/lanes.ts';

@@ -122,7 +122,9 @@ export function listWeakenings(
   const known = was.listAllowances();
   const allowances = is
     .listAllowances()
-    .filter((each) => was.failsOnOtherDamage && !known.includes(each) && !known.includes(each.split(':')[0]!));
+    .filter(
+      (each) => was.failsOnOtherDamage && !known.includes(each) && !known.includes(each.split(':')[0]!),
+    );
 
   return [
     ...edited

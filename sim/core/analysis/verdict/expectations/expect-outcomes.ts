@@ -7,7 +7,7 @@ import type { RunEvidence } from './evidence.ts';
 import { checkMetrics, type MetricSet } from './expect-metrics.ts';
 import { type JudgedCheck, prefixPaths } from './judged-check.ts';
 
-type OutcomeCounts = Partial<Record<OutcomeCount, number>>;
+type SubjectCounts = Partial<Record<OutcomeCount, number>>;
 
 /** Paths are relative to the block. */
 export function checkOutcomes(
@@ -47,7 +47,7 @@ function measureFigures({ subject, sums }: OutcomeLimit, evidence: RunEvidence):
 }
 
 /** A message counts once for each subscriber, but only once for its publisher. */
-function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): OutcomeCounts {
+function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): SubjectCounts {
   const { work, messages, byPublisher, doubted } = evidence;
   const none = Object.fromEntries(scopedOutcomes.map((outcome) => [outcome, 0]));
   const isConsumer = subject?.of === 'workload' && Object.hasOwn(work.by_consumer, subject.name);
@@ -56,7 +56,7 @@ function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence):
       Object.hasOwn(byPublisher, subject.name)
       ? { ...none, ...byPublisher[subject.name] }
       : {};
-  const counts: OutcomeCounts = { ...none, queued: 0, stored: 0, poison: 0 };
+  const counts: SubjectCounts = { ...none, queued: 0, stored: 0, poison: 0 };
   const add = (count: OutcomeCount, jobs: number): void => void (counts[count]! += jobs);
   for (const group of work.groups.filter((each) => isOfSubject(each, subject, evidence))) {
     const column = findGroupColumn(group, { unroutable: messages['unroutable'] ?? 0 });
@@ -65,7 +65,7 @@ function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence):
       add(group.state === 'parked' ? 'stored' : 'queued', group.jobs);
     if (column === 'parked' && group.poison) add('poison', group.jobs);
   }
-  const inDoubt: OutcomeCounts = doubted?.(isConsumer ? subject.name : undefined) ?? {};
+  const inDoubt: SubjectCounts = doubted?.(isConsumer ? subject.name : undefined) ?? {};
   for (const [outcome, jobs] of Object.entries(inDoubt)) add(outcome as OutcomeCount, jobs);
   if (subject?.of === 'queue') return counts;
   const own = subject === null ? work : work.by_consumer[subject.name]!;

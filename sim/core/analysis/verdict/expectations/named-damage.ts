@@ -11,7 +11,7 @@ import { isOfSubject } from './expect-outcomes.ts';
 type GroupTest = (group: JobGroup, column: CountColumn) => boolean;
 
 /** Up to `most` messages of `subject` that pass the test are named. */
-interface Allowance {
+interface NamedMessages {
   readonly subject: OutcomeLimit['subject'];
   readonly covers: GroupTest;
   readonly most: number;
@@ -57,7 +57,7 @@ const OF_CAUSES: Readonly<Partial<Record<MessageOutcome, GroupTest>>> = {
 const isUnprocessed: GroupTest = (_, column) => column !== 'duplicates';
 
 /** The limits on the outcomes of a queue or a workload. */
-export function listNamedOutcomes({ outcomes = [] }: ExpectBlock): readonly Allowance[] {
+export function listNamedOutcomes({ outcomes = [] }: ExpectBlock): readonly NamedMessages[] {
   return outcomes
     .filter(({ sums }) => sums === undefined)
     .map(({ subject, figure }) => ({
@@ -68,7 +68,7 @@ export function listNamedOutcomes({ outcomes = [] }: ExpectBlock): readonly Allo
 }
 
 /** The other bounds of a block. Each names the messages that it counts, and no others. */
-export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): readonly Allowance[] {
+export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): readonly NamedMessages[] {
   const { outcomes = [], services = [], causes = [], scorecard = [], openColumns = [] } = block;
   const ofCounters = [
     { subject: null, figures: block.messages, seen: evidence.messages },
@@ -106,7 +106,7 @@ export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): 
   // A limit on `unroutable` also counts the messages that are dropped because their route is plainly a mistake.
   const ofMisrouted = [...scorecard.map(({ column }) => column), ...openColumns]
     .filter((column) => column === 'unroutable')
-    .map((): Allowance => ({
+    .map((): NamedMessages => ({
       subject: null,
       covers: ({ reason }, column) => reason === 'unroutable' && column === 'dropped',
       most: Infinity,
@@ -120,7 +120,7 @@ export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): 
  */
 export function countUnnamed(
   column: CountColumn,
-  allowances: readonly Allowance[],
+  allowances: readonly NamedMessages[],
   evidence: RunEvidence,
   counts: (group: JobGroup) => boolean = () => true,
 ): number {
@@ -148,8 +148,8 @@ export function countUnnamed(
 /** The messages of several publishers are not told apart, so they are only named if all of them name them. */
 function isOwn(
   group: JobGroup,
-  subject: Allowance['subject'],
-  allowances: readonly Allowance[],
+  subject: NamedMessages['subject'],
+  allowances: readonly NamedMessages[],
   evidence: RunEvidence,
 ): boolean {
   if (!isOfSubject(group, subject, evidence)) return false;

@@ -163,7 +163,7 @@ function checkMemory(
     .map(([node, { peak_memory_bytes: peakBytes, limits }]) => ({
       line,
       path: ['resources', node, 'peak_memory_bytes'],
-      expected: stateDemand('withinMemory', node, limits.memory_bytes!),
+      expected: stateDemand('withinMemory', node, limits.memory_bytes),
       observed: stateSighting('bytes', peakBytes),
       held: false,
       exceededWith: peakBytes,
