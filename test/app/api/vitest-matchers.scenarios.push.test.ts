@@ -151,7 +151,12 @@ test.each([undefined, {}])('with %j as its expectation, a check fails on any dam
 });
 
 test.each([
-  ['nothing but "other_damage: any"', () => file, { expect: { other_damage: 'any' } }, 'expects nothing'],
+  [
+    'nothing but "other_damage: any"',
+    () => file,
+    { expect: { other_damage: 'any' as const } },
+    'expects nothing',
+  ],
   ['a run that hits a limit', () => file, { set: { 'limits.messages': 2 } }, 'hit a limit'],
   ['no messages', () => file, { set: { workloads: [] } }, 'accepted no message'],
   [

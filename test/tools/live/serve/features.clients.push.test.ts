@@ -94,6 +94,7 @@ test('an empty password is refused', async () => {
 const [scenario] = parse(
   `
 name: watched
+rabbitmq: '3.13'
 nodes: [rabbit1, rabbit2]
 chaos:
   - { after: { event: connection_opened, workload: shop }, kill: rabbit2 }
@@ -116,7 +117,8 @@ test('faults and expectations in a scenario can name real clients', async () => 
     await lost;
   });
   expect(result.failures).toEqual([]);
-  expect(judgement.checked).toHaveLength(4);
+  // Four checks are written, and the fifth is that no other damage was done.
+  expect(judgement.checked).toHaveLength(5);
 });
 
 test('policies apply to queues of real clients, and a fault that waits for a missing client is reported', async () => {
