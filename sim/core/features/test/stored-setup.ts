@@ -189,6 +189,8 @@ export const storedSurvival = z.strictObject({
     }),
   ),
   resilience: storedResilience,
+  /** Absent from earlier versions, which ran each cell with all seeds of its case. */
+  seeds_per_cell: z.int().min(1).optional(),
   /** How long a killed node stays down. Absent from earlier versions. */
   downtime_seconds: z.number().optional(),
 });

@@ -74,6 +74,7 @@ export function reportSurvival(
       full_queues: listFullQueues(plan.scenario, cells),
       ...storeRisks(plan.scenario, coverage),
     },
+    seeds_per_cell: plan.seeds,
     downtime_seconds: computeDetectionUs(plan.scenario) / 1_000_000,
   };
 }

@@ -252,7 +252,7 @@ export function sumReport({ files, obsolete = [] }: TestReport) {
     runs.total += varied.length;
     runs.passed += varied.filter(({ verdict }) => verdict === 'passed').length;
     for (const { passed } of report.survival?.cells ?? []) {
-      runs.total += report.seeds.count;
+      runs.total += report.survival?.seeds_per_cell ?? report.seeds.count;
       runs.passed += passed;
     }
     const verdict = describeVerdict(report)?.verdict;

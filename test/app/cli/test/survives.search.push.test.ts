@@ -25,6 +25,15 @@ expect: ${expected}
 }
 
 describe('the grid', () => {
+  test('the sum counts the runs that were made, although the scenario gets more seeds than its cells', async () => {
+    const expected = '{ survives: any_node, accept: [too_few_nodes, idle_fault] }';
+    const chaos = 'chaos: [{ at: 2s, kill: mq1 }, { at: 3s, start: mq1 }]';
+    const { out, code } = await perform(['test', writeSingleNode('sum.yaml', `${expected}\n${chaos}`)]);
+    expect(code).toBe(0);
+    // Five seeds of the scenario as it is written, and one for each of five cells.
+    expect(out).toContain('Runs  10 passed (10)');
+  });
+
   test('a sound setup survives every cell, and a baseline tells harmless edits from others', async () => {
     const baseline = inFolder('grid.json');
     const sound = await testOne(writeShop('grid.yaml', SURVIVES), '--baseline', baseline, '--update');
