@@ -62,6 +62,12 @@ workloads:
 chaos:
   - { at: 10s, partition: [mq1], for: 35s }
 
-seeds: 1 # With some other seeds, the cluster stays partitioned instead.
 expect:
-  lost: { min: 50 }
+  sometimes: { lost: { min: 50 } }
+  any_of:
+    - { lost: { min: 50 } }
+    - { stuck: { min: 50 } } # The bookings stay on a side that ticketing cannot reach.
+  # Autoheal does not always complete.
+  ends: [healthy, partitioned, queue_down]
+  not_recovered: any
+  unconfirmed: any
