@@ -5,10 +5,11 @@ import { type EndedRun, gatherFacts, type History } from '../analysis/facts/inde
 import type { Journal } from '../../model/kernel/journal.ts';
 import { createCluster } from './run/create-cluster.ts';
 import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
-import { type Experiment, OpenExperiment, runExperiment } from './run/experiment.ts';
+import { OpenExperiment, runExperiment } from './run/experiment.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasLargeCluster } from '../scenario/queries/planned-size.ts';
 import { watchPhases } from './run-phases.ts';
+import type { Experiment } from './run/finished-experiment.ts';
 import type { RunOptions, RunWithHistory } from './scenario-run.ts';
 import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';

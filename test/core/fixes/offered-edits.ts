@@ -1,5 +1,4 @@
 /** The edits that the search would try, without a search. */
-import type { RecipeName } from '../../../sim/model/catalog/rules/practices.ts';
 import { listNamedQueues } from '../../../sim/core/fixes/edits/declarations.ts';
 import type { Edits } from '../../../sim/core/fixes/edits/edit.ts';
 import { applyRecipe } from '../../../sim/core/fixes/candidates/recipes.ts';
@@ -7,6 +6,7 @@ import { listEdits } from '../../../sim/core/fixes/candidates/setting-edits.ts';
 import { listSites } from '../../../sim/core/fixes/edits/sites.ts';
 import type { TriedRun } from '../../../sim/core/fixes/trials/trials.ts';
 import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import type { RecipeName } from '../../../sim/model/catalog/rules/practice-row.ts';
 
 /** The last choice of each matching setting, which is a new value wherever there is one. */
 export function offerSettings(scenario: Scenario, paths: RegExp): Edits {

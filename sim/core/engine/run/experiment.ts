@@ -4,7 +4,6 @@
  * journal, to which the caller listens. The returned value has the observations at the requested times, and how the run
  * ended.
  */
-import type { MetQuestion } from '../../../model/catalog/clients/handling-questions.ts';
 import type { ClientContext } from '../../../model/world/clients/connection.ts';
 import type { Client } from '../../../model/world/clients/client.ts';
 import { Coverage } from '../../../model/kernel/coverage.ts';
@@ -13,20 +12,18 @@ import { Internet } from '../../../model/world/network/dial.ts';
 import { Network } from '../../../model/world/network/network.ts';
 import { phase, type ExperimentPhase } from '../../../model/world/records/cluster.ts';
 import { published } from '../../../model/world/records/messages.ts';
-import type { LinkSaturation } from '../../../model/world/records/link-saturation.ts';
 import type { Observation } from '../../../model/world/records/observation.ts';
-import type { LateBacklog, PendingWork, UnsettledEnd } from '../../../model/world/records/pending-change.ts';
-import type { ChaosRow, NodePair, Scenario } from '../../scenario/model.ts';
+import type { NodePair, Scenario } from '../../scenario/model.ts';
 import type { Kubernetes } from '../../../model/world/kubernetes/kubernetes.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import type { LimitName } from '../../scenario/results.ts';
-import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { createProblem, ScenarioError } from '../../scenario/problem.ts';
 import { StartingBacklogs } from './backlogs.ts';
 import { ChangeWatch } from './change-watch.ts';
-import { Chaos, type DrawnStep, type SkippedStep } from './chaos.ts';
+import { Chaos } from './chaos.ts';
 import { drainClusters } from './drain-clusters.ts';
 import { FastForward, type FastForwardPlan } from './fast-forward/fast-forward.ts';
+import type { Experiment } from './finished-experiment.ts';
 import { HandlerError } from './handler-module.ts';
 import { LinkFaults } from './link-faults.ts';
 import { createClusterLookup } from './link-settings.ts';
@@ -47,7 +44,6 @@ import { makeClients, makeProxies } from './workloads.ts';
 import type { CreateCluster, World } from './world.ts';
 import { nodesRejoined, nodesSeparated, teardownBegan } from '../../../model/world/records/announcements.ts';
 import { listZones } from '../../scenario/zones.ts';
-import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 
 /** Time within which the cluster must form before the scenario begins. */
 const FORMING_LIMIT_US = 600_000_000;
@@ -81,48 +77,6 @@ export interface ExperimentOptions {
   changed?(observation: Observation & { readonly timeUs: number }): void;
   /** Called when the link between two hosts is cut or works again. `timeUs` counts from the start of the scenario. */
   linkChanged?(timeUs: number, between: NodePair, isCut: boolean, isOfAllClients: boolean): void;
-}
-
-export interface Experiment {
-  readonly simulation: Simulation;
-  readonly coverage: Coverage;
-  /** Number of executed events, without looks at the world: a measure of the work. */
-  readonly events: number;
-  /** The simulation's time at time 0 of the scenario. Times in the journal count from there. */
-  readonly originUs: number;
-  /** The limit that ended the run; null when the run came to its end. */
-  readonly limitReached: LimitName | null;
-  /**
-   * Time from the start of the scenario to the closing of the workloads, or to the limit that ended the run earlier.
-   */
-  readonly durationUs: number;
-  /** Times from the start of the scenario; null when the run did not come that far. */
-  readonly settlingFromUs: number | null;
-  readonly drainFromUs: number | null;
-  readonly endUs: number;
-  /** What was still changing when the workloads were closed; null if the run was quiet, or hit a limit. */
-  readonly unsettled: UnsettledEnd | null;
-  /** Undefined if the run did not settle to its end. */
-  readonly pendingWork: PendingWork | undefined;
-  readonly lateBacklog: LateBacklog | null;
-  /** The workloads that gave up an attempt to connect at the default client's limit. */
-  readonly assumedTimeouts: readonly string[];
-  readonly metQuestions: readonly MetQuestion[];
-  /** In the time of the scenario. */
-  readonly saturations: readonly LinkSaturation[];
-  /** Observations in time order. The last one shows the end, if the run came that far. */
-  readonly observations: readonly Observation[];
-  /** Rows of `chaos` whose event never happened. */
-  readonly unmetRows: readonly ChaosRow[];
-  readonly skippedSteps: readonly SkippedStep[];
-  /** The other rows of `chaos`, with the nodes that the run found for their roles. */
-  readonly chaos: readonly ChaosRow[];
-  /** The rows of `chaos` that have happened, by the number of their step in the history. */
-  readonly rowsOfSteps: ReadonlyMap<number, ChaosRow>;
-  /** The steps that have run, each with its outcome. */
-  readonly steps: readonly PerformedStep[];
-  readonly drawnSteps: readonly DrawnStep[];
-  readonly commandLines: readonly CommandLine[];
 }
 
 /**

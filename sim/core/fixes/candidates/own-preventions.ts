@@ -1,11 +1,11 @@
 /** Turns the catalog's preventions of the hazards of a run into candidates. Trials decide whether they help. */
+import type { WantedValue } from '../../../model/catalog/rules/practice-row.ts';
 import {
   type Prevention,
   type PracticeName,
   practiceNames,
   practices,
   standardPractices,
-  type WantedValue,
 } from '../../../model/catalog/rules/practices.ts';
 import { type Repair, repairs } from '../../../model/catalog/rules/repairs.ts';
 import { endsInSetting } from '../../../model/catalog/rules/setting-purposes.ts';

@@ -1,7 +1,7 @@
 /** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
+import type { RecipeName } from '../../../model/catalog/rules/practice-row.ts';
 import { buildAdviceLines } from '../../output/index.ts';
 import { measureScorecard } from '../../analysis/verdict/index.ts';
-import type { RecipeName } from '../../../model/catalog/rules/practices.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';

@@ -1,7 +1,8 @@
 /** Defines the edit, one thing that a person changes, and formats edits as changes, lines and instructions. */
+import type { RecipeName } from '../../../model/catalog/rules/practice-row.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { capitalise, list, quoteFew } from '../../output/words/phrases.ts';
-import { type PracticeName, practices, type RecipeName } from '../../../model/catalog/rules/practices.ts';
+import { type PracticeName, practices } from '../../../model/catalog/rules/practices.ts';
 import type { Intent, SettingPurpose } from '../../../model/catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { Setting } from '../../scenario/settings/setting.ts';

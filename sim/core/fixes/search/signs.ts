@@ -1,5 +1,5 @@
 /** Reads from a run the signs that call for the standard setup, and the clients that show each. */
-import type { DamageSign } from '../../../model/catalog/rules/practices.ts';
+import type { DamageSign } from '../../../model/catalog/rules/practice-row.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';

@@ -3,7 +3,7 @@
  * the same line. It has to hold for every scenario in which the change can win.
  */
 import { BELOW_LIMIT, BROKER_SETTINGS, either, settingRows } from '../versions/settings/rows.ts';
-import type { RecipeName } from './practices.ts';
+import type { RecipeName } from './practice-row.ts';
 import { endsInSetting } from './setting-purposes.ts';
 
 export interface ChangeReason {

@@ -12,6 +12,7 @@ import { addCause, watchdogFired } from '../records/reasons.ts';
 import { SCRIPTED_LOSSES } from '../records/scripted-losses.ts';
 import type { NodeId, QueueId, ClientId, NodeName } from '../records/names.ts';
 import type { RecordNumber } from '../../kernel/record-values.ts';
+import { AddressList } from './address-list.ts';
 import { LIBRARIES } from './library.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { connect } from './amqp-connection.ts';
@@ -57,15 +58,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   /** The number of attempts to reconnect since the last connection. */
   private reconnects = 0;
   private watchdog: EventHandle = 0;
-  private attempts = 0;
-  /** The nodes and proxies to which the client connects, tried in turn. Never empty. */
-  private via: readonly string[];
-  /** Addresses that the present attempt has not tried yet. */
-  private addressesLeft: string[] = [];
-  /** The order of `via` for a library that shuffles it only once. */
-  private shuffledVia: readonly string[] | undefined;
-  /** The place in `via` at which the next attempt begins, if the library does not choose it. */
-  private nextAddress: number | undefined;
+  private readonly addresses: AddressList;
   private hasBeenConnected = false;
   private connectedUs = -1;
   private dialledUs = 0;
@@ -92,7 +85,10 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       isDead: false,
       restartUs: undefined,
     }));
-    this.via = options.via;
+    this.addresses = new AddressList(options.via, this.library.addresses, (via) => {
+      if (this.library.addresses !== 'shuffled-once') this.markRule(CLI_1);
+      return this.simulation.random.stream(`client/${this.name}/addresses`).shuffle([...via]);
+    });
   }
 
   /** The journal's number for the client, which is also part of the ids of its messages. */
@@ -120,11 +116,11 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
 
   /** True if the client has been trying to connect since before this time, and has not tried every host after it. */
   mayReconnectAfter(timeUs: number): boolean {
-    const { connection, via, failuresUs } = this;
+    const { connection, addresses, failuresUs } = this;
     const isTrying =
       connection === undefined ? this.resumesAtUs >= this.simulation.nowUs : !connection.isOpen;
     if (!this.isLive || this.isFrozen || !isTrying || this.connectedUs >= timeUs) return false;
-    return via.some((host) => (failuresUs.get(host) ?? -1) < timeUs);
+    return addresses.via.some((host) => (failuresUs.get(host) ?? -1) < timeUs);
   }
 
   protected override start(): void {
@@ -133,7 +129,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
 
   protected override processRestarted(): void {
     this.hasBeenConnected = false;
-    this.nextAddress = undefined;
+    this.addresses.leaveChoiceToLibrary();
     this.reconnects = 0;
     for (const channel of this.channels) channel.isDead = false;
     this.reconnect();
@@ -166,10 +162,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   move(via: readonly string[]): void {
     const { connection, simulation } = this;
     const { because } = simulation;
-    this.via = via;
-    this.addressesLeft = [];
-    this.shuffledVia = undefined;
-    this.nextAddress = undefined;
+    this.addresses.replace(via);
     if (!this.isLive) return;
     this.journal.record(clientMoved, {
       workload: this.workloadId,
@@ -201,7 +194,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       if (waitedUs < patienceUs) this.watch(patienceUs, sinceUs);
       else if (this.connection?.isOpen === true) {
         // A partitioned node still accepts connections, so the library's own choice could lead back to it.
-        if (this.choosesNextNode) this.nextAddress = this.via.indexOf(this.dialled) + 1;
+        if (this.choosesNextNode) this.addresses.beginAfter(this.dialled);
         this.breakOff(`nothing came for ${patienceUs / 1_000_000} s`, this.connection.heldUpEnd?.because);
         if (this.isLive)
           this.journal.announce(watchdogFired, { workload: this.workloadId, client: this.nameId });
@@ -305,7 +298,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   /** The journal's number for a queue in the cluster of this client. */
   protected resolveQueueId(queue: string): QueueId {
     const { vhost = DEFAULT_VHOST } = this.options;
-    return resolveQueueId(this.context, this.via[0]!, vhost, queue);
+    return resolveQueueId(this.context, this.addresses.via[0]!, vhost, queue);
   }
 
   silenced(wait: number): void {
@@ -336,29 +329,14 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (recovery.kind !== 'server') {
       obstacles.clear();
       const wait = recovery.begin('server', because || this.loss, node);
-      this.cite(wait, { via: this.via, reconnect: { us: this.options.reconnectUs } });
+      this.cite(wait, { via: this.addresses.via, reconnect: { us: this.options.reconnectUs } });
     } else if (obstacles.get(node) !== because) addCause(this.journal, recovery.record, because);
     obstacles.set(node, because);
   }
 
   private connect(): void {
     if (!this.isWorking) return;
-    this.addressesLeft = this.addressesOfAttempt();
-    this.attempts += 1;
-    this.dial(this.addressesLeft.shift()!);
-  }
-
-  private addressesOfAttempt(): string[] {
-    const { via, nextAddress } = this;
-    const { addresses } = this.library;
-    if (addresses === 'one') return [via[this.attempts % via.length]!];
-    if (nextAddress !== undefined) return via.map((_, nth) => via[(nextAddress + nth) % via.length]!);
-    if (addresses === 'all-listed' || via.length === 1) return [...via];
-    const shuffled = () => this.simulation.random.stream(`client/${this.name}/addresses`).shuffle([...via]);
-    if (addresses === 'shuffled-once')
-      return this.addressesLeft.length > 0 ? this.addressesLeft : [...(this.shuffledVia ??= shuffled())];
-    this.markRule(CLI_1);
-    return shuffled();
+    this.dial(this.addresses.beginAttempt());
   }
 
   private dial(name: string): void {
@@ -425,7 +403,8 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     if (!this.isLive) return connection.close();
     this.nodeId = this.journal.intern(connection.node);
     this.hasBeenConnected = true;
-    this.nextAddress = this.options.rotatesAddresses ? (this.nextAddress ?? 0) + 1 : undefined;
+    if (this.options.rotatesAddresses) this.addresses.rotate();
+    else this.addresses.leaveChoiceToLibrary();
     this.connectedUs = this.simulation.nowUs;
     this.refusal = 0;
     this.isBlocked = false;
@@ -471,7 +450,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       this.simulation.nowUs - this.dialledUs >= this.library.connectTimeoutUs;
     if (this.isLive && !(this.recovery.kind === 'server' && this.obstacles.has(node)))
       this.awaitServer(node, because);
-    const next = this.isLive ? this.addressesLeft.shift() : undefined;
+    const next = this.isLive ? this.addresses.takeNext() : undefined;
     if (next !== undefined) this.dial(next);
     else if (this.library.firstAttemptOnly && !this.hasBeenConnected) {
       this.connection = undefined;
@@ -504,7 +483,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
       if (this.isWorking && !this.isOutOfReconnects) this.awaitRetry('reconnect', this.loss, restartUs);
     }
     // At the end of its list, Bunny spends one attempt on finding that no address is left (CLI-24).
-    const intervals = this.library.addresses === 'shuffled-once' && this.addressesLeft.length === 0 ? 2 : 1;
+    const intervals = this.library.addresses === 'shuffled-once' && this.addresses.isExhausted ? 2 : 1;
     this.retry(text, intervals, restartUs);
   }
 

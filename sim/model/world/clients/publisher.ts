@@ -1,16 +1,13 @@
 /**
- * A publishing application. Turn n comes at start + n/rate, independently of the other turns. Without an open channel
- * the turn is skipped. If a fixed number of messages must be published, the turn waits instead. Without a rate, all
- * turns are due at once, and the application writes as fast as such a program can and its socket accepts the data.
+ * A publishing application on its channel: it publishes the turns that are due, and handles confirms, returns and
+ * transactions.
  *
  * The reliable publisher (CLI-19) keeps unconfirmed messages and publishes them again with the same id. After the loss
  * of a channel this happens at once on the new channel. Messages that the broker has refused wait for `reconnect`, so
  * that a broker that refuses everything is not flooded.
- *
- * With a buffer (CLI-28), turns wait as well. The unsent messages in the buffer are the turns that the publisher owes.
  */
 import { BasicPublish, type BasicNack } from '../rabbitmq/broker/amqp/message-methods.ts';
-import { BasicMessage, type BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
+import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { EventHandle } from '../../kernel/simulation.ts';
 import { APPLICATION_BUFFER_BYTES } from '../network/socket-buffer.ts';
@@ -20,12 +17,11 @@ import { recordConfirmed, recordPublished } from '../records/message-path.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { ClientContext } from './connection.ts';
 import type { ClientOptions } from './client-process.ts';
-import { Client, type ClientChannel } from './client.ts';
+import type { ClientChannel } from './client.ts';
 import { ConfirmWindow } from './confirm-window.ts';
 import { listDeclarations } from './declarations.ts';
-import { DUE } from './job-headers.ts';
-import { beginTrace } from './trace.ts';
-import { Turns } from './turns.ts';
+import { MessageSource } from './message-source.ts';
+import { BURST, PacedClient } from './paced-client.ts';
 import type { PublishOptions } from './workload-options.ts';
 import { confirmTimedOut } from '../records/reasons.ts';
 import { publishesTimedOut } from '../records/announcements.ts';
@@ -33,11 +29,7 @@ import { DueTime } from '../records/due-time.ts';
 import { connectsLazily } from './library.ts';
 import { recordNack } from './record-nack.ts';
 
-/** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
-const BURST = 100;
-const BURST_INTERVAL_US = 1_000;
-
-const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_32, CLI_35 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_35 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
@@ -48,19 +40,10 @@ const REFUSED_PAUSE_US = 1_000_000;
 /** The time from a script's last statement until its sockets close. Ruby took 11 to 18 ms, and Python 24 to 70 ms. */
 const EXIT_US = 10_000;
 
-export class Publisher extends Client {
-  readonly turns: Turns;
+export class Publisher extends PacedClient {
   private readonly reliable: boolean;
   private readonly republishesNacked: boolean;
-  /** True if the application or its library keeps the messages that it cannot send yet. */
-  private readonly hasBuffer: boolean;
-  private readonly properties: (BasicProperties | undefined)[] = [];
-  private readonly propertiesPeriod: number;
-  /** The sequence number of the latest message. */
-  sequence = 0;
-  /** True while fast-forward suspends a blocked publisher. */
-  isParked = false;
-  private stopped = false;
+  private readonly source: MessageSource;
   /** The unsent messages that the outbox held when the process last ended. */
   private turnsInOutbox = 0;
   /** True when the channel is ready: confirm mode or transactions are switched on if the application uses them. */
@@ -68,12 +51,8 @@ export class Publisher extends Client {
   private hasLostChannel = false;
   /** True if the latest channel that was lost had been ready. */
   private hadBegun = false;
-  /** The largest number of unconfirmed publishes at present. Null: no limit. */
-  protected inFlightLimit: number | null;
   protected readonly window = new ConfirmWindow();
   private timeoutEvent: EventHandle = 0;
-  private pumpEvent: EventHandle = 0;
-  private sendRetryEvent: EventHandle = 0;
   /** Sequence numbers to publish again on the next channel, in the order of their first publish. */
   protected unanswered: number[] = [];
   /** Sequence numbers that the broker has refused since the last retry. */
@@ -98,22 +77,12 @@ export class Publisher extends Client {
   /** The method that ends the transaction and has not been answered yet. */
   private ending: 'tx.commit' | 'tx.rollback' | null = null;
 
-  constructor(
-    context: ClientContext,
-    options: ClientOptions,
-    readonly spec: PublishOptions,
-  ) {
-    super(context, options);
+  constructor(context: ClientContext, options: ClientOptions, spec: PublishOptions) {
+    super(context, options, spec);
     this.reliable = spec.republishUnconfirmed;
     this.republishesNacked = spec.republishNacked ?? spec.republishUnconfirmed;
-    this.hasBuffer =
-      spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
-    this.inFlightLimit = spec.maxInFlight;
-    this.propertiesPeriod = Math.max(1, spec.headers.length) * Math.max(1, spec.priorities.length);
+    this.source = new MessageSource(this.nameId, spec);
     this.isLazy = connectsLazily(this.handling, spec);
-    this.turns = new Turns(this.simulation, options.startUs, spec, () => {
-      if (!this.isFrozen) this.pump();
-    });
   }
 
   override get messagesHeld(): number {
@@ -122,119 +91,24 @@ export class Publisher extends Client {
     return this.turns.owed + this.window.size + this.unanswered.length + this.uncommitted.length + refused;
   }
 
-  protected override thawed(): void {
-    this.pump();
+  protected override get messagesKeptForRepublishing(): number {
+    if (!this.resendsAfterReconnect && !this.republishesNacked) return 0;
+    return this.window.size + this.unanswered.length + this.retrying.messages;
   }
-
-  /** The turns of a rate end for good when the client gives up. */
-  protected override get isReplaceable(): boolean {
-    return this.spec.ratePerSecond === null;
-  }
-
-  // --- fast-forward ------------------------------------------------------------------------------------------
 
   /** The number of messages after which routing keys and properties repeat. */
   get lanes(): number {
-    return this.spec.routingKeys.length * this.propertiesPeriod;
-  }
-
-  /** Assigns sequence numbers to the held turns that were due before now. The caller accounts for the messages. */
-  takeHeldTurns(): { readonly sequence: number; readonly messages: number } {
-    const messages = this.turns.pass();
-    this.sequence += messages;
-    return { sequence: this.sequence - messages + 1, messages };
-  }
-
-  /** Stops the turns of a blocked publisher, and its attempts to write, until `unpark`. */
-  park(): void {
-    this.isParked = true;
-    this.turns.hold();
-  }
-
-  /**
-   * Drops the turns that were due while the publisher was parked, unless it must send a fixed number of messages or
-   * has its own buffer. Returns the number of turns that an exact run would not have dropped.
-   */
-  skipParkedTurns(): number {
-    const { messages, ratePerSecond, buffer } = this.spec;
-    if (ratePerSecond === null || this.stopped) return 0;
-    if (buffer === undefined) return messages === null ? this.turns.pass() : 0;
-    this.turns.owed += this.turns.pass();
-    this.dropOverflow();
-    return 0;
-  }
-
-  unpark(): void {
-    this.isParked = false;
-    if (this.spec.ratePerSecond !== null) this.turns.resume();
-    this.pumpLater();
+    return this.source.period;
   }
 
   /** A message as a queue would hold it. */
   getMessage(sequence: number, serial: number): BasicMessage {
-    const { exchange, routingKeys, bodyBytes } = this.spec;
-    const turn = sequence - 1;
-    const routingKey = routingKeys[turn % routingKeys.length]!;
-    return new BasicMessage(
-      this.nameId,
-      sequence,
-      exchange,
-      routingKey,
-      this.buildProperties(turn),
-      bodyBytes,
-      serial,
-    );
-  }
-
-  // --- the buffer --------------------------------------------------------------------------------------------
-
-  /** A full buffer takes no new message. Those that are kept for republishing take room too. */
-  private dropOverflow(): void {
-    const { buffer } = this.spec;
-    if (buffer === undefined) return this.dropBeyondLibraryLimit();
-    if (buffer === 'outbox') return;
-    const kept =
-      this.resendsAfterReconnect || this.republishesNacked
-        ? this.window.size + this.unanswered.length + this.retrying.messages
-        : 0;
-    this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', 0);
-  }
-
-  /**
-   * Drops the newest messages that exceed the library's own limit (CLI-32). Messages that are due but unsent count as
-   * held by the library, unless the application itself holds them back.
-   */
-  private dropBeyondLibraryLimit(): void {
-    const { fullBuffer } = this.handling;
-    if (fullBuffer.kind !== 'limited' || this.waitsAtSource || !this.hasChannel) return;
-    if ((this.inFlightLimit ?? Infinity) <= fullBuffer.messages) return;
-    const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0));
-    this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_32);
-  }
-
-  /** Drops the latest unsent messages from the buffer. */
-  protected dropNewest(
-    messages: number,
-    reason: records.BufferDropReason,
-    because: number,
-    rule = CLI_28,
-  ): void {
-    if (messages <= 0) return;
-    const { journal, turns, workloadId: workload } = this;
-    this.markRule(rule);
-    journal.record(records.bufferDropped, { workload, reason, messages, because });
-    this.skipOwed(turns.owed - messages);
-  }
-
-  /** A fixed number of messages waits at its source, outside the process, unless a buffer in memory takes it. */
-  private get waitsAtSource(): boolean {
-    return this.spec.messages !== null && typeof this.spec.buffer !== 'number';
+    return this.source.createMessage(sequence, serial);
   }
 
   // --- turns -------------------------------------------------------------------------------------------------
 
-  /** Takes the turns that are due, as far as the channel, the limits and the socket allow. */
-  protected pump(): void {
+  protected override pump(): void {
     // A process that is down produces no messages.
     if (this.isDown && !this.waitsAtSource) return this.skipOwed(this.turnsInOutbox);
     this.dropOverflow();
@@ -291,10 +165,6 @@ export class Publisher extends Client {
     return !yieldsBetweenPublishes || sequence === messages;
   }
 
-  roomMade(): void {
-    this.pumpLater();
-  }
-
   protected takeTurn(): void {
     const { transaction, confirms, countdownUs = 0 } = this.spec;
     const turnsToCommit = transaction === undefined ? 0 : transaction.messages - 1 - this.uncommitted.length;
@@ -345,36 +215,6 @@ export class Publisher extends Client {
     }
   }
 
-  /** Each turn has its own patience, like concurrent requests that each send a message. */
-  private retrySending({ intervalUs, patienceUs }: NonNullable<PublishOptions['sendRetry']>): void {
-    const { turns, simulation } = this;
-    const findLeftUs = (): number => turns.oldestUs + (patienceUs ?? Infinity) - simulation.nowUs;
-    while (turns.owed > 0 && findLeftUs() <= 0) this.skipTurn();
-    simulation.cancel(this.sendRetryEvent);
-    if (turns.owed > 0)
-      this.sendRetryEvent = this.after(Math.min(intervalUs, findLeftUs()), () => this.pump());
-  }
-
-  /** Skips the owed turns, except for the `kept` oldest ones. */
-  private skipOwed(kept = 0): void {
-    if (this.turns.owed <= kept) return;
-    this.turns.owed -= kept;
-    while (this.turns.owed > 0) this.skipTurn();
-    this.turns.owed = kept;
-  }
-
-  private skipTurn(): void {
-    this.journal.record(records.publishSkipped, { workload: this.nameId, durationUs: this.turns.skip() });
-  }
-
-  private pumpLater(): void {
-    if (this.pumpEvent !== 0 || this.isParked) return;
-    this.pumpEvent = this.after(BURST_INTERVAL_US, () => {
-      this.pumpEvent = 0;
-      this.pump();
-    });
-  }
-
   /**
    * Stops publishing and keeps the connection, so that late confirms still count and the buffer drains. A script that
    * sends one burst and waits for no answer closes its connection.
@@ -402,8 +242,7 @@ export class Publisher extends Client {
 
   private publish(sequence: number, attempt: number, due: DueTime | null): void {
     const { spec } = this;
-    const turn = sequence - 1;
-    const routingKey = spec.routingKeys[turn % spec.routingKeys.length]!;
+    const routingKey = this.source.getRoutingKey(sequence);
     if (spec.queueDeclaration !== undefined) {
       const { channel } = this;
       this.send({
@@ -421,7 +260,7 @@ export class Publisher extends Client {
       spec.mandatory,
       this.nameId,
       sequence,
-      this.stampProperties(turn),
+      this.source.stampProperties(sequence, this.simulation.nowUs),
       spec.bodyBytes,
       due,
     );
@@ -448,35 +287,6 @@ export class Publisher extends Client {
     const key = isNacked ? this.nackKey : 'republish_unconfirmed';
     this.citeOnce(repeated, this.spec.buffer === 'outbox' ? { buffer: 'outbox' } : { [key]: true });
     this.publish(sequence, attempt, this.dueTimes.get(sequence) ?? null);
-  }
-
-  /** The properties of a message. The combinations repeat, so that messages can share their properties. */
-  private buildProperties(turn: number): BasicProperties {
-    const index = turn % this.propertiesPeriod;
-    return (this.properties[index] ??= this.makeProperties(index));
-  }
-
-  /** Adds the headers that differ from message to message. */
-  private stampProperties(turn: number): BasicProperties {
-    const { trace = false, countdownUs } = this.spec;
-    const properties = this.buildProperties(turn);
-    if (!trace && countdownUs === undefined) return properties;
-    const headers = {
-      ...properties.headers,
-      ...(trace && beginTrace(this.nameId, turn + 1)),
-      ...(countdownUs !== undefined && { [DUE]: this.simulation.nowUs + countdownUs }),
-    };
-    return { ...properties, headers };
-  }
-
-  private makeProperties(turn: number): BasicProperties {
-    const { persistent, headers, priorities, expirationUs } = this.spec;
-    return {
-      persistent,
-      ...(headers.length > 0 && { headers: headers[turn % headers.length]! }),
-      ...(priorities.length > 0 && { priority: priorities[turn % priorities.length]! }),
-      ...(expirationUs !== null && { expirationMs: Math.round(expirationUs / 1_000) }),
-    };
   }
 
   // --- transactions ------------------------------------------------------------------------------------------

@@ -1,11 +1,12 @@
 /** A cluster whose nodes log their orders and do nothing else, with a broker on each node that the test controls. */
+import type { Experiment } from '../../../../sim/core/engine/run/finished-experiment.ts';
 import { getVersion } from '../../../../sim/model/catalog/versions/versions.ts';
 import type { ObservedNodeState, ObservedQueue } from '../../../../sim/model/world/records/observation.ts';
 import { AMQP_PORT } from '../../../../sim/model/world/rabbitmq/broker/amqp/methods.ts';
 import { renderRecord, type RenderedRecord } from '../../../../sim/model/kernel/journal-text.ts';
 import type { Simulation } from '../../../../sim/model/kernel/simulation.ts';
 import { nodePaused } from '../../../../sim/model/world/records/cluster.ts';
-import { runExperiment, type Experiment } from '../../../../sim/core/engine/run/experiment.ts';
+import { runExperiment } from '../../../../sim/core/engine/run/experiment.ts';
 import type {
   ClusterOptions,
   CreateCluster,

@@ -1,4 +1,4 @@
-/** Reads the declarations, publishers and consumers of one client library from the calls in a code base. */
+/** Reads the declarations, publishers and consumers of one client library from the calls in one file. */
 import { groupBy } from '../../../../core/public/utilities.ts';
 import type {
   AppBinding,
@@ -19,11 +19,11 @@ import {
   readTable,
 } from './arguments.ts';
 import type { MissingEvidence } from '../value-origin.ts';
-import { findConsumingCalls, findConsumingFiles } from './call-owners.ts';
 import type { Codebase } from './codebase.ts';
 import { exempt } from './exemptions.ts';
 import type { Construction, Expression } from './expressions.ts';
 import type { AdviceTopic, CallShape, ClientLibrary, Meaning } from './libraries.ts';
+import { describeName, toKey, toQueueName } from './names.ts';
 import type { SourceFile } from './source-file.ts';
 import { createBinding } from './bindings.ts';
 
@@ -44,80 +44,7 @@ const UNKNOWN_QUEUE =
 const EARLY_ACK =
   'Cannot tell whether this handler acknowledges before its work. If it does, a crash loses that work, and no prefetch limits it.';
 
-export function readLibrary(library: ClientLibrary, codebase: Codebase): readonly Application[] {
-  const sources = codebase.parsed.filter(({ file }) => codebase.isWrittenIn(file, library.grammars));
-  const imports = (source: SourceFile, pattern?: RegExp): boolean =>
-    source.imports.some((text) => pattern?.test(text));
-  if (!sources.some((source) => imports(source, library.module))) return [];
-  const hasLookalike = sources.some((source) => imports(source, library.lookalikes));
-  // A file may get its channel from another one, and then imports nothing itself.
-  const readers = sources
-    .filter(
-      (source) => !hasLookalike || (imports(source, library.module) && !imports(source, library.lookalikes)),
-    )
-    .map((source) => new CallReader(library, source, codebase, hasLookalike));
-  const shared = readers.flatMap((reader) => reader.replyQueues.filter(({ isLiteral }) => isLiteral));
-  const queues = new Map(readers.map((reader) => [reader, reader.readQueues(shared)]));
-  const declaring = readers.filter((reader) => reader.select('declare').length > 0);
-  // Messages for queues that end with their consumer need not survive a restart.
-  const needsPersistence = (exchange: QueueName): boolean => {
-    const binding = declaring.filter((reader) => reader.bindsTo(exchange));
-    const suspects = (binding.length > 0 ? binding : declaring).map((reader) => queues.get(reader)!);
-    return suspects.length === 0 || suspects.some((own) => own.some(({ isShortLived }) => !isShortLived));
-  };
-  // Being named as a reply address does not make the messages of a durable queue dispensable.
-  const lasting = new Set(
-    [...queues.values()].flat().flatMap(({ name, isShortLived }) => (isShortLived ? [] : toKey(name))),
-  );
-  const rejections = assignRejections(readers, codebase);
-  const exchangeTypes = new Map(readers.flatMap((reader) => reader.readExchangeTypes()));
-  const bindings = groupBy(
-    readers.flatMap((reader) => reader.readBindings(exchangeTypes)),
-    ({ queue }) => queue,
-  );
-  const feedsTemporaryQueues = ({ exchange = '', persistent }: AppPublisher): boolean =>
-    persistent === undefined &&
-    declaring.some((reader) => reader.bindsTo({ text: exchange, isLiteral: true }));
-  return [...queues].map(([reader, own]) => {
-    const shortLived = own.filter(({ isShortLived }) => isShortLived).map(({ name }) => name);
-    const replies = [...shared, ...reader.replyQueues].filter((name) => !lasting.has(toKey(name)));
-    const transient = new Set([...replies, ...reader.temporaryQueues, ...shortLived].map(toKey));
-    const publishers = reader.readPublishers(transient, needsPersistence);
-    const { consumers, unread } = reader.readConsumers(transient, own);
-    const consuming = reader.select('consume');
-    return {
-      queues: own.map((queue) => ({ ...queue, bindings: bindings.get(toKey(queue.name)) ?? [] })),
-      publishers: publishers.map((each) => ({ ...each, feedsTemporaryQueues: feedsTemporaryQueues(each) })),
-      consumers: consumers.map((each, nth) => {
-        const possible = rejections.get(consuming[nth]!.call);
-        return possible === undefined ? each : { ...each, rejections: possible.map(({ stated }) => stated) };
-      }),
-      unread,
-      exempt: reader.exemptions,
-    };
-  });
-}
-
-/** The rejections that may be in the handler of each consuming call. */
-function assignRejections(readers: readonly CallReader[], codebase: Codebase) {
-  const consuming = new Map(
-    readers
-      .map((reader) => [reader.source, reader.select('consume').map(({ call }) => call)] as const)
-      .filter(([, calls]) => calls.length > 0),
-  );
-  const findOwners = (source: SourceFile, call: Construction): readonly Construction[] =>
-    consuming.has(source)
-      ? findConsumingCalls(call, consuming.get(source)!, source)
-      : findConsumingFiles(source, [...consuming.keys()], codebase).flatMap((each) => consuming.get(each)!);
-  const pairs = readers.flatMap((reader) =>
-    reader
-      .readRejections()
-      .flatMap(({ call, stated }) => findOwners(reader.source, call).map((owner) => ({ owner, stated }))),
-  );
-  return groupBy(pairs, ({ owner }) => owner);
-}
-
-class CallReader {
+export class CallReader {
   /** The queues that the file asks replies to be sent to. */
   readonly replyQueues: readonly QueueName[];
   readonly temporaryQueues: readonly QueueName[];
@@ -572,25 +499,6 @@ function callsChannel(source: SourceFile, methods: readonly string[], library: C
     return importsLibrary || CHANNEL_NAME.test(describeName(receiver));
   });
 }
-
-export function describeName(expression: Expression | undefined): string {
-  if (expression?.kind === 'construction') return expression.name;
-  return expression?.kind === 'name' ? expression.path : '';
-}
-
-/** Only the name of a variable is shown: other code may contain a secret. */
-export function toQueueName(source: SourceFile, expression: Expression | undefined): QueueName {
-  const name = describeName(expression).replace(/^this\./, '') || 'name';
-  const text = `\${${name}${expression?.kind === 'construction' ? '()' : ''}}`;
-  return {
-    text,
-    isLiteral: false,
-    variable: expression ? source.identify(expression) : source.file,
-    configured: expression && source.findConfigured(expression),
-  };
-}
-
-const toKey = ({ text, variable }: QueueName): string => variable ?? text;
 
 /** True for a persistent delivery mode; null if it cannot be determined. */
 function interpretMode(mode: Expression): boolean | null {

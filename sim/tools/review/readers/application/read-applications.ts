@@ -16,8 +16,8 @@ import { FRAMEWORK_READERS } from './frameworks/frameworks.ts';
 import { NO_APPLICATION } from './frameworks/settings.ts';
 import { findGrammar, type Grammar } from './grammars.ts';
 import { type CallShape, CLIENT_LIBRARIES, type ClientLibrary, UNREAD_LIBRARIES } from './libraries.ts';
-import { readLibrary } from './library-calls.ts';
 import { FACTS_FILE } from '../cluster-answers.ts';
+import { readLibrary } from './read-library.ts';
 
 const CODE = /\.(?:[cm]?[jt]s|[jt]sx|py|java|kt|scala|groovy|cs|go|php|rb|rs)$/;
 const SETTINGS = /\.(?:ya?ml|properties|xml|gradle|kts|toml|ini|cfg|env(?:\.\w+)?)$/;

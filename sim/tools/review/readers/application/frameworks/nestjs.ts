@@ -6,7 +6,7 @@ import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction, Expression } from '../expressions.ts';
 import { CLIENT_LIBRARIES } from '../libraries.ts';
-import { toQueueName } from '../library-calls.ts';
+import { toQueueName } from '../names.ts';
 import type { SourceFile } from '../source-file.ts';
 import { type FrameworkReader, NO_APPLICATION, type SettingLine, stateSetting } from './settings.ts';
 

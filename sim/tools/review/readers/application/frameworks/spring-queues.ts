@@ -2,7 +2,7 @@
 import type { AppQueue, Stated } from '../../application-facts.ts';
 import { type FieldSet, mergeFields, readFields, readTable } from '../arguments.ts';
 import type { Construction, Expression } from '../expressions.ts';
-import { toQueueName } from '../library-calls.ts';
+import { toQueueName } from '../names.ts';
 import type { SourceFile } from '../source-file.ts';
 import type { SpringNames } from './spring-names.ts';
 import { readSpringBindings } from './spring-routes.ts';

@@ -2,7 +2,7 @@
 import type { AppBinding, AppPublisher } from '../../application-facts.ts';
 import { createBinding } from '../bindings.ts';
 import type { Construction, Expression } from '../expressions.ts';
-import { describeName } from '../library-calls.ts';
+import { describeName } from '../names.ts';
 import type { SourceFile } from '../source-file.ts';
 import type { SpringNames } from './spring-names.ts';
 

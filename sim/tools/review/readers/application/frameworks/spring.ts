@@ -16,7 +16,7 @@ import type { AppConsumer, Application, AppPublisher, Stated } from '../../appli
 import type { Codebase } from '../codebase.ts';
 import { exempt } from '../exemptions.ts';
 import type { Construction } from '../expressions.ts';
-import { describeName } from '../library-calls.ts';
+import { describeName } from '../names.ts';
 import type { SourceFile } from '../source-file.ts';
 import {
   type FrameworkReader,
