@@ -6,7 +6,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { Override } from '../../scenario/settings/overrides.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { isChanged, loadChosenCell, type PlayExperiment } from './experiment.ts';
-import { removeExpectations } from './stale-expectations.ts';
+import { removeAllExpectations, removeExpectations } from './stale-expectations.ts';
 import { PlayedRun } from './played-run.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { type RunView, drawRunView } from '../../../../reports/sketch/run-view.ts';
@@ -47,10 +47,14 @@ export class PlayRunner {
     const failedBefore = this.listFailedChecks({ ...experiment, text: written, seed: firstSeed }).map(
       ({ path }) => path.join(),
     );
-    return removeExpectations(
+    const rest = removeExpectations(
       text,
       failed.filter(({ path }) => !failedBefore.includes(path.join())),
     );
+    // What remains of `expect` still rules out every gap and all damage that it does not name.
+    const isStale =
+      failedBefore.length === 0 && this.listFailedChecks({ ...experiment, text: rest }).length > 0;
+    return isStale ? removeAllExpectations(text) : rest;
   }
 
   /** The run with `changes`, for the cell of a map or a grid. */

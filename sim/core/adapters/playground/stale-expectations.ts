@@ -8,7 +8,7 @@ import { removeValue } from './rewrite.ts';
 /** Keys of `expect` whose parts mean nothing on their own. */
 const INDIVISIBLE: readonly unknown[] = ['any_of', 'hazard'];
 
-/** A check that the text does not spell out stays, because only a change of the scenario can satisfy it. */
+/** Removes those of the checks that the text spells out. */
 export function removeExpectations(text: string, checks: readonly CheckedExpectation[]): string {
   const data = readScenarioYaml('', text);
   const written = checks
@@ -22,6 +22,11 @@ export function removeExpectations(text: string, checks: readonly CheckedExpecta
     ({ expected }) => `# No longer expected: ${expected.replaceAll(/\s+/g, ' ')}\n`,
   );
   return `${paths.reduce(removeValue, text).trimEnd()}\n${comments.join('')}`;
+}
+
+/** Without `expect`, `run` only asks a question, and `test` still fails on any damage. */
+export function removeAllExpectations(text: string): string {
+  return `${removeValue(text, ['expect']).trimEnd()}\n# The expectations were written for the scenario before its changes.\n`;
 }
 
 /** The path as far as the text has it. A row of a list is only removed whole. */

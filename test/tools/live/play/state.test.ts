@@ -175,6 +175,14 @@ describe('the saved files', () => {
     expect(save(open(text))).toEqual([{ name: 'shop.yaml', text }]);
   });
 
+  test('lack all expectations if an edit leaves a gap or damage that they do not name', () => {
+    const lossy = `${SHOP}rabbitmq: "3.13"\nexpect:\n  messages: { confirmed: 3 }\n  accept: idle_fault\n`;
+    const safe = open(lossy.replace('persistent: false', 'persistent: true'));
+    const [{ text: saved }] = save(act(safe, { kind: 'type', text: lossy })) as [SavedFile];
+    expect(saved).not.toContain('expect:');
+    expect(saved).toMatch(/\n# The expectations were written for the scenario before its changes.\n$/);
+  });
+
   test('have the imported files that the scenario names, all in one folder', () => {
     const files = { '../exports/x.json': '{}', 'unused.json': '{}' };
     expect(save(open('name: x\nnodes: [a]\ndefinitions: ../exports/x.json\n', { files }))).toEqual([
