@@ -27,4 +27,4 @@ settle: 60s
 expect:
   lost: 0
   parked: 0
-  stuck: any
+  stuck: 5
