@@ -83,7 +83,7 @@ export interface Verification {
 
 /**
  * Runs a scenario with several seeds, and checks its expectations. Rejects with ScenarioError if the scenario is
- * invalid, and with UsageError if an argument is wrong or the scenario expects nothing.
+ * invalid, and with UsageError if an argument is wrong.
  */
 export async function verify(scenario: ScenarioInput, options: VerifyOptions = {}): Promise<Verification> {
   checkOptions(options);
@@ -145,7 +145,7 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     warnings: [...ignored, ...listWarnings(sets)],
     runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),
     seed: first.seed,
-    failures: listFailures(set),
+    failures: listFailures(set, writeResult(set.shown!).failures),
     headline: shown.headline,
     answer: shown.answer,
     rerun,

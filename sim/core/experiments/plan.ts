@@ -1,5 +1,6 @@
 /** Plans the runs of a command: each file, each cell of its matrix, each seed. */
 import type { Scalar } from '../analysis/result/result.ts';
+import { judgeSeeds } from '../analysis/verdict/index.ts';
 import { NOTHING_NAMED } from '../scenario/expect-model.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
 import { toPrintable } from '../output/words/printable.ts';
@@ -28,8 +29,8 @@ interface SeedsWanted {
   readonly seedsLeast?: number;
 }
 
-/** One seed is one timing of a fault, which proves little. */
-const SEEDS_WITH_FAULT = 5;
+/** One seed is one timing of a fault, which proves little, and cannot decide `sometimes`. */
+const SEVERAL_SEEDS = 5;
 
 export function planRuns(
   files: readonly LoadedFile[],
@@ -47,12 +48,13 @@ export function planRuns(
   );
 }
 
-/** The runs of `test`, `verify` and the matchers.  Grids and varied faults have many runs, so they keep `baseSeeds`. */
+/** The runs of `test`, `verify` and the matchers. Grids and varied faults have many runs, so they keep `baseSeeds`. */
 export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): readonly PlannedSet[] {
   return planRuns(files, wanted).map((plan) => {
     // Without `expect`, a check passes only if nothing goes wrong.
     const scenario = plan.scenario.expect ? plan.scenario : { ...plan.scenario, expect: NOTHING_NAMED };
-    const usual = listFaults(scenario).length > 0 ? SEEDS_WITH_FAULT : 1;
+    const needsSeeds = listFaults(scenario).length > 0 || judgeSeeds(scenario.expect, []).length > 0;
+    const usual = needsSeeds ? SEVERAL_SEEDS : 1;
     return { ...plan, scenario, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
   });
 }

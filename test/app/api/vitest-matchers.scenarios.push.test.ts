@@ -51,8 +51,7 @@ describe('a failure', () => {
     const { message } = error as Error;
     expect(message).toMatch(/^\S*expiring\.yaml failed with 2 of 2 seeds, first with seed 7\./);
     const labels = message.match(/^(?:[A-Z]{4,}|Why|Do this|Compare|Rerun|Report)(?=\s)/gm);
-    // The drops break the guarantee, and the scenario does not name them.
-    expect(labels).toEqual(['FAILED', 'FAILED', 'DROPPED', 'Why', 'Do this', 'Compare', 'Rerun', 'Report']);
+    expect(labels).toEqual(['FAILED', 'DROPPED', 'Why', 'Do this', 'Compare', 'Rerun', 'Report']);
     expect((await rerun(/^Compare +(.*)$/m.exec(message)![1]!)).verdict).toBe('passed');
     expect(readFileSync(report, 'utf8')).toContain('--seed 7');
   });

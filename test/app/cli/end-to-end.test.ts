@@ -139,7 +139,7 @@ test('a repair that waits for an event that never comes is reported, and does no
     '--set',
     `chaos=[${down}, ${row}]`,
     '--set',
-    'expect={ other_damage: any }',
+    'expect={ other_damage: any, accept: idle_expectation }',
     '--details',
   ]);
   expect(code).toBe(0);

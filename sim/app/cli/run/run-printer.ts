@@ -7,7 +7,11 @@ import { flatten, group, paragraph, pointToMore } from '../../../core/document/b
 import { describeOtherLengths } from '../../../core/document/first-screen.ts';
 import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
 import type { BrokenRun } from '../../../core/experiments/runner.ts';
-import { describeAcceptingLines, formatFailure } from '../../../core/features/run/documents/failures.ts';
+import {
+  describeAcceptingLines,
+  formatFailure,
+  omitRepetitions,
+} from '../../../core/features/run/documents/failures.ts';
 import {
   describeRun,
   describeRunHead,
@@ -261,7 +265,7 @@ export class RunPrinter {
     const sheet = {
       about,
       answer: run.result,
-      failures: [...failures, ...set.setFailures()].map(formatFailure),
+      failures: omitRepetitions([...failures, ...set.setFailures()]).map(formatFailure),
     };
     print(
       { data: [], document, sheet, rest: this.isHeadPrinted ? document.blocks : undefined },
@@ -285,7 +289,7 @@ export class RunPrinter {
       defersMore: report !== null || this.isSummaryPrinted,
     });
     const failures = sets.flatMap((set) => [
-      ...set.failing.flatMap((each) => each.failures),
+      ...set.failing.flatMap((each) => omitRepetitions(each.failures)),
       ...set.setFailures(),
     ]);
     const sheet = {

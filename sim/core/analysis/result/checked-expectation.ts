@@ -28,6 +28,8 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly service?: MeasuredService;
   /** The metrics or reasons that broke a guarantee, or a limit that failed although its own figure was within it. */
   readonly brokenMetrics?: readonly string[];
+  /** The columns of the scorecard that count the messages which broke a guarantee. */
+  readonly brokenColumns?: readonly ColumnExpectation['column'][];
   /** The impact on messages that the expectation is about; absent if there is none. */
   readonly harm?: readonly ImpactExpected[];
 }

@@ -25,6 +25,7 @@ import type { MessagesAtStake, Scorecard } from './measured-run.ts';
 import type { RunLanes } from './lanes.ts';
 import type { RunProof } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
+import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { ServiceGraph } from './services.ts';
 import type { RunStalls } from './stall.ts';
 import type { Work } from './work.ts';
@@ -44,11 +45,13 @@ export interface Failure {
   /** The expectation as the scenario wrote it, on one line. */
   readonly expected: string;
   readonly observed: Scalar;
-  /** Under `strict`, and for a workload's limit: the reason as a sentence, unless the answer's "Why" gives it. */
+  /** The columns of the scorecard that have the damage. Absent if it is about anything else. */
+  readonly columns?: readonly ScorecardColumn[];
+  /** The reason in words. Until the result is written for programs, it leaves out what the answer's "Why" gives. */
   readonly cause?: string;
   /** For a workload's `unprocessed` or `duplicates`: the nodes of the service graph at which that damage began. */
   readonly origins?: readonly string[];
-  /** Under `strict`: what the run did not test, if this is the failure. */
+  /** What the run did not test, if this is the failure. */
   readonly gap?: ProofGapKind;
   /** Present if no expectation is written for it, and it fails by the rule for passing. */
   readonly by_default?: true;
@@ -214,7 +217,7 @@ export interface RunResult extends RunStalls {
   readonly availability: AvailabilityMetrics;
   /** Every wait of every client. */
   readonly waits: readonly ClientWait[];
-  /** The longest time in which a queue had messages and delivered none, even to busy consumers, as recordings show it. */
+  /** The longest time in which a queue had messages and delivered none, even to busy consumers, as in recordings. */
   readonly delivery_pause?: ClientWait;
   /** Absent unless a message spent a second or more in an outbox. The longest comes first. */
   readonly outbox_waits?: readonly OutboxWait[];

@@ -10,6 +10,7 @@ import { sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { OutcomesOverTime, OutcomeTotals } from '../../analysis/result/outcome-breakdown.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { completeFailureCauses } from '../../output/words/main-cause.ts';
 import { writeAnswer, writeHeadline, writeProblems } from './write-answer.ts';
 
 export const RESULT_FORMAT = 2;
@@ -30,7 +31,7 @@ export function writeResult(result: RunResult, hasDetails = false): JsonResult {
     matrix: result.matrix,
     duration: result.duration,
     verdict: isUnchecked ? 'unchecked' : result.verdict,
-    failures: result.failures,
+    failures: completeFailureCauses(result.failures, answer),
     expectations,
     headline: { ...writeHeadline(answer), kind: result.headline.kind },
     scorecard: writeScorecard(result),

@@ -4,7 +4,7 @@ export {
   announceFailure,
   describeAcceptingLines,
   listRunFailures,
-  omitRepeatedCauses,
+  omitRepetitions,
 } from './documents/failures.ts';
 export { listAllowed } from './documents/pass.ts';
 export { repeatForReport } from './repeat-for-report.ts';

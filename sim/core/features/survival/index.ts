@@ -10,7 +10,7 @@ export {
   toSetupEvidence,
 } from './coverage.ts';
 export { addedFaultNames, describeGrid, formatCellVerdict } from './document.ts';
-export type { CellOutcome, GridCell } from './grid-cell.ts';
+export { type CellOutcome, GridCell } from './grid-cell.ts';
 export { listAddedFaults, SurvivalGrid } from './grid.ts';
 export { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 export { removeFaults } from './setup-steps.ts';

@@ -120,15 +120,16 @@ export class SurvivalCheck {
     return judgeCellRun(this.grid!, cell.added, run, this.listOwnGaps(run));
   }
 
-  add(cell: GridCell, run: ScenarioRun): void {
+  add(cell: GridCell, run: ScenarioRun): JudgedCellRun {
     const judged = this.judge(cell, run);
     cell.add(run.result, judged);
 
     const failure = findWorstFailure(cell.failures);
-    if (failure === undefined || !judged.failures.includes(failure)) return;
+    if (failure === undefined || !judged.failures.includes(failure)) return judged;
     const result = { ...run.result, answer: focusAnswer(run, cell.added, failure) };
     // Its report would keep the whole history in memory.
     this.worstRuns.set(cell, { cell, failure, run: { ...run, result, report: null } });
+    return judged;
   }
 
   /** Whether the worst cell says more than the run as written, which failed in these columns. */

@@ -173,11 +173,14 @@ export class Baseline {
 }
 
 /** Fails the case for each expectation that was removed or loosened since the baseline, and for fewer seeds. */
-function guardCheck({ settings: before, runs }: BaselineEntry, report: CaseReport): CaseReport {
+function guardCheck({ settings: before, runs, resilience }: BaselineEntry, report: CaseReport): CaseReport {
   const { settings: after, survival, seeds } = report;
+  const ofRuns = listFewerSeeds(runs.length, seeds.count);
+  const ofGrid =
+    resilience && survival ? listFewerSeeds(resilience.seeds.count, survival.resilience.seeds.count) : [];
   const weakenings = [
     ...(before && after ? listWeakenings(before, after, survival?.downtime_seconds) : []),
-    ...listFewerSeeds(runs.length, seeds.count),
+    ...(ofRuns.length > 0 ? ofRuns : ofGrid),
   ];
   if (weakenings.length === 0) return report;
   return addFailures({ ...report, weakenings }, 'weakened', weakenings.map(describeWeakening));

@@ -7,7 +7,6 @@ import {
   measureScorecard,
   type ScorecardColumn,
 } from '../../analysis/verdict/index.ts';
-import type { Expectations } from '../../scenario/expect-model.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
@@ -16,6 +15,7 @@ import { formatCellValues, type PlannedSet } from '../../experiments/plan.ts';
 import type { AsyncFeature, Rounds } from '../../experiments/rounds.ts';
 import type { RunJob, JobEnd } from '../../experiments/job.ts';
 import { CaseChecks } from './case-checks.ts';
+import { GridTally } from './grid-tally.ts';
 import {
   type CaseReport,
   isOfBaseline,
@@ -58,7 +58,7 @@ import { nameWhySubject, summariseRun, toReportedAnswer } from './run-summary.ts
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
-import { checkBlame, omitRepeatedCauses } from '../run/index.ts';
+import { checkBlame, omitRepetitions } from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
@@ -76,7 +76,6 @@ import {
 } from '../../output/index.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
-import { DamagedServices } from './damaged-services.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -123,7 +122,7 @@ export class CaseTally {
   private services: readonly StoredService[] | undefined;
   private latencies: Readonly<Record<string, number>> = {};
   private coverage: CheckCoverage | null = null;
-  private readonly damagedServices = new DamagedServices();
+  private readonly gridRuns = new GridTally();
   private added = 0;
   elapsedMs = 0;
 
@@ -181,7 +180,7 @@ export class CaseTally {
     switch (outcome.kind) {
       case 'ended':
         this.elapsedMs += outcome.elapsedMs ?? 0;
-        if (cell !== undefined) return this.addCellRun(outcome.run, cell);
+        if (cell !== undefined) return this.gridRuns.add(this.survival!, cell, outcome.run);
         return varied === undefined ? this.addRun(outcome.run) : this.addVariedRun(outcome.run, varied);
       case 'refused':
         this.worsen('refused');
@@ -205,6 +204,10 @@ export class CaseTally {
       this.findings.addFailure(check, check, null);
       this.worsen('failed');
     }
+    for (const check of ofTheSet.filter(({ judged }) => !judged)) {
+      this.findings.add('expectation', { line: check.line, column: 1, message: NOT_JUDGED }, null);
+      this.worsen('unknown');
+    }
     if (this.survival !== null) this.worsen(this.survival.verdict);
     // An imported file may have changed since it was loaded.
     const settings = tryIfValid(() => collectSettings(this.planned.plan.scenario));
@@ -214,7 +217,6 @@ export class CaseTally {
     const window = describeWorstRange(this.mappedRuns);
     const notes = [
       ...(window === null ? [] : [`${window}.`]),
-      ...ofTheSet.filter(({ judged }) => !judged).map(({ line }) => `line ${line}: ${NOT_JUDGED}`),
       ...this.listCaveats(),
       ...listOldReleaseCaveats(this.planned.plan.scenario, this.survival !== null),
     ];
@@ -305,8 +307,8 @@ export class CaseTally {
   private reportGrid(check: SurvivalCheck): SurvivalReport {
     return reportSurvival(
       check,
-      { latencies: this.latencies, damage: this.damagedServices.list() },
-      this.flows,
+      this.gridRuns,
+      { latencies: this.latencies, flows: this.flows },
       (seed, fault) => this.replay(seed, undefined, fault),
     );
   }
@@ -370,7 +372,6 @@ export class CaseTally {
       matrix: formatCellValues(scenario.matrix),
       ...(this.planned.variant && { variant: this.planned.variant }),
       status: 'skipped',
-      expects: !isEmpty(scenario.expect),
       seeds: { first: firstSeed, count: seeds },
       runs: [],
       findings: [],
@@ -403,16 +404,11 @@ export class CaseTally {
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
     const failures =
       verdict === 'unknown' ? result.failures.filter(({ limit }) => limit !== undefined) : result.failures;
-    for (const failure of omitRepeatedCauses(failures)) {
+    for (const failure of omitRepetitions(failures)) {
       const { line, expected } = failure;
       const check = judgement.checked.find((each) => each.line === line && each.expected === expected);
       this.findings.addFailure(failure, check, seed);
     }
-  }
-
-  private addCellRun(run: ScenarioRun, cell: GridCell): void {
-    this.survival!.add(cell, run);
-    this.damagedServices.add(cell, run.result);
   }
 
   private assessSetup(run: ScenarioRun): void {
@@ -449,7 +445,9 @@ export class CaseTally {
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
     this.worsen('failed');
-    for (const check of broken) this.findings.addFailure(check, check, varied);
+    const stated = new Set(omitRepetitions(judgement.failures).map(({ expected }) => expected));
+    for (const check of broken.filter(({ expected }) => stated.has(expected)))
+      this.findings.addFailure(check, check, varied);
   }
 
   private keepFirstFailure(run: ScenarioRun, scenario: Scenario): void {
@@ -508,22 +506,4 @@ export class CaseTally {
     const rank = (each: CaseStatus): number => statusesWorstFirst.indexOf(each);
     if (rank(status) < rank(this.worst)) this.worst = status;
   }
-}
-
-/** True if nothing is checked: the scenario allows any other damage, and has no entries. */
-function isEmpty(expect: Expectations | null): boolean {
-  if (expect?.otherDamage !== 'any') return false;
-  const {
-    line: _line,
-    written: _written,
-    otherDamage: _otherDamage,
-    allReached: _allReached,
-    openColumns: _open,
-    allowedGaps: _allowed,
-    allowedCoverageGaps: _allowedCoverage,
-    ...entries
-  } = expect;
-  return Object.values(entries).every(
-    (entry) => entry === null || (Array.isArray(entry) && entry.length === 0),
-  );
 }

@@ -14,7 +14,7 @@ import { ClientEdits } from './client-edits.ts';
 import { listNewlyDamaged } from './damaged-services.ts';
 import { isOnlyRenamed } from './fingerprint.ts';
 import { listFlowShortfalls, matchConsumers } from './flow-changes.ts';
-import { coversSeeds, listGridMoves } from './grid-moves.ts';
+import { coversSeeds, listGridMoves, listComparableGrids } from './grid-moves.ts';
 import { isToleratedMove, listRegressions, listSetupRegressions } from './regressions.ts';
 import {
   addFinding,
@@ -43,6 +43,22 @@ type SeedPair = readonly [before: BaselineRun, after: RunMetrics];
 
 /** Returns the case with its comparison. Only the seeds that both sides have are compared. */
 export function judgeAgainstEntry(
+  entry: BaselineEntry,
+  report: CaseReport,
+  rules: ComparisonRules,
+  replay: ((seed: number) => string) | null,
+): CaseReport {
+  const { survival, findings } = report;
+  const grids = entry.resilience && survival ? listComparableGrids(entry.resilience, survival) : [];
+  if (grids.every((grid) => grid === survival)) return compareCase(entry, report, rules, replay);
+  const bySeed = grids.map((grid) => compareCase(entry, { ...report, survival: grid }, rules, replay));
+  // The baseline does not have all of the grid, so the case cannot match it.
+  const { matches_baseline: _matches, ...worst } =
+    bySeed.find((each) => each.findings.length > findings.length) ?? bySeed[0]!;
+  return { ...worst, survival };
+}
+
+function compareCase(
   entry: BaselineEntry,
   report: CaseReport,
   rules: ComparisonRules,

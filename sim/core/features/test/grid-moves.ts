@@ -28,8 +28,20 @@ export function storeCells({ cells }: SurvivalReport): StoredCells {
 }
 
 /** A cell is the worst of its seeds. With a seed that the baseline lacks, it can be worse although nothing changed. */
-export function coversSeeds({ seeds: was }: Resilience, { seeds: is }: Resilience): boolean {
+export function coversSeeds({ seeds: was }: Resilience, { seeds: is }: Pick<Resilience, 'seeds'>): boolean {
   return is.first >= was.first && is.first + is.count <= was.first + was.count;
+}
+
+/** The grid if the baseline has all its seeds, or else one for each seed that it has. */
+export function listComparableGrids(before: Resilience, survival: SurvivalReport): readonly SurvivalReport[] {
+  if (coversSeeds(before, survival.resilience)) return [survival];
+  return (survival.by_seed ?? [])
+    .filter(({ resilience }) => coversSeeds(before, resilience))
+    .map(({ cells, resilience }) => ({
+      ...survival,
+      cells,
+      resilience: { ...survival.resilience, ...resilience },
+    }));
 }
 
 /** Serious damage first, and then the largest moves. An outage has moved if the grid prints another figure. */

@@ -69,8 +69,8 @@ const variedRun = z.strictObject({
 /** Something wrong, listed once for all seeds that show it. */
 const finding = z.strictObject({
   /**
-   * `moved`: a deviation from the baseline. `weakened`: the scenario expects less than its baseline did. `uncompared`: the baseline cannot
-   * show that it is no worse. `error`: the file cannot run. `defect`: a bug in Watership.
+   * `moved`: a deviation from the baseline. `weakened`: the scenario expects less than its baseline did. `uncompared`:
+   * the baseline cannot show that it is no worse. `error`: the file cannot run. `defect`: a bug in Watership.
    */
   kind: z.enum(['expectation', 'moved', 'weakened', 'uncompared', 'error', 'defect']),
   line: place,
@@ -303,8 +303,8 @@ const caseReport = z.strictObject({
    * ended the tests before.
    */
   status: z.enum(['passed', 'failed', 'unknown', 'refused', 'defect', 'skipped']),
-  /** False if nothing is checked. */
-  expects: z.boolean(),
+  /** Only in reports of earlier releases, which passed a case that checked nothing. */
+  expects: z.boolean().optional(),
   seeds: z.strictObject({ first: z.int(), count: z.int().min(1) }),
   runs: z.array(run),
   findings: z.array(finding),

@@ -144,51 +144,67 @@ export const storedResilience = z.strictObject({
   rule_set: z.int().optional(),
 });
 
+const storedCells = z.array(
+  z.strictObject({
+    fault: z.enum(addedFaultKinds),
+    /** Null for a fault of all nodes, or of the consumers. */
+    node: z.string().nullable(),
+    verdict: z.enum(['passed', 'failed', 'unknown']),
+    /** Tells accepted cells from those that passed. Absent in reports of earlier versions. */
+    state: z.enum(cellStates).optional(),
+    /** The damage that the file allows, and the names of `accept` that were needed. */
+    accepted: z
+      .strictObject({
+        columns: z.array(z.enum(scorecardColumns)).readonly(),
+        hazards: z.array(z.enum(unavoidableHazardNames)).readonly(),
+      })
+      .optional(),
+    /** Only for a cell that failed. It includes the repeats, which decide nothing. */
+    seeds: z.strictObject({ failed: z.int().min(1), tried: z.int().min(1) }).optional(),
+    /** The number of seeds that passed or were accepted. */
+    passed: z.int().min(0),
+    /** The worst of all seeds; absent if no run ended. */
+    scorecard: storedScorecard.optional(),
+    /** The outage of each workload. Absent from earlier versions. */
+    outages: seconds.optional(),
+    failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
+    /** Present if the worst failure is that of a workload's limit. `size` is in messages or seconds. */
+    failed_workload: z
+      .strictObject({
+        name: z.string(),
+        measure: z.enum(serviceMeasures),
+        size: z.number(),
+        is_exact: z.boolean(),
+      })
+      .optional(),
+    /** Present if the outage failed because clients had to wait until the node was back. */
+    lacks_failover: z.literal(true).optional(),
+    first_failure: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),
+    /** The run with the worst failure, or else with the longest outage. Absent from earlier versions. */
+    shown_run: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),
+    outage_cause: z.string().optional(),
+    /** The command for `shown_run`. */
+    replay: z.string(),
+  }),
+);
+
+/** The parts of a grid that depend on its seeds. */
+const storedGridRuns = z.strictObject({
+  cells: storedCells,
+  resilience: storedResilience.pick({
+    seeds: true,
+    scorecard: true,
+    outages: true,
+    damage: true,
+    full_queues: true,
+  }),
+});
+
 export const storedSurvival = z.strictObject({
-  cells: z.array(
-    z.strictObject({
-      fault: z.enum(addedFaultKinds),
-      /** Null for a fault of all nodes, or of the consumers. */
-      node: z.string().nullable(),
-      verdict: z.enum(['passed', 'failed', 'unknown']),
-      /** Tells accepted cells from those that passed. Absent in reports of earlier versions. */
-      state: z.enum(cellStates).optional(),
-      /** The damage that the file allows, and the names of `accept` that were needed. */
-      accepted: z
-        .strictObject({
-          columns: z.array(z.enum(scorecardColumns)).readonly(),
-          hazards: z.array(z.enum(unavoidableHazardNames)).readonly(),
-        })
-        .optional(),
-      /** Only for a cell that failed. It includes the repeats, which decide nothing. */
-      seeds: z.strictObject({ failed: z.int().min(1), tried: z.int().min(1) }).optional(),
-      /** The number of seeds that passed or were accepted. */
-      passed: z.int().min(0),
-      /** The worst of all seeds; absent if no run ended. */
-      scorecard: storedScorecard.optional(),
-      /** The outage of each workload. Absent from earlier versions. */
-      outages: seconds.optional(),
-      failed_columns: z.array(z.enum(scorecardColumns)).readonly(),
-      /** Present if the worst failure is that of a workload's limit. `size` is in messages or seconds. */
-      failed_workload: z
-        .strictObject({
-          name: z.string(),
-          measure: z.enum(serviceMeasures),
-          size: z.number(),
-          is_exact: z.boolean(),
-        })
-        .optional(),
-      /** Present if the outage failed because clients had to wait until the node was back. */
-      lacks_failover: z.literal(true).optional(),
-      first_failure: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),
-      /** The run with the worst failure, or else with the longest outage. Absent from earlier versions. */
-      shown_run: z.strictObject({ seed: z.int(), trace_hash: z.string() }).optional(),
-      outage_cause: z.string().optional(),
-      /** The command for `shown_run`. */
-      replay: z.string(),
-    }),
-  ),
+  cells: storedCells,
   resilience: storedResilience,
+  /** Present if the cells have several seeds: each by itself, for a baseline that has only some of them. */
+  by_seed: z.array(storedGridRuns).optional(),
   /** Absent from earlier versions, which ran each cell with all seeds of its case. */
   seeds_per_cell: z.int().min(1).optional(),
   /** How long a killed node stays down. Absent from earlier versions. */

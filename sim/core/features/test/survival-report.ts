@@ -20,6 +20,7 @@ import {
   type SurvivalCheck,
   toLeadingRisk,
 } from '../survival/index.ts';
+import type { GridTally, TalliedCells } from './grid-tally.ts';
 import type { CaseReport, Resilience, SurvivalReport } from './report.ts';
 import { readScorecard, roundSeconds, storeScorecard } from './stored-scorecard.ts';
 import { surveyQueues } from '../../experiments/setup-risks.ts';
@@ -27,12 +28,43 @@ import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
 import { mergeScorecards } from '../../analysis/verdict/index.ts';
 
+type GridRuns = NonNullable<SurvivalReport['by_seed']>[number];
+type ReplayCell = (seed: number, fault: string) => string;
+
 export function reportSurvival(
   { cells, coverage, plan }: SurvivalCheck,
-  measured: Pick<Resilience, 'latencies' | 'damage'>,
-  flows: ScenarioRun['flows'],
-  replay: (seed: number, fault: string) => string,
+  runs: GridTally,
+  { latencies, flows }: Pick<Resilience, 'latencies'> & Pick<ScenarioRun, 'flows'>,
+  replay: ReplayCell,
 ): SurvivalReport {
+  const all = reportRuns(plan.scenario, { cells, damage: runs.damage, firstSeed: plan.firstSeed }, replay);
+  const bySeed = runs.listSeeds().map((each) => reportRuns(plan.scenario, each, replay));
+  return {
+    cells: all.cells,
+    resilience: {
+      faults: [...new Set(cells.map(({ added }) => added.kind))],
+      ...all.resilience,
+      latencies,
+      deduplicates: Object.fromEntries(
+        plan.scenario.workloads
+          .filter(isSubscriber)
+          .map(({ name, dedupe, tracksOffset }) => [name, dedupe || tracksOffset === true]),
+      ),
+      safeguards: listSafeguards(plan.scenario),
+      routes: listFailureRoutes(plan.scenario, flows),
+      ...storeRisks(plan.scenario, coverage),
+    },
+    ...(bySeed.length > 1 && { by_seed: bySeed }),
+    seeds_per_cell: plan.seeds,
+    downtime_seconds: computeDetectionUs(plan.scenario) / 1_000_000,
+  };
+}
+
+function reportRuns(
+  scenario: Scenario,
+  { cells, damage, firstSeed }: TalliedCells,
+  replay: ReplayCell,
+): GridRuns {
   const scorecards = cells.flatMap(({ comparableScorecard }) => comparableScorecard ?? []);
   return {
     cells: cells.map(({ outcome, counts, firstFailure, shownRun, outageCause, outages }) => ({
@@ -53,29 +85,15 @@ export function reportSurvival(
       ...(firstFailure && { first_failure: firstFailure }),
       ...(shownRun && { shown_run: shownRun }),
       ...(outageCause !== null && { outage_cause: outageCause }),
-      replay: replay(shownRun?.seed ?? plan.firstSeed, formatFaultId(outcome)),
+      replay: replay(shownRun?.seed ?? firstSeed, formatFaultId(outcome)),
     })),
     resilience: {
-      faults: [...new Set(cells.map(({ added }) => added.kind))],
-      seeds: {
-        first: plan.firstSeed,
-        count: Object.values(cells[0]?.counts ?? {}).reduce((a, b) => a + b, 0),
-      },
+      seeds: { first: firstSeed, count: Object.values(cells[0]?.counts ?? {}).reduce((a, b) => a + b, 0) },
       ...(scorecards.length > 0 && { scorecard: storeScorecard(mergeScorecards(scorecards)) }),
       outages: storeOutages(cells),
-      ...measured,
-      deduplicates: Object.fromEntries(
-        plan.scenario.workloads
-          .filter(isSubscriber)
-          .map(({ name, dedupe, tracksOffset }) => [name, dedupe || tracksOffset === true]),
-      ),
-      safeguards: listSafeguards(plan.scenario),
-      routes: listFailureRoutes(plan.scenario, flows),
-      full_queues: listFullQueues(plan.scenario, cells),
-      ...storeRisks(plan.scenario, coverage),
+      damage: damage.list(),
+      full_queues: listFullQueues(scenario, cells),
     },
-    seeds_per_cell: plan.seeds,
-    downtime_seconds: computeDetectionUs(plan.scenario) / 1_000_000,
   };
 }
 

@@ -4,7 +4,7 @@ import { list } from '../../output/words/phrases.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import { type BaselineEntry, entryFileExists } from './baseline-file.ts';
 import type { CaseIdentity } from './case-identity.ts';
-import { coversSeeds } from './grid-moves.ts';
+import { coversSeeds, listComparableGrids } from './grid-moves.ts';
 import type { CaseReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { hasImpact } from '../../analysis/verdict/index.ts';
@@ -31,8 +31,13 @@ export function describeMissingEntry(
 }
 
 /** For a case that has an entry: why it cannot be shown to be no worse. Empty if it can. */
-export function describeUncompared({ unknown, runs }: BaselineEntry, report: CaseReport): readonly string[] {
+export function describeUncompared(
+  { unknown, runs, resilience }: BaselineEntry,
+  report: CaseReport,
+): readonly string[] {
   if (report.not_in_baseline) return ['nothing was compared, because the baseline has none of its seeds'];
+  if (resilience && report.survival && listComparableGrids(resilience, report.survival).length === 0)
+    return ['the faults of "survives" were not compared, because the baseline has none of their seeds'];
   const seeds = new Set(runs.map(({ seed }) => seed));
   const scorecards = report.runs.filter(({ seed }) => seeds.has(seed)).map(readScorecard);
   const damage = unknown.columns

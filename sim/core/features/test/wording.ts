@@ -80,7 +80,7 @@ export function formatReportedAdvice({ do_this: advice, advice_kind: kind }: Rep
   return kind === 'mitigation' ? `${advice} The change is only a mitigation.` : advice;
 }
 
-/** True if the runs failed only because they prove too little. What became of their messages is then beside the point. */
+/** True if the runs failed only because they prove too little. What became of their messages is then irrelevant. */
 export function hasOnlyGaps({ findings }: CaseReport): boolean {
   return findings.length > 0 && findings.every(({ gap }) => gap !== undefined);
 }
@@ -171,7 +171,7 @@ function listAllowedParts(report: CaseReport): readonly string[] {
   return describePass({ scorecards: listScorecards(report), hazards, ignored: report.unmodelled });
 }
 
-/** For formats whose line has only the name of a case: what a pass allowed, or what a failure lost. Empty if nothing. */
+/** For formats whose line only names the case: what a pass allowed, or what a failure lost. Empty if nothing. */
 export function formatCaseComment(report: CaseReport): string {
   return report.status === 'passed' ? summariseCase(report) : describeLoss(report.runs.map(findHeadlineKind));
 }
@@ -210,10 +210,14 @@ function remarkOnSeeds(report: CaseReport): string {
     return 'is checked less than in the baseline';
   if (ofBaseline !== null) return BASELINE_REMARKS[ofBaseline.verdict];
   if (bad > 0) return seeds.count === 1 ? '' : `${bad} of ${seeds.count} seeds ${verb}`;
-  const parts = seeds.count > 1 ? [`${seeds.count} seeds`] : [];
+  const cellSeeds = report.survival?.seeds_per_cell ?? seeds.count;
+  // The seeds of the scenario as it is written must not be taken for those of the added faults.
+  const scope = cellSeeds === seeds.count ? '' : ' as written';
+  const perCell = cellSeeds === seeds.count ? '' : ` (${formatCounted(cellSeeds, 'seed')} each)`;
+  const parts = seeds.count > 1 ? [`${seeds.count} seeds${scope}`] : [];
   if (varied.length > 0) parts.push(describeVariedRuns(varied));
-  if (cells.length > 0 && status === 'passed') parts.push(survived);
-  if (!expects) parts.push('no expectations');
+  if (cells.length > 0 && status === 'passed') parts.push(survived + perCell);
+  if (expects === false) parts.push('no expectations');
   return parts.join(', ');
 }
 

@@ -16,7 +16,7 @@ import {
   listRunFailures,
   listSurvivalFailures,
   listAllowed,
-  omitRepeatedCauses,
+  omitRepetitions,
 } from '../run/index.ts';
 import { announceRisks, describeGrid, formatSurvived } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
@@ -42,7 +42,7 @@ export function describeVerification(
   const hasLines =
     pipe === '' &&
     !(scenario.source.overrides ?? []).some(([path]) => /^expect\b(?!\.(?:strict|survives\.\+)$)/.test(path));
-  const failures = omitRepeatedCauses(listFailures(set)).map((failure) =>
+  const failures = omitRepetitions(listFailures(set)).map((failure) =>
     announceFailure(failure, hasLines ? file : null),
   );
   const risks = set.seeds.survival?.leadingRisks ?? [];
@@ -65,8 +65,13 @@ export function describeVerification(
   ];
 }
 
-export function listFailures({ shown, seeds }: VerifiedSet): readonly Failure[] {
-  return [...listRunFailures(shown!), ...seeds.setFailures(), ...listSurvivalFailures(seeds)];
+/** `ofRun` are the failures of the run that is shown. */
+export function listFailures({ shown, seeds }: VerifiedSet, ofRun = shown!.failures): readonly Failure[] {
+  return [
+    ...listRunFailures({ ...shown!, failures: ofRun }),
+    ...seeds.setFailures(),
+    ...listSurvivalFailures(seeds),
+  ];
 }
 
 export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
@@ -95,7 +100,9 @@ function summarize(set: VerifiedSet): string {
   const name = nameSet(set);
   const states = set.seeds.survival?.cells.map(({ outcome }) => outcome.state) ?? [];
   if (set.status === 'passed') {
-    const survived = states.length === 0 ? '' : `, and ${formatSurvived(states)}`;
+    const cellSeeds = set.seeds.survival?.plan.seeds ?? plan.seeds;
+    const perCell = cellSeeds === plan.seeds ? '' : ` (${formatCounted(cellSeeds, 'seed')} each)`;
+    const survived = states.length === 0 ? '' : `, and ${formatSurvived(states)}${perCell}`;
     return `${[`${name} held with ${seeds}${survived}`, ...listAllowed(set.seeds)].join('; ')}.`;
   }
   if (set.status === 'incomplete') return `${name} could not be checked: ${set.obstacle}.`;

@@ -1,15 +1,12 @@
 /** Runs the seeds of `verify`, and decides whether the expectations held, failed or could not be judged. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { judgeSeeds } from '../../analysis/verdict/index.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { planChecks } from '../../experiments/plan.ts';
 import { type AsyncFeature, runEach } from '../../experiments/rounds.ts';
 import type { Session } from '../../experiments/runner.ts';
-import { UsageError } from '../../inputs/usage-error.ts';
-import { expectedCounts } from '../../scenario/results.ts';
 import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
@@ -25,7 +22,6 @@ export class VerifiedSet {
 
   readonly stepRemarks = new StepRemarks();
 
-  private idleRuns = 0;
   /** The keys of `expect` that have failed in a run which proves something. */
   private readonly refutedKeys = new Set<unknown>();
 
@@ -39,17 +35,13 @@ export class VerifiedSet {
   }
 
   add(run: ScenarioRun): void {
-    const { result, judgement } = run;
-    const { expect } = this.subject.scenario;
-    const hasNoChecks = judgement.checked.length === 0 && judgeSeeds(expect, []).length === 0;
-    if (hasNoChecks && result.verdict === 'passed') this.refuseEmpty();
+    const { result } = run;
     this.seeds.add(run);
     this.seeds.release();
     for (const { path } of listRefutations(run)) this.refutedKeys.add(path[1]);
     const order = ['passed', 'unknown', 'failed'];
     if (this.shown === null || order.indexOf(result.verdict) > order.indexOf(this.shown.verdict))
       this.shown = result;
-    if (holdsForLackOfMessages(judgement.checked, result)) this.idleRuns += 1;
     this.stepRemarks.add(result);
   }
 
@@ -75,8 +67,7 @@ export class VerifiedSet {
   get obstacle(): string | null {
     if (this.seeds.counts.unknown > 0) return 'a run hit a limit before it ended';
     if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
-    if (this.seeds.notJudged().length > 0) return 'an expectation across seeds needs more than one seed';
-    return this.idleRuns > 0 ? 'the cluster accepted no message, so none could be lost' : null;
+    return this.seeds.notJudged().length > 0 ? 'an expectation across seeds needs more than one seed' : null;
   }
 
   /** The command for one seed, without the `pipe` of its subject. */
@@ -84,13 +75,6 @@ export class VerifiedSet {
     const { file, scenario } = this.subject;
     const { overrides = [], allowUnmodelled = false } = scenario.source;
     return formatReplayCommand({ file, seed, fault, matrix: scenario.matrix, overrides, allowUnmodelled });
-  }
-
-  private refuseEmpty(): never {
-    throw new UsageError(
-      `scenario "${this.subject.scenario.name}" expects nothing, so it cannot fail: ` +
-        'remove "other_damage: any", or add an expectation',
-    );
   }
 }
 
@@ -142,16 +126,4 @@ function* listJobs(sets: readonly VerifiedSet[]) {
     const { scenario, firstSeed, seeds } = set.seeds.plan;
     for (let nth = 0; nth < seeds; nth++) yield { set, scenario, seed: firstSeed + nth };
   }
-}
-
-/** Metrics whose bounds show that the author has thought about how many messages get in. */
-const INTAKE_METRICS: ReadonlySet<unknown> = new Set(['published', 'confirmed', 'total', 'refused']);
-
-/** True if all written expectations are about the fate of messages, and there were none. */
-function holdsForLackOfMessages(checked: readonly CheckedExpectation[], { work }: RunResult): boolean {
-  const isAboutFate = ({ path }: CheckedExpectation): boolean =>
-    ['guarantee', 'work', 'messages', ...expectedCounts].includes(String(path[1])) &&
-    !INTAKE_METRICS.has(path.at(-1));
-  const written = checked.filter(({ impliedBy }) => impliedBy !== 'default');
-  return work.total + work.intended === work.refused && written.length > 0 && written.every(isAboutFate);
 }

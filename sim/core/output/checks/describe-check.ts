@@ -21,15 +21,28 @@ export function describeJudgement(run: JudgedRun): Judgement {
   const checked = run.checked.map(describeCheck);
   const failures = checked
     .filter(({ held }) => !held)
-    .map(({ line, expected, observed, gap, impliedBy, cause, origins }) => ({
-      line,
-      expected,
-      observed,
-      ...(gap && { gap }),
-      ...(impliedBy === 'default' && { by_default: true as const }),
-      ...(origins && { origins }),
-      ...(cause !== undefined && { cause }),
-    }));
+    .map(
+      ({
+        line,
+        expected,
+        observed,
+        gap,
+        impliedBy,
+        cause,
+        origins,
+        column,
+        brokenColumns = column ? [column] : [],
+      }) => ({
+        line,
+        expected,
+        observed,
+        ...(brokenColumns.length > 0 && { columns: brokenColumns }),
+        ...(gap && { gap }),
+        ...(impliedBy === 'default' && { by_default: true as const }),
+        ...(origins && { origins }),
+        ...(cause !== undefined && { cause }),
+      }),
+    );
   return { ...run, checked, failures };
 }
 

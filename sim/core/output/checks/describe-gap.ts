@@ -13,6 +13,9 @@ const describeGapStatement = createDescriber<GapSubjects>({
   silentPublisher: (publisher) => `Publisher ${quote(publisher)} sent no message.`,
   idleExpectation: ({ message, hint }) =>
     `${capitalise(message)}.${hint === undefined ? '' : ` ${capitalise(hint)}.`}`,
+  nothingExpected: () =>
+    'The scenario expects nothing, so it cannot fail. Remove "other_damage: any", or add an expectation.',
+  nothingAccepted: () => 'This expectation cannot fail: the cluster accepted no message.',
   noVersion: (assumed = DEFAULT_VERSION) =>
     `The scenario ran on RabbitMQ ${assumed}, and other releases behave differently. Name yours with "rabbitmq".`,
   nothingConsumed: () => 'No consumer processed a message.',

@@ -20,6 +20,9 @@ export const describeCheckRemark = createDescriber<CheckRemarkSubjects>({
   doubt: describeDoubt,
   gap: (gap) => describeGap(gap).sentence,
   untested: () => 'No message was due for this workload, so the run did not test it.',
+  beyondMemory: () => 'A real node is killed at that limit. "oom_kill: true" shows what follows.',
+  waitingTwice: () =>
+    'Republished messages still wait twice in a queue. The run has to last until a consumer skips the copies.',
   mayHaveMissedMore: () =>
     'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.',
   mayHaveRepeatedMore: () =>

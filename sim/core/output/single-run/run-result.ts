@@ -289,7 +289,7 @@ export function buildRunResult(parts: ResultParts): {
     },
     ...measured,
     failures: judgement.checked.some(({ impliedBy }) => impliedBy)
-      ? listFailures(addFailureCauses(judgement, answer), parts)
+      ? listFailures(addFailureCauses(judgement.failures, answer), parts)
       : failures,
     headline,
     notes,

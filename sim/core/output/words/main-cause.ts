@@ -13,7 +13,6 @@ import {
   listShownSettings,
   listWhyLines,
 } from './why-lines.ts';
-import type { Judgement } from '../../analysis/verdict/expectations/expectations.ts';
 
 /** The main cause of a column of the scorecard, for readers and searches that take one column at a time. */
 
@@ -66,15 +65,20 @@ export function formatMainCause(answer: ExplainedAnswer, column: ScorecardColumn
   return lines.map(({ text }) => text).join(' ');
 }
 
-/** A strict check often fails in several columns at once, and "Why" begins with only one of them. */
-export function addFailureCauses(
-  { checked, failures }: Pick<Judgement, 'checked' | 'failures'>,
-  answer: Answer,
-): readonly Failure[] {
-  const failed = checked.filter(({ held }) => !held);
-  return failures.map((failure, nth) => {
-    const { column, path } = failed[nth]!;
-    const cause = column && path.at(-1) !== 'guarantee' ? findMainCause(answer, column) : undefined;
-    return cause && !cause.in_chain ? { ...failure, cause: cause.text } : failure;
+/** A check often fails in several columns at once, and "Why" begins with only one of them. */
+export function addFailureCauses(failures: readonly Failure[], answer: Answer): readonly Failure[] {
+  return failures.map((failure) => {
+    const causes = (failure.columns ?? []).flatMap((column) => findMainCause(answer, column) ?? []);
+    const texts = new Set(causes.filter(({ in_chain: isInChain }) => !isInChain).map(({ text }) => text));
+    return texts.size > 0 ? { ...failure, cause: [...texts].join(' ') } : failure;
+  });
+}
+
+/** For programs, which may show a failure without the answer: adds the causes that "Why" gives. */
+export function completeFailureCauses(failures: readonly Failure[], answer: Answer): readonly Failure[] {
+  return failures.map((failure) => {
+    const explained = (failure.columns ?? []).filter((column) => findMainCause(answer, column) !== undefined);
+    const texts = new Set(explained.map((column) => formatMainCause(answer, column)));
+    return texts.size > 0 ? { ...failure, cause: [...texts].join(' ') } : failure;
   });
 }

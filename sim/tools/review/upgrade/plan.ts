@@ -89,7 +89,7 @@ export function hasPublisher({ workloads }: Scenario): boolean {
 function removeObstacles(scenario: Scenario, obstacles: readonly UpgradeObstacle[]): Scenario {
   const baseline: readonly Change[] = [
     { path: 'chaos', value: [] },
-    { path: 'expect', value: { other_damage: 'any' } },
+    { path: 'expect', value: { other_damage: 'any', accept: 'idle_expectation' } },
   ];
   const read = (changes: readonly Change[]): Scenario | null => tryIfValid(() => reread(scenario, changes));
   // A migration replaces all arguments of its queues, so it comes after the remedies that remove single arguments.

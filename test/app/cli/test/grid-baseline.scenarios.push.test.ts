@@ -75,14 +75,31 @@ test('renamed nodes are compared by row', async () => {
   expect((await judge(edited, renamed)).grid.map(({ name }) => name)).toContain('isolate');
 });
 
-test('cells with seeds that the baseline lacks are not compared, and a note says so', async () => {
+test('a grid of which the baseline has no seed fails as not compared', async () => {
   const stored = JSON.parse(current);
   stored.entries[0].resilience.seeds.first = 2;
-  expect(await judge(edited, JSON.stringify(stored))).toMatchObject({
-    grid: [],
-    notes: expect.stringContaining('with these seeds'),
-  });
+  const { code, out } = await merge(unedited, JSON.stringify(stored), '--fail-on', 'worse');
+  expect([code, out]).toEqual([1, expect.stringContaining('not compared')]);
 });
+
+test('a grid with fewer seeds than the baseline is checked less', async () => {
+  const stored = JSON.parse(current);
+  stored.entries[0].resilience.seeds.count = 2;
+  const { code, out } = await merge(unedited, JSON.stringify(stored), '--fail-on', 'worse');
+  expect([code, out]).toEqual([1, expect.stringContaining('lowered from 2 to 1')]);
+});
+
+test('further seeds are no failure, and do not hide what moved in the seed of the baseline', async () => {
+  const words = ['test', inFolder('labels.yaml'), '--json', '--no-remedies', '--seeds', '2'];
+  const further = (await perform(words)).out;
+  expect(await judge(further, current)).toMatchObject({ code: 0, grid: [] });
+  const stored = JSON.parse(current);
+  stored.entries[0].cells[0].scorecard.messages.duplicates = 50;
+  expect(await judge(further, JSON.stringify(stored))).toMatchObject({
+    code: 1,
+    grid: [{ name: 'kill mq1', column: 'duplicates', was: 50 }],
+  });
+}, 120_000);
 
 describe('in the terminal', () => {
   const addCopy = (suite: string): string => {

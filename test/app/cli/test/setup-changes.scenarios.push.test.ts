@@ -1,6 +1,7 @@
 // What a baseline notices in the failure routes and the pods of a setup, without any run.
 import { expect, test } from 'vitest';
 import { SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
+import { GridTally } from '../../../../sim/core/features/test/grid-tally.ts';
 import { listResilienceShortfalls } from '../../../../sim/core/features/test/resilience-changes.ts';
 import { reportSurvival } from '../../../../sim/core/features/test/survival-report.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
@@ -33,7 +34,7 @@ function survey(text: string) {
     sparedNodes: [],
   };
   return {
-    ...reportSurvival(check, { latencies: {} }, undefined, () => ''),
+    ...reportSurvival(check, new GridTally(), { latencies: {}, flows: undefined }, () => ''),
     caveats: check.caveats.join(' '),
     failures: check.leadingRisks.map(({ text }) => text).join(' '),
   };

@@ -59,12 +59,10 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
     ...(hazard?.shown ? [toHazardBlock(expect.hazard!)] : []),
   ];
   const ofFlows = checkFlows(expect, evidence);
-  const checked = checkWithDoubts(evidence, (seen) =>
-    prefixPaths(
-      ['expect'],
-      [...checkBlock(expect, seen), ...ofFlows, ...checkUnwritten(expect, matched, seen)],
-    ),
-  );
+  const checked = checkWithDoubts(evidence, (seen) => {
+    const written = [...checkBlock(expect, seen), ...ofFlows];
+    return prefixPaths(['expect'], [...written, ...checkUnwritten(expect, written, matched, seen)]);
+  });
   if (blocks.length > 0) checked.push(checkAlternatives(expect.anyOf, blocks));
   if (hazard?.checked) checked.push(hazard.checked);
   return {
@@ -128,7 +126,7 @@ function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
   return checked.toSorted((a, b) => a.line - b.line);
 }
 
-/** Unroutable messages count as `dropped` if they are plainly a mistake. A limit on `unroutable` alone must see them. */
+/** Unroutable messages count as `dropped` if they are plainly a mistake. A lone limit on `unroutable` counts them. */
 function includeMisrouted(block: ExpectBlock, { scorecard, work }: RunEvidence): Scorecard {
   const names = (column: string): boolean => block.scorecard?.some((each) => each.column === column) === true;
   const isStrict = 'otherDamage' in block && block.otherDamage === 'strict';

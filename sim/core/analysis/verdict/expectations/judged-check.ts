@@ -81,6 +81,8 @@ export interface CheckRemarkSubjects {
   doubt: [doubt: ServiceDoubt];
   gap: [gap: FoundGap];
   untested: [];
+  beyondMemory: [];
+  waitingTwice: [];
   mayHaveMissedMore: [];
   mayHaveRepeatedMore: [];
   waitBegan: [fromSeconds: number];

@@ -13,6 +13,7 @@ import {
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundGap } from '../notes/found-gap.ts';
 import type { Scorecard } from '../scorecard/scorecard.ts';
+import { findEmptyCheck } from './empty-check.ts';
 import type { RunEvidence } from './evidence.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
 import { type JudgedCheck, stateDemand, stateRemark, stateSighting } from './judged-check.ts';
@@ -34,24 +35,31 @@ const GAPS_OF_STRICT: ReadonlySet<ProofGapKind> = new Set([
 ]);
 
 /**
- * The checks that the file does not spell out. `matched` are the nested blocks that the run satisfies, which name
- * damage too. Paths are relative to `expect`.
+ * The checks that the file does not spell out. `written` are those that it does, and `matched` the nested blocks that
+ * the run satisfies, which name damage too. Paths are relative to `expect`.
  */
 export function checkUnwritten(
   expect: Expectations,
+  written: readonly JudgedCheck[],
   matched: readonly ExpectBlock[],
   evidence: RunEvidence,
 ): readonly JudgedCheck[] {
   const { otherDamage } = expect;
-  if (otherDamage === 'any') return [];
   const blocks = otherDamage === 'strict' ? [expect] : [expect, ...matched];
   const path = otherDamage === 'strict' ? ['strict'] : [];
-  return [
-    ...[...checkGaps(expect, evidence.gaps ?? []), ...checkUnnamedColumns(expect, blocks, evidence)].map(
-      (check) => ({ ...check, path }),
-    ),
-    ...checkMemory(expect, blocks, evidence),
-  ].map((check) => ({ ...check, impliedBy: otherDamage === 'strict' ? 'strict' : 'default' }));
+  const found = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
+  // A gap in the traffic already says why the expectations had nothing to check.
+  const isExplained = found.some(({ gap }) => gap === 'nothing_published' || gap === 'idle_expectation');
+  const empty = isExplained ? null : findEmptyCheck(expect, written, evidence);
+  const gaps = [...found, ...checkGaps(expect, empty === null ? [] : [empty])];
+  const checked =
+    otherDamage === 'any'
+      ? gaps
+      : [
+          ...[...gaps, ...checkUnnamedColumns(expect, blocks, evidence)].map((check) => ({ ...check, path })),
+          ...checkMemory(expect, blocks, evidence),
+        ];
+  return checked.map((check) => ({ ...check, impliedBy: otherDamage === 'strict' ? 'strict' : 'default' }));
 }
 
 /** By default, the unwritten checks that hold appear as one, and only if all of them do. */
@@ -167,6 +175,7 @@ function checkMemory(
       observed: stateSighting('bytes', peakBytes),
       held: false,
       exceededWith: peakBytes,
+      remarks: [stateRemark('beyondMemory')],
     }));
 }
 

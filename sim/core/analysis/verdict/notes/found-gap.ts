@@ -10,6 +10,8 @@ export interface GapSubjects {
   nothingPublished: [];
   silentPublisher: [publisher: string];
   nothingConsumed: [];
+  nothingExpected: [];
+  nothingAccepted: [];
   idleExpectation: [warning: NonNullable<Scenario['warnings']>[number]];
   noVersion: [assumed: Scenario['rabbitmq']];
   /** The name of a queue is empty if the broker chooses it. */

@@ -25,8 +25,17 @@ export function listRunFailures({ verdict, failures }: RunResult): readonly Fail
   return verdict === 'unknown' ? failures.filter(({ limit }) => limit !== undefined) : failures;
 }
 
-/** One cause often fails several checks, and only the first of them states it. A gap has nothing but its cause. */
-export function omitRepeatedCauses(failures: readonly Failure[]): readonly Failure[] {
+/**
+ * States each thing once. A broken guarantee stands for the default checks of the same messages. One cause often fails
+ * several checks, and only the first of them states it. A gap has nothing but its cause.
+ */
+export function omitRepetitions(all: readonly Failure[]): readonly Failure[] {
+  const written = new Set(
+    all.flatMap(({ by_default: byDefault, columns = [] }) => (byDefault ? [] : columns)),
+  );
+  const failures = all.filter(
+    ({ by_default: byDefault, columns = [] }) => !byDefault || !columns.some((column) => written.has(column)),
+  );
   return failures.map((failure, nth) => {
     const { cause, ...withoutCause } = failure;
     const isRepeated = failures.slice(0, nth).some((earlier) => earlier.cause === cause);

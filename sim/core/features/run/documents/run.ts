@@ -24,7 +24,7 @@ import {
   describeNotJudged,
   FAILURES_MAX,
   listRunFailures,
-  omitRepeatedCauses,
+  omitRepetitions,
 } from './failures.ts';
 import { describeRunDetails, type RunSetting } from './run-details.ts';
 
@@ -50,7 +50,7 @@ export function describeRunHead(
   setFailures: readonly Failure[],
   acceptance: Blocks,
 ): Blocks {
-  const failures = omitRepeatedCauses([...listRunFailures(result), ...setFailures]).map((each) =>
+  const failures = omitRepetitions([...listRunFailures(result), ...setFailures]).map((each) =>
     announceFailure(each, file),
   );
   const shown = shortenTexts({ answer: result.answer, lanes: result.lanes }, Object.keys(result.nodes));

@@ -24,7 +24,13 @@ import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { availabilityMetrics, messageMetrics } from '../../../scenario/results.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { type FailingSeed, listImpacts, type SeedSet, type SetMetric } from '../seed-set.ts';
-import { announceFailure, describeNotJudged, listRunFailures, tabulateFailures } from './failures.ts';
+import {
+  announceFailure,
+  describeNotJudged,
+  listRunFailures,
+  tabulateFailures,
+  omitRepetitions,
+} from './failures.ts';
 import { formatPreciseSeconds } from './run-details.ts';
 import { getHeadlineLabel } from '../../../output/words/headline-labels.ts';
 
@@ -139,7 +145,7 @@ function listProblems(set: SeedSet, rerun: RerunSeed): readonly Blocks[] {
       const { seed, failures, verdict, sentence } = first;
       return [
         plan.seeds > 1 && paragraph(formatFailedSeeds(first, others)),
-        tabulateFailures(failures, plan.file),
+        tabulateFailures(omitRepetitions(failures), plan.file),
         (failures.length === 0 || verdict === 'unknown') &&
           paragraph(toExcerpt(sentence, SENTENCE_CHARACTERS_MAX)),
         command('Rerun', rerun(seed)),

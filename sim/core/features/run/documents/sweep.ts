@@ -43,7 +43,7 @@ import {
   describeAcceptingLines,
   formatFailureCause,
   formatFailure,
-  omitRepeatedCauses,
+  omitRepetitions,
 } from './failures.ts';
 import { describePassedCheck } from './pass.ts';
 import {
@@ -209,7 +209,7 @@ function describeFailures(sets: readonly SeedSet[]): Blocks {
     const ofRuns = failing.flatMap(({ failures }) => failures).toReversed();
     const distinct = new Map(ofRuns.map((failure) => [`${failure.line} ${failure.expected}`, failure]));
     return [
-      ...omitRepeatedCauses([...distinct.values()]).map((each) =>
+      ...omitRepetitions([...distinct.values()]).map((each) =>
         announceFailure(each, plan.file, describe(each) + where),
       ),
       ...set.setFailures().map((each) => announceFailure(each, plan.file, formatFailure(each) + where)),

@@ -66,8 +66,8 @@ test('a run is judged by the figures of its scorecard', () => {
   const { result } = simulate(load('lost: 0, refused: 0, ends: healthy, other_damage: any'));
   const { refused, ends } = measureScorecard(result);
   expect(result.failures).toEqual([
-    { line: 9, expected: 'refused = 0', observed: refused },
-    { line: 9, expected: 'ends healthy', observed: ends[0] },
+    { line: 9, expected: 'refused = 0', observed: refused, columns: ['refused'] },
+    { line: 9, expected: 'ends healthy', observed: ends[0], columns: ['ends'] },
   ]);
 });
 

@@ -1,5 +1,6 @@
 // Promise: a run passes only if it proves something, and has no damage that its scenario does not name.
 import { describe, expect, test } from 'vitest';
+import { writeResult } from '../../../../../sim/core/document/json/write-result.ts';
 import { simulate } from '../../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../../sim/core/inputs/load.ts';
 import { formatAcceptingLine, summariseChecks } from '../../../../../sim/core/output/index.ts';
@@ -41,6 +42,21 @@ workloads:
   - { name: shop, publish: { routing_key: orders, rate: 5/s, messages: 20, confirms: true } }
   - { name: packer, consume: { queue: orders, poison: 25%, requeue: false } }`;
 
+const IDLE = 'rabbitmq: "4.2"\nnodes: [mq1]\nqueues: [{ name: orders }]';
+
+const FULL = `rabbitmq: "4.2"
+nodes: [mq1]
+queues: [{ name: orders, arguments: { x-max-length: 0, x-overflow: reject-publish } }]
+workloads: [{ name: shop, publish: { routing_key: orders, rate: 5/s, messages: 5, confirms: true } }]`;
+
+/** The confirms come too late, so the publisher repeats messages that the queue already has. */
+const REPEATING = `rabbitmq: "4.2"
+nodes: [mq1, mq2]
+queues: [{ name: orders, declare_on: mq2 }]
+chaos: [{ at: 3s, delay: { between: [mq1, mq2], latency: 3s }, for: 4s }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, rate: 2/s, stop: 10s, via: mq1, confirms: true, confirm_timeout: 2s, republish_unconfirmed: true } }`;
+
 function check(setup: string, expected: string) {
   const scenario = parse(`name: rule\n${setup}\n${expected}`)[0]!;
   const { result, judgement } = simulate(scenario);
@@ -66,6 +82,16 @@ const FAILING = {
   'a fault after the traffic': [`${SOUND}\nchaos: [{ at: 70s, kill: mq1, for: 3s }]`, '', 'idle_fault'],
   'no release': [SOUND.replace('rabbitmq: "4.2"', ''), '', 'no_version'],
   'an expectation that cannot fail': [SOUND, 'messages: { redelivered: ">= 0" }', 'idle_expectation'],
+  'a guarantee without any client': [IDLE, 'guarantee: at_least_once', 'idle_expectation'],
+  'a limit on losses beside others, without any client': [IDLE, 'lost: 0, ends: healthy', 'idle_expectation'],
+  'nothing but a guarantee without any client': [
+    IDLE,
+    'guarantee: at_least_once, other_damage: any',
+    'idle_expectation',
+  ],
+  'a guarantee although every message is nacked': [FULL, 'guarantee: at_least_once', 'idle_expectation'],
+  'nothing but "other_damage: any"': [SOUND, 'other_damage: any', 'idle_expectation'],
+  'nothing but allowances': [SOUND, 'other_damage: any, lost: any', 'idle_expectation'],
   'a limit on a counter': [DROPPING, 'dropped: any, messages: { expired: 0 }', 'expired'],
   'a limit of a queue': [DROPPING, 'dropped: any, queues: { charts: { dropped: "< 3" } }', 'dropped'],
 } as const;
@@ -90,7 +116,7 @@ test.each([
 
 test.each([
   ['dropped: any', true],
-  ['other_damage: any', true],
+  ['other_damage: any, lost: 0', true],
   ['queues: { prices: { dropped: any } }', false],
   ['queues: { charts: { dropped: any } }', false],
   ['queues: { prices: { dropped: any }, charts: { dropped: 8 } }', true],
@@ -106,6 +132,31 @@ test.each([
   ['strict: true, outage: any, messages: { expired: ">= 1", dropped_by_limit: ">= 1" }', false],
 ])('where two queues drop messages, { %s } passes: %s', (written, passes) => {
   expect(check(DROPPING, `expect: { ${written} }`).failed).toEqual(passes ? [] : ['dropped']);
+});
+
+test.each([
+  [IDLE, 'ends: healthy'],
+  [IDLE, ''],
+  [FULL, 'guarantee: at_least_once, refused: 5'],
+  [FULL, 'guarantee: at_least_once, refused: any'],
+])('a run without accepted messages passes a check that does not need any: %#', (setup, written) => {
+  expect(check(setup, `expect: { ${written} }`).failed).toEqual([]);
+});
+
+test('exactly_once fails on copies that still wait, until a consumer has skipped them', () => {
+  const once = 'expect: { guarantee: exactly_once }';
+  const consumer = '  - { name: packer, consume: { queue: orders, via: mq2, start: 12s, dedupe: true } }';
+  expect(check(REPEATING, once).failed).toEqual(['guarantee']);
+  expect(check(`${REPEATING}\n${consumer}`, once).failed).toEqual([]);
+});
+
+test('each failure in the result for programs has the cause of its damage', () => {
+  const { result } = simulate(parse(`name: rule\n${TRANSIENT}\nexpect: { guarantee: at_least_once }`)[0]!);
+  const cause = expect.stringMatching(/transient|persistent/);
+  expect(writeResult(result).failures).toMatchObject([
+    { expected: 'guarantee: at_least_once', columns: ['lost'], cause },
+    { by_default: true, columns: ['lost'], cause },
+  ]);
 });
 
 test('the keys of stored scenarios keep their meaning', () => {
