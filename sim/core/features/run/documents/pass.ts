@@ -1,5 +1,5 @@
 /** The one line about a set of runs whose check has passed. */
-import { type Blocks, field } from '../../../document/blocks.ts';
+import { type Blocks, field, group } from '../../../document/blocks.ts';
 import { describePass, listUnmodelledNames } from '../../../output/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 
@@ -18,5 +18,7 @@ export function describePassedCheck(set: SeedSet): Blocks {
   const { expect } = set.plan.scenario;
   const isComplete = set.counts.passed === set.plan.seeds && set.notJudged().length === 0;
   if (expect === null || expect.survival !== undefined || !isComplete) return null;
-  return set.verdict() === 'passed' && field('Check', `${['Passed', ...listAllowed(set)].join('; ')}.`);
+  return (
+    set.verdict() === 'passed' && group(field('Check', `${['Passed', ...listAllowed(set)].join('; ')}.`))
+  );
 }
