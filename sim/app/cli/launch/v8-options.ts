@@ -48,12 +48,16 @@ export function compileForManyMessages(): void {
 }
 
 /**
- * Makes V8 collect garbage seldom: young space grows at once, and a full collection waits until it is necessary. A run
- * of a second then has no full collection, and takes 4 % less processor time. Full collections stop the process for
- * longer, so this is not for commands that serve real clients.
+ * Makes V8 collect garbage seldom: young space grows at once and is filled to its end, and old space always gets the
+ * most room that V8 would give it. Collections stop the process for longer, so this is not for commands that serve real
+ * clients.
+ *
+ * Marking has to stay incremental, because only then does V8 keep the hidden classes of objects that no longer exist.
+ * Otherwise a full collection between two runs discards most optimised code, which costs a search up to a sixth more.
  */
 export function collectSeldom(): void {
-  if (isNode20) set(['--semi-space-growth-factor=16', '--no-incremental-marking', noPretenuring]);
+  if (isNode20)
+    set(['--semi-space-growth-factor=16', '--no-minor-gc-task', '--heap-growing-percent=300', noPretenuring]);
 }
 
 /**
