@@ -6,7 +6,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type stringWidth from 'string-width';
 
 /** Latin, Greek and Cyrillic letters, and the symbols that Watership prints: each takes one column. */
-const narrow = /^[ -~\u00a0-\u00ac\u00ae-\u02ff\u0370-\u0482\u2010-\u2027←→≥✓✗\u2500-\u259f]*$/;
+const narrow = /^[ -~\u00a0-\u00ac\u00ae-\u02ff\u0370-\u0482\u2010-\u2027←→↳≥●✓✗\u2500-\u259f]*$/;
 
 let measure: typeof stringWidth | undefined;
 
