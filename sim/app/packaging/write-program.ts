@@ -8,6 +8,7 @@ import path from 'node:path';
 import { build, type Plugin } from 'rolldown';
 import { compiled, listBundledFiles, root, withDirectImports } from './bundling.ts';
 import { makeExportsPlain } from './plain-exports.ts';
+import { shareShapes } from './shared-shapes.ts';
 
 const target = path.join(compiled, 'program');
 
@@ -41,6 +42,7 @@ export async function writeProgram(): Promise<readonly string[]> {
       withBuiltinsRequired,
       withDirectImports,
       withPlainExports,
+      withSharedShapes,
     ],
     // Yargs needs `import.meta.resolve` only for configuration files, which Watership does not use.
     transform: { target: 'node20.19', define: { 'import.meta.resolve': 'undefined' } },
@@ -74,6 +76,13 @@ export async function writeProgram(): Promise<readonly string[]> {
 }
 
 const withPlainExports: Plugin = { name: 'with plain exports', renderChunk: makeExportsPlain };
+
+const withSharedShapes: Plugin = {
+  name: 'with shared shapes',
+  generateBundle: (_, bundle) => {
+    for (const file of Object.values(bundle)) if (file.type === 'chunk') file.code = shareShapes(file.code);
+  },
+};
 
 /** `mqtt-packet` would bring a copy of Node's streams. */
 const withNodeStreams: Plugin = {
