@@ -23,7 +23,7 @@ const ofMessages = {
   waiting_twice:
     'republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates',
   confirmed_lost:
-    'confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped`',
+    'confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped`',
   unconfirmed_lost: 'the same for messages without a confirm, including nacked ones',
   unreachable:
     'the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run',

@@ -1538,7 +1538,7 @@ interface DefinedExpectMessages {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
@@ -1632,7 +1632,7 @@ interface DefinedExpectWorkloads {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
@@ -1769,7 +1769,7 @@ interface DefinedExpectQueues {
   readonly drained_deliveries?: number | string | DefinedExpectLost;
   /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /** confirmed messages that a failure destroyed or made unreachable before any delivery. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;

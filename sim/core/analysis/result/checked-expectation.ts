@@ -2,6 +2,7 @@
 import type { Path } from '../../scenario/text/document.ts';
 import type { ColumnExpectation, ServiceExpectation } from '../../scenario/expect-model.ts';
 import type { Failure, MessageOutcome, Scalar } from './result.ts';
+import type { JobGroup } from './work.ts';
 
 /** An expectation with its result. Expectations keep the order of the file. */
 export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'origins'> {
@@ -24,6 +25,10 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly figure?: string;
   /** The column of the scorecard that the expectation is about. */
   readonly column?: ColumnExpectation['column'];
+  /** If the scenario names a part of that column: the consumers that have the rest, each with its whole count. */
+  readonly unnamedAt?: readonly (readonly [consumer: string, count: number])[];
+  /** The messages on which it has failed, if they are only a part of their column. */
+  readonly brokenBy?: readonly JobGroup[];
   /** Present for a workload's `unprocessed`, `duplicates` and `outage`. */
   readonly service?: MeasuredService;
   /** The metrics or reasons that broke a guarantee, or a limit that failed although its own figure was within it. */

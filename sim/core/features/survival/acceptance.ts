@@ -3,7 +3,7 @@ import { type Scorecard, scorecardColumns } from '../../analysis/verdict/index.t
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { addedFaultKinds } from '../../scenario/results.ts';
+import { addedFaultKinds, isTimeMetric } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
@@ -100,6 +100,8 @@ function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChan
   return changes.length === 0 ? [] : [['under_faults', { ...written, ...Object.fromEntries(changes) }]];
 }
 
+const MISSING = ['lost', 'unconfirmed', 'dropped'] as const;
+
 const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
   cluster_down: 'a cluster that stays down',
   queue_down: 'a queue that stays down',
@@ -113,8 +115,12 @@ export function warnOfAcceptance({ checkedRuns, checks }: Omit<FileEvidence, 'fl
     ({ hazards, column }) => hazards.length === 0 || column === 'lost',
   );
   const allowed = [
-    ...checkedRuns.flatMap(({ failedColumns, scorecard }) =>
-      failedColumns.map((column) => ({ column, scorecard })),
+    ...checkedRuns.flatMap(({ failedColumns, exceeded, scorecard }) =>
+      // A higher limit on a counter also allows the messages that it counts.
+      (exceeded.some(([path]) => !isTimeMetric(path.at(-1)!))
+        ? [...failedColumns, ...MISSING]
+        : failedColumns
+      ).map((column) => ({ column, scorecard })),
     ),
     ...ofCells.filter(({ service }) => service === undefined),
   ];

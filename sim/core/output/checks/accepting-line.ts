@@ -27,15 +27,20 @@ import { listFailedServices, type MeasuredService } from '../../analysis/result/
 const HEADROOM = 1.25;
 const ROUND_LIMITS = [1, 1.5, 2, 3, 4, 5, 6, 8];
 
+/** A path below `expect`, and the value that a limit there has to allow. */
+type ExceededLimit = readonly [path: readonly string[], value: number];
+
 /** What a run has to say about the line. */
 export interface CheckedRunSummary {
   readonly scorecard: Scorecard;
   readonly failedColumns: readonly ScorecardColumn[];
+  /** Those of them that take a limit for each consumer, because a limit for the run would also cover named damage. */
+  readonly limitsOfConsumers: readonly ExceededLimit[];
   /** The checked limits of workloads, and the failed ones that a higher limit would accept. */
   readonly services: readonly MeasuredService[];
   readonly failedServices: readonly MeasuredService[];
-  /** The other upper limits that have failed, each with its path below `expect` and the value that broke it. */
-  readonly exceeded: readonly (readonly [path: readonly string[], value: number])[];
+  /** The other upper limits that have failed. */
+  readonly exceeded: readonly ExceededLimit[];
   /** The reasons for which the run proves too little, such as that nothing was published. */
   readonly gaps: readonly ProofGapKind[];
   readonly breaksGuarantee: boolean;
@@ -73,6 +78,9 @@ export function summariseChecks(
   return {
     scorecard,
     failedColumns,
+    limitsOfConsumers: failed.flatMap(({ column, unnamedAt = [] }) =>
+      unnamedAt.map(([consumer, count]) => [['workloads', consumer, column!], count] as const),
+    ),
     services,
     failedServices,
     exceeded,
@@ -132,7 +140,7 @@ function raiseLimits(written: FieldTable, runs: readonly CheckedRunSummary[]): F
   });
   // The largest value of a limit comes last, and so decides.
   return runs
-    .flatMap(({ exceeded }) => exceeded)
+    .flatMap(({ exceeded, limitsOfConsumers }) => [...exceeded, ...limitsOfConsumers])
     .toSorted(([, a], [, b]) => a - b)
     .reduce(
       (table, [path, value]) =>
@@ -153,7 +161,7 @@ function listChanges(
   return [
     ...(runs.some(({ breaksGuarantee }) => breaksGuarantee) ? [['guarantee', undefined] as const] : []),
     ...scorecardColumns
-      .filter((column) => runs.some(({ failedColumns }) => failedColumns.includes(column)))
+      .filter((column) => runs.some((run) => needsLimitForRun(run, column)))
       .map((column) => [column, chooseLimit(column, scorecards)] as const),
     ...acceptServices(
       written,
@@ -167,6 +175,13 @@ function listChanges(
         ] as const)
       : []),
   ];
+}
+
+function needsLimitForRun(
+  { failedColumns, limitsOfConsumers }: CheckedRunSummary,
+  column: ScorecardColumn,
+): boolean {
+  return failedColumns.includes(column) && !limitsOfConsumers.some(([path]) => path.at(-1) === column);
 }
 
 /** A limit that all these runs meet, with room for other timings. */

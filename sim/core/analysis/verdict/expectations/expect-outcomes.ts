@@ -18,11 +18,22 @@ export function checkOutcomes(
     .filter(({ bounds }) => bounds.length > 0)
     .flatMap((limit) => {
       const scope = limit.subject ?? { of: 'run' };
-      return prefixPaths(
-        limit.path.slice(0, -1),
-        checkMetrics([limit], measureFigures(limit, evidence), scope),
+      const checks = checkMetrics([limit], measureFigures(limit, evidence), scope).map((check) =>
+        check.exceededWith === undefined ? check : { ...check, ...locateExcess(limit, evidence) },
       );
+      return prefixPaths(limit.path.slice(0, -1), checks);
     });
+}
+
+/** Nothing if the queue or workload has all the messages of that outcome. */
+function locateExcess(
+  { subject, figure }: OutcomeLimit,
+  evidence: RunEvidence,
+): Pick<JudgedCheck, 'brokenBy'> {
+  const routing = { unroutable: evidence.messages['unroutable'] ?? 0 };
+  const all = evidence.work.groups.filter((group) => findGroupColumn(group, routing) === figure);
+  const own = all.filter((group) => isOfSubject(group, subject, evidence));
+  return own.length > 0 && own.length < all.length ? { brokenBy: own } : {};
 }
 
 /** True if the messages are those of the run, the queue or the consumer. Other workloads have those they published. */
@@ -47,7 +58,7 @@ function measureFigures({ subject, sums }: OutcomeLimit, evidence: RunEvidence):
 }
 
 /** A message counts once for each subscriber, but only once for its publisher. */
-function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): SubjectCounts {
+export function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): SubjectCounts {
   const { work, messages, byPublisher, doubted } = evidence;
   const none = Object.fromEntries(scopedOutcomes.map((outcome) => [outcome, 0]));
   const isConsumer = subject?.of === 'workload' && Object.hasOwn(work.by_consumer, subject.name);

@@ -17,6 +17,13 @@ interface NamedMessages {
   readonly most: number;
 }
 
+export interface UnnamedMessages {
+  readonly count: number;
+  readonly groups: readonly JobGroup[];
+  /** True if other groups of the column are named. */
+  readonly isPart: boolean;
+}
+
 const hasReason =
   (...reasons: readonly JobReason[]): GroupTest =>
   ({ reason }) =>
@@ -118,15 +125,16 @@ export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): 
  * The messages of a column that are not named, and that `counts` selects. With fan-out, a message is only named if it
  * is for each subscriber that missed it.
  */
-export function countUnnamed(
+export function findUnnamed(
   column: CountColumn,
   allowances: readonly NamedMessages[],
   evidence: RunEvidence,
   counts: (group: JobGroup) => boolean = () => true,
-): number {
+): UnnamedMessages {
   const routing = { unroutable: evidence.messages['unroutable'] ?? 0 };
   const groups = evidence.work.groups.filter((group) => findGroupColumn(group, routing) === column);
   const left = new Map(allowances.map((allowance) => [allowance, allowance.most]));
+  const unnamed: JobGroup[] = [];
   let [named, ofOtherSubscribers] = [0, 0];
   for (const group of groups) {
     let rest = counts(group) ? group.messages : 0;
@@ -139,10 +147,12 @@ export function countUnnamed(
       isNamed = true;
     }
     named += group.messages - rest;
+    if (!isNamed || rest > 0) unnamed.push(group);
     if (!isNamed) ofOtherSubscribers = Math.max(ofOtherSubscribers, group.jobs);
   }
   const total = evidence.scorecard[column];
-  return Math.max(total - named, Math.min(total, ofOtherSubscribers));
+  const count = Math.max(total - named, Math.min(total, ofOtherSubscribers));
+  return { count, groups: unnamed, isPart: unnamed.length < groups.length };
 }
 
 /** The messages of several publishers are not told apart, so they are only named if all of them name them. */

@@ -3,7 +3,7 @@
  * not name. Every check of a run goes through this.
  */
 import type { ColumnExpectation, ExpectBlock, Expectations } from '../../../scenario/expect-model.ts';
-import { type ProofGapKind, proofGapKinds } from '../../../scenario/results.ts';
+import { type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../../scenario/results.ts';
 import {
   type CountColumn,
   countColumns,
@@ -16,8 +16,9 @@ import type { Scorecard } from '../scorecard/scorecard.ts';
 import { findEmptyCheck } from './empty-check.ts';
 import type { RunEvidence } from './evidence.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
+import { countOutcomes } from './expect-outcomes.ts';
 import { type JudgedCheck, stateDemand, stateRemark, stateSighting } from './judged-check.ts';
-import { countUnnamed, listCountedMessages, listNamedOutcomes } from './named-damage.ts';
+import { findUnnamed, listCountedMessages, listNamedOutcomes, type UnnamedMessages } from './named-damage.ts';
 
 /** The part of each column that is damage unless the check is strict. All of any other column is. */
 const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) => boolean>>> = {
@@ -106,7 +107,37 @@ function checkUnnamedColumns(
     return isAllowed ? [] : { line, column, bounds: [{ comparison: '=', than: 0 }] };
   };
   const limits = scorecardColumns.filter((column) => !named.has(column)).flatMap(expectNone);
-  return checkColumns(limits, measureUnnamed(expect, blocks, evidence));
+  const unnamed = findUnnamedByColumn(expect, blocks, evidence);
+  // Messages without any subscriber have no groups.
+  const counted = isStrict ? 0 : Math.max(...blocks.map((block) => countLimitedUnroutable(block, evidence)));
+  const scorecard = {
+    ...evidence.scorecard,
+    ...Object.fromEntries([...unnamed].map(([column, { count }]) => [column, count])),
+    unroutable: Math.max(0, evidence.scorecard.unroutable - counted),
+  };
+  return checkColumns(limits, scorecard).map((check) =>
+    check.held ? check : { ...check, ...locateUnnamed(check.column!, unnamed, evidence) },
+  );
+}
+
+/** Lets the failure and its accepting line be about the damage that failed, and not about what is named. */
+function locateUnnamed(
+  column: ScorecardColumn,
+  unnamed: ReadonlyMap<ScorecardColumn, UnnamedMessages>,
+  evidence: RunEvidence,
+): Pick<JudgedCheck, 'brokenBy' | 'unnamedAt'> {
+  const outcome = scopedOutcomes.find((each) => each === column);
+  const { groups = [], isPart = false } = unnamed.get(column) ?? {};
+  if (outcome === undefined || !isPart || groups.length === 0) return {};
+  if (groups.some(({ consumers }) => consumers.length === 0)) return { brokenBy: groups };
+  const consumers = [...new Set(groups.flatMap((group) => group.consumers))];
+  return {
+    brokenBy: groups,
+    unnamedAt: consumers.map((name) => [
+      name,
+      countOutcomes({ of: 'workload', name }, evidence)[outcome] ?? 0,
+    ]),
+  };
 }
 
 function listNamedColumns({ scorecard = [], openColumns = [] }: ExpectBlock): readonly ScorecardColumn[] {
@@ -118,12 +149,12 @@ function hidesEndlessWait({ outage, not_recovered: unrecovered, stuck, ends }: S
   return outage.end === 'never' && unrecovered + stuck + ends.length === 0;
 }
 
-/** The scorecard without the messages that are named. Under `strict`, only an outcome names them, and no counter. */
-function measureUnnamed(
+/** The messages that are not named. Under `strict`, only an outcome names them, and no counter. */
+function findUnnamedByColumn(
   expect: Expectations,
   blocks: readonly ExpectBlock[],
   evidence: RunEvidence,
-): Scorecard {
+): ReadonlyMap<ScorecardColumn, UnnamedMessages> {
   const isStrict = expect.otherDamage === 'strict';
   const allowances = blocks.flatMap((block) => [
     ...listNamedOutcomes(block),
@@ -133,17 +164,9 @@ function measureUnnamed(
     isStrict && (column !== 'parked' || expect.survival === undefined)
       ? undefined
       : DAMAGE_BY_DEFAULT[column];
-  const counts = countColumns.map((column) => [
-    column,
-    countUnnamed(column, allowances, evidence, selectDamage(column)),
-  ]);
-  // Messages without any subscriber have no groups.
-  const counted = isStrict ? 0 : Math.max(...blocks.map((block) => countLimitedUnroutable(block, evidence)));
-  return {
-    ...evidence.scorecard,
-    ...Object.fromEntries(counts),
-    unroutable: Math.max(0, evidence.scorecard.unroutable - counted),
-  };
+  return new Map(
+    countColumns.map((column) => [column, findUnnamed(column, allowances, evidence, selectDamage(column))]),
+  );
 }
 
 function countLimitedUnroutable({ messages, workloads }: ExpectBlock, evidence: RunEvidence): number {

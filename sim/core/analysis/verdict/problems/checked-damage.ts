@@ -1,4 +1,4 @@
-/** Finds the damage that broke a workload's limit. It may begin upstream, and need not be the largest. */
+/** Finds the damage that broke the limit of a workload or queue. It may begin upstream, and need not be the largest. */
 import type { ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../../result/services.ts';
 import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
@@ -22,7 +22,10 @@ export function findCheckedDamage(
   const damage = failed.flatMap((service) => listCountedDamage(services, service));
   const waiters = failed.filter(({ measure }) => measure === 'outage');
   return {
-    groups: new Set(damage.flatMap((entry) => damagedWork.get(entry)!.map(({ group }) => group))),
+    groups: new Set([
+      ...damage.flatMap((entry) => damagedWork.get(entry)!.map(({ group }) => group)),
+      ...checked.flatMap(({ brokenBy = [] }) => brokenBy),
+    ]),
     stalls: new Set(waiters.flatMap(({ workload }) => listStallsBehind(workload, services, stalls))),
   };
 }

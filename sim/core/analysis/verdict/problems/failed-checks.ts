@@ -46,10 +46,16 @@ export function failsOn(
   return checked.some(
     (check) =>
       !check.held &&
+      isAbout(check, groups) &&
       ((check.column ?? check.service)
         ? listCheckedColumns(check).some((column) => column === measure)
         : listMetrics(check).some(counts)),
   );
+}
+
+/** False if the check has failed only on other messages. */
+function isAbout({ brokenBy }: JudgedCheck, groups: readonly JobGroup[]): boolean {
+  return brokenBy === undefined || groups.length === 0 || groups.some((group) => brokenBy.includes(group));
 }
 
 /** Undefined unless the expectation is about one workload. */

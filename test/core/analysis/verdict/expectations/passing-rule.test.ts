@@ -135,6 +135,27 @@ test.each([
 });
 
 test.each([
+  ['queues: { prices: { dropped: any } }', 'plotter'],
+  ['queues: { charts: { dropped: any } }', 'ticker'],
+])('with { %s }, the failure and its line are about "%s" alone', (written, consumer) => {
+  const { accepting } = check(DROPPING, `expect: { ${written} }`);
+  expect(accepting).toBe(`expect: { ${written}, workloads: { ${consumer}: { dropped: "< 15" } } }`);
+  expect(check(DROPPING, accepting!).failed).toEqual([]);
+  const { problems } = simulate(parse(`name: rule\n${DROPPING}\nexpect: { ${written} }`)[0]!).result.answer;
+  expect(problems?.filter(({ fails }) => fails).map(({ service }) => service)).toEqual([consumer]);
+});
+
+test.each([
+  ['queues: { prices: { dropped: any } }', 'charts', 'prices'],
+  ['queues: { charts: { dropped: any } }', 'prices', 'charts'],
+  ['dropped: any, queues: { charts: { dropped: 0 } }', 'charts', 'prices'],
+  ['dropped: any, workloads: { ticker: { dropped: 0 } }', 'prices', 'charts'],
+])('with { %s }, "Why" begins with queue "%s"', (written, failing, accepted) => {
+  const { why } = simulate(parse(`name: rule\n${DROPPING}\nexpect: { ${written} }`)[0]!).result.answer;
+  expect([why.includes(`"${failing}"`), why.includes(`"${accepted}"`)]).toEqual([true, false]);
+});
+
+test.each([
   [IDLE, 'ends: healthy'],
   [IDLE, ''],
   [FULL, 'guarantee: at_least_once, refused: 5'],
