@@ -34,14 +34,32 @@ export type HeardFields<Types extends Readonly<Record<string, FieldType>>> = Hea
     : number;
 };
 
+/**
+ * The slots begin as undefined, so that V8 stores each value as it comes. Slots that began as 0 would all hold doubles
+ * after the first duration, and listeners would get each id as a boxed number, which is slow as an index or a key. A
+ * search for a fix takes 3 % less processor time so.
+ */
+class PresentRecord {
+  timeUs = 0;
+  number!: number;
+  f0!: number;
+  f1!: number;
+  f2!: number;
+  f3!: number;
+  f4!: number;
+  f5!: number;
+  f6!: number;
+  f7!: number;
+}
+
 /** The record that is written at present. */
-const present = { timeUs: 0, number: 0, f0: 0, f1: 0, f2: 0, f3: 0, f4: 0, f5: 0, f6: 0, f7: 0 };
+const present = new PresentRecord();
 
 /**
  * The slots of the present record, for a listener that hears every message in records of many types. V8 cannot inline
  * the getters of so many types. A run of ten minutes with a report takes about 3 % less time so.
  */
-export const presentRecord: Readonly<typeof present> = present;
+export const presentRecord: Readonly<PresentRecord> = present;
 
 /** Makes this record the one that all heard records show. */
 export function showRecord(
