@@ -132,19 +132,24 @@ function formatExpectEntry(key: string, value: unknown): string {
   return toPrintable(`${key}: ${text.trimEnd()}`);
 }
 
-/** `written` with a higher limit in place of each exceeded one. */
+/** `written` with a higher limit in place of each exceeded one. A limit on a latency without end is removed. */
 function raiseLimits(written: FieldTable, runs: readonly CheckedRunSummary[]): FieldTable {
-  const put = (table: FieldTable, [key, ...rest]: readonly string[], limit: string): FieldTable => ({
-    ...table,
-    [key!]: rest.length === 0 ? limit : put(toMap(table[key!]), rest, limit),
-  });
+  const put = (table: FieldTable, [key, ...rest]: readonly string[], limit: string | null): FieldTable => {
+    const { [key!]: own, ...others } = table;
+    if (rest.length > 0) return { ...table, [key!]: put(toMap(own), rest, limit) };
+    return limit === null ? others : { ...table, [key!]: limit };
+  };
   // The largest value of a limit comes last, and so decides.
   return runs
     .flatMap(({ exceeded, limitsOfConsumers }) => [...exceeded, ...limitsOfConsumers])
     .toSorted(([, a], [, b]) => a - b)
     .reduce(
       (table, [path, value]) =>
-        put(table, path, `< ${roundUp(isTimeMetric(path.at(-1)!) ? value : value + 1)}`),
+        put(
+          table,
+          path,
+          Number.isFinite(value) ? `< ${roundUp(isTimeMetric(path.at(-1)!) ? value : value + 1)}` : null,
+        ),
       written,
     );
 }

@@ -92,6 +92,11 @@ const FAILING = {
   'a guarantee although every message is nacked': [FULL, 'guarantee: at_least_once', 'idle_expectation'],
   'nothing but "other_damage: any"': [SOUND, 'other_damage: any', 'idle_expectation'],
   'nothing but allowances': [SOUND, 'other_damage: any, lost: any', 'idle_expectation'],
+  'a latency of messages that never finish': [
+    DROPPING,
+    'dropped: any, availability: { end_to_end_latency_max: "< 30" }',
+    'end_to_end_latency_max',
+  ],
   'a limit on a counter': [DROPPING, 'dropped: any, messages: { expired: 0 }', 'expired'],
   'a limit of a queue': [DROPPING, 'dropped: any, queues: { charts: { dropped: "< 3" } }', 'dropped'],
 } as const;
