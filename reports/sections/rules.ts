@@ -8,12 +8,12 @@ import {
   type Rule,
   rules,
 } from '../../sim/model/catalog/rules/registry.ts';
+import { noteLacking } from '../../sim/model/catalog/versions/old-releases/needs.ts';
 import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
 import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { fitToRelease } from '../../sim/model/catalog/versions/old-releases/fit-advice.ts';
 
 const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   OVR: 'Processes',
@@ -124,7 +124,7 @@ function renderHazardItem(
     </h4>
     <p>
       ${renderProse(hazard.conditions)}: ${renderProse(hazard.outcome)}. Prevented by
-      ${renderProse(fitToRelease(hazard.preventedBy, report.result.release))}.
+      ${renderProse(hazard.preventedBy + noteLacking(report.result.release, ...hazard.needs))}.
     </p>
     ${causes.map(
       (row) =>

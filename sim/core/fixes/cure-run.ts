@@ -1,5 +1,4 @@
 /** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
-import { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
 import { measures, failureMeasures } from '../analysis/result/problem-order.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
@@ -59,8 +58,8 @@ export function* cureRun(
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
   const { trials } = context.cure.searcher;
-  const sought = yield* performSteps(writeAnswer(context), trials, runner);
-  const answer = fitAnswer(run.result.release, sought, true);
+  const answer = yield* performSteps(writeAnswer(context), trials, runner);
+
   return recovery === null ? answer : { ...answer, do_this: addRecovery(answer.do_this, recovery) };
 }
 
@@ -78,10 +77,7 @@ export function* recoverRun(
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
   const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
-  const planned = fitToRelease(
-    yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined }),
-    result.release,
-  );
+  const planned = yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined });
   if (reduced === null || planned.repair === null) return planned;
   const { first_step: plan } = planned.repair;
   const outcome = `${plan.outcome} It was rehearsed ${reduced.words}.`;

@@ -57,7 +57,8 @@ export {
   TICKTIME_IN_CONF,
 } from '../../model/catalog/versions/old-releases/additions.ts';
 export { formatErlangTerms } from '../../model/catalog/versions/old-releases/erlang-terms.ts';
-export { fitAnswer, fitToRelease } from '../../model/catalog/versions/old-releases/fit-advice.ts';
+export { chooseTerm, describeLacking, noteLacking } from '../../model/catalog/versions/old-releases/needs.ts';
+export { listNeeds, translateLines } from '../../model/catalog/versions/old-releases/translate-lines.ts';
 export {
   isOldRelease,
   isUncompared,

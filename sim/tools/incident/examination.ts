@@ -10,6 +10,8 @@ import type { TimeWindow } from './request/time-windows.ts';
 
 export interface LogExamination extends Ranking {
   readonly reconstruction: Reconstruction | NoIncident;
+  /** The release that wrote the logs, if it is older than any model. */
+  readonly release: string | undefined;
   readonly unrecognized: readonly Unrecognized[];
   readonly coverage: LogCoverage;
 }
@@ -43,6 +45,7 @@ export function examine(
   { logs, collector, windows }: LogsRead,
   reconstruction: Reconstruction | NoIncident,
   aliases: Aliases,
+  release?: string,
 ): LogExamination {
   const { incident } = reconstruction;
   const isOfInterest = (window: TimeWindow): boolean =>
@@ -50,7 +53,7 @@ export function examine(
       ? diagnose(collector, logs, window, aliases).diagnoses.some(({ severity }) => severity !== 'info')
       : incident.fromMs <= window.toMs && incident.toMs >= window.fromMs;
   const window = (windows.length > 1 ? windows.find(isOfInterest) : undefined) ?? windows[0]!;
-  const { diagnoses, unrecognized } = diagnose(collector, logs, window, aliases);
+  const { diagnoses, unrecognized } = diagnose(collector, logs, window, aliases, release);
   const nodes = [...logs.nodes.values()];
   const named = Math.max(1, nodes.length - logs.unnamed.size);
   const meters = [...collector.sources.values()].map(({ routine }) => routine);
@@ -60,6 +63,7 @@ export function examine(
   return {
     ...rank(diagnoses, incident === null ? null : reconstruction, Math.min(lastMs, window.toMs)),
     reconstruction,
+    release,
     unrecognized,
     coverage: {
       nodes: named,

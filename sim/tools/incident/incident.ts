@@ -33,7 +33,6 @@ import { type ReplayScenario, writeReplayScenario } from './replay/write-scenari
 import { isAutohealPending } from './evidence/split.ts';
 import { chooseSetup, type ReplaySetup } from './replay/cluster-setup.ts';
 import { parseOldRelease } from '../review/readers/cluster/broker-version.ts';
-import { fitToRelease } from '../../core/public/versions.ts';
 import { addOldRelease } from './answer/old-release.ts';
 import { listLoggedQueues } from './replay/queue-homes.ts';
 
@@ -80,11 +79,12 @@ async function* explainIncident(
       ? renameInputs(read.logs, given, written)
       : { logs: read.logs, inputs: given, settings: written, aliases: realNames };
   const reconstruction = reconstructIncident(logs, ticktime > 0 ? ticktime * 1_000 : null, read.windows);
-  const examination = examine({ ...read, collector }, reconstruction, aliases);
+
   const version = files.find((file) => file.version !== null)?.version ?? null;
   const setup = reconstruction.incident && chooseSetup(logs, reconstruction.incident, { settings, version });
   const logged = setup?.release ?? logs.events.findLast(({ event }) => event === 'booting')?.version;
   const release = logged ? parseOldRelease(logged) : files.find((file) => file.release)?.release;
+  const examination = examine({ ...read, collector }, reconstruction, aliases, release);
   const queues = reconstruction.incident === null ? [] : listLoggedQueues(reconstruction.incident, logs);
   const observed = addOldRelease(
     buildLogReport(examination),
@@ -94,7 +94,7 @@ async function* explainIncident(
   );
   if (reconstruction.incident === null || setup === null) {
     request.onLogsRead?.(observed, null);
-    return buildResult(examination, observed, null, release);
+    return buildResult(examination, observed, null);
   }
   const known = { logs, reconstruction, setup };
   // Errors in the other files surface here, before any part of the answer is printed.
@@ -105,16 +105,15 @@ async function* explainIncident(
   const explained = request.simulate === false ? null : yield* simulateIncident(first, known, inputs);
   const { text: scenario, assumptions } = explained?.scenario ?? first;
   const hasTraffic = request.clients !== undefined || request.ratePerSecond !== undefined;
-  return buildResult(examination, fromLogs, { scenario, assumptions, explained, logs, hasTraffic }, release);
+  return buildResult(examination, fromLogs, { scenario, assumptions, explained, logs, hasTraffic });
 }
 
 function buildResult(
   examination: LogExamination,
   fromLogs: LogReport,
   replayed: Replayed | null,
-  release: string | undefined,
 ): InternalIncidentResult {
-  const report = fitToRelease(buildIncidentReport(examination, fromLogs, replayed), release);
+  const report = buildIncidentReport(examination, fromLogs, replayed);
   const { headline, leading, replay, caveats, remarks } = report;
   const explained = replayed?.explained ?? null;
   return {
@@ -128,7 +127,7 @@ function buildResult(
       ...(replay?.hasTraffic === true && (explained?.replay.losses?.most ?? 0) > 0 && { tone: 'lost' }),
       caveats: [...caveats, ...remarks],
     },
-    data: fitToRelease(buildData(examination, report, explained), release),
+    data: buildData(examination, report, explained),
     scenario: report.scenario,
     internal: { report, explained },
   };
@@ -140,7 +139,7 @@ function buildData(
   explained: ExplainedIncident | null,
 ) {
   return {
-    ...toReconstructionJson(examination.reconstruction),
+    ...toReconstructionJson(examination.reconstruction, examination.release),
     // These two belong to the headline, so a leading diagnosis provides them.
     ...(examination.leading !== null && { why: headline.why, do_this: headline.doThis }),
     headline: headline.sentence,

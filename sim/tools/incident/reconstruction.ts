@@ -4,7 +4,7 @@ import { chooseVerb, formatSeconds, list } from '../../core/public/wording.ts';
 import { formatIsoTime, toWallClock } from './logs/calendar.ts';
 import type { Logs } from './logs/log-book.ts';
 import { aboutPeers } from './logs/source-nodes.ts';
-import { advise } from './answer/advice.ts';
+import { advise, findOpenMatters, isOver, type OpenMatters } from './answer/advice.ts';
 import { type BriefVisits, findBriefVisits } from './evidence/brief-visits.ts';
 import { collectFacts, findAbsences, type LoggedFact } from './evidence/evidence.ts';
 import { type FactWording, type ObservedHeadline, summarizeFacts } from './answer/observed-headline.ts';
@@ -47,8 +47,7 @@ export interface Reconstruction {
   readonly offsetMinutes: number;
   /** The assumed faults and their alternatives, marked as possible; empty if the facts leave nothing to guess. */
   readonly why: string;
-  /** What to do about faults that persist at the end of the logs; empty if the cluster recovered. */
-  readonly doThis: string;
+  readonly open: OpenMatters;
   readonly remarks: readonly string[];
 }
 
@@ -102,7 +101,13 @@ export function reconstructIncident(
             worst !== null && assumed.includes(worst) ? worst : null,
             describeBootLoop(visits, short),
           ),
-    doThis: advise(facts, allFacts, absences, { sides, hasAutoheal: showsAutoheal(logs.events) }, short),
+    open: findOpenMatters(
+      facts,
+      allFacts,
+      absences,
+      { sides, hasAutoheal: showsAutoheal(logs.events) },
+      short,
+    ),
     remarks: [...remarks, ...describeLateLogs(last, logs, short), ...describeUnnamedNodes(logs)],
   };
 }
@@ -226,7 +231,7 @@ function describeLateLogs(
 }
 
 /** The answer as `--json` prints it. */
-export function toReconstructionJson(answer: Reconstruction | NoIncident) {
+export function toReconstructionJson(answer: Reconstruction | NoIncident, release: string | undefined) {
   const { others, remarks } = answer;
   const otherIncidents = others.map(({ fromMs, sentence }) => ({ from: formatIsoTime(fromMs), sentence }));
   if (answer.incident === null)
@@ -235,14 +240,14 @@ export function toReconstructionJson(answer: Reconstruction | NoIncident) {
       ...(others.length > 0 && { other_incidents: otherIncidents }),
       remarks,
     };
-  const { observed, facts, summary, incident, timeline, faults, why, doThis } = answer;
+  const { observed, facts, summary, incident, timeline, faults, why, open } = answer;
   const { sentence, status } = observed;
   return {
     kind: summary.kind,
     sentence,
     ...(status !== '' && { status }),
     ...(why !== '' && { why }),
-    ...(doThis !== '' && { do_this: doThis }),
+    ...(!isOver(open) && { do_this: advise(open, release) }),
     from: formatIsoTime(incident.fromMs),
     to: formatIsoTime(incident.toMs),
     observations: facts.map(({ kind, node, peer, detail, fromMs, toMs, file, line }) => ({

@@ -13,7 +13,6 @@ import { findWorstFailure } from './failure-order.ts';
 import type { GridCell } from './grid-cell.ts';
 import { SurvivalCheck } from './survival-check.ts';
 import { type ScorecardColumn, unavoidableHazards } from '../../analysis/verdict/index.ts';
-import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { type GridSearchOptions, listGridFailures } from './grid-failures.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
@@ -110,9 +109,7 @@ function adviseOnHazards({ failedCells, plan }: SurvivalCheck): Advice | null {
     ...new Set(failedCells.flatMap(({ failures }) => failures.flatMap(({ hazards }) => hazards))),
   ];
   if (names.length === 0) return null;
-  const sentences = names.map((name) =>
-    fitToRelease(adviseOnHazard(name, plan.scenario.rabbitmq), findRelease(plan.scenario)),
-  );
+  const sentences = names.map((name) => adviseOnHazard(name, findRelease(plan.scenario)));
   const allowsLoss = names.some((name) => unavoidableHazards[name].lossCause !== undefined);
   const purpose = allowsLoss ? 'To allow these lost messages' : 'To live with it';
   return toUntestedAdvice(`${sentences.join(' ')} ${purpose}, expect "accept: [${names.join(', ')}]".`);

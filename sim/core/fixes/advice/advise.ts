@@ -7,6 +7,7 @@ import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
+import { translateTestedLines } from '../edits/for-release.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compareScorecards, isSerious } from '../../analysis/verdict/index.ts';
@@ -142,10 +143,10 @@ function* describeFix(
       ...storeVocabulary(findPublisherWords(run.result)),
     },
     ...(evidence && { other_runs: evidence }),
-    lines: [
+    lines: translateTestedLines(scenario, [
       ...labelLines(context, rows, change.lines),
       ...listAssumedLines([own, ...others].map((pair) => pair.after.run.result)),
-    ],
+    ]),
     price: joinSentences(
       formatTradeOff([describeOwnPrice(run.result, after.run.result), ...listCosts(patch)]),
       unconvertible,

@@ -131,7 +131,9 @@ function exceeds(fixed: Scorecard, written: Scorecard, measure: ClaimedMeasure):
 /** Returns the catalog's text on why the damage is left and what would help; empty if it has none. */
 function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
   if (measure === 'at_stake') return '';
-  const ofHazards = findColumnHazards(run, measure).map((name) => describeWayOut(name, run.result.rabbitmq));
+  const ofHazards = findColumnHazards(run, measure).map((name) =>
+    describeWayOut(name, run.result.release ?? run.result.rabbitmq),
+  );
   const kind = findMainCause(run.result.answer, measure)?.kind;
   return ofHazards.join(' ') || (remainingCauses[kind ?? ''] ?? '');
 }

@@ -1,5 +1,6 @@
 /** Suggests a change without testing it, for a run that cannot be repeated. */
-import { fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
+import { noteLacking } from '../../../model/catalog/versions/old-releases/needs.ts';
+import { listNeeds, translateLines } from '../../../model/catalog/versions/old-releases/translate-lines.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { measures } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -35,14 +36,14 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
   );
   if (edits.length === 0) return null;
   const coverage = 'This fix was not tested, because the run cannot be repeated with different settings.';
-  const advice = {
-    sentence: `${formatInstruction(edits)}.`,
+  const { release } = run.result;
+  const lines = listLines(edits);
+  return {
+    sentence: `${formatInstruction(edits)}${noteLacking(release, ...listNeeds(release, lines))}.`,
     gain: '',
     price: '',
     coverage,
-    lines: listLines(edits),
+    lines: translateLines(release, lines),
     command: '',
-    checks: [],
   };
-  return fitToRelease(advice, run.result.release);
 }

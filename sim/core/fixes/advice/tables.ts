@@ -11,6 +11,7 @@ import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareScorecards } from '../../analysis/verdict/index.ts';
 import { list } from '../../output/words/phrases.ts';
+import { noteNeeds } from '../edits/for-release.ts';
 import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';
 import { type Edits, formatInstruction, listChanges, listLines } from '../edits/edit.ts';
@@ -64,7 +65,7 @@ function describeParts(context: CureContext, row: CureRow, nth: number): readonl
   return listParts(omitRepeatedCompanions(row.edits), nth).map(({ label, edits }) => {
     const extended = extendEdits(context, edits);
     const worded = extended.map(omitFrameworkKeys);
-    const { instruction, unnamed } = instructPart(worded, (text) => noteExpansion(context, edits, text));
+    const { instruction, unnamed } = instructPart(worded, (text) => addNotes(context, edits, text));
     return {
       label,
       instruction: `${instruction}.`,
@@ -99,11 +100,7 @@ export function labelLines(
 }
 
 export function instruct(context: CureContext, edits: Edits): string {
-  return noteExpansion(
-    context,
-    edits,
-    formatInstruction(omitRepeatedCompanions(extendEdits(context, edits))),
-  );
+  return addNotes(context, edits, formatInstruction(omitRepeatedCompanions(extendEdits(context, edits))));
 }
 
 /** Drops the extra settings (`companions`) that an earlier edit of the same client has already named. */
@@ -114,6 +111,10 @@ function omitRepeatedCompanions(edits: Edits): Edits {
       .flatMap(({ entryName, companions = [] }) => (entryName === edit.entryName ? companions : []));
     return { ...edit, companions: (edit.companions ?? []).filter((each) => !named.includes(each)) };
   });
+}
+
+function addNotes(context: CureContext, edits: Edits, instruction: string): string {
+  return noteExpansion(context, edits, instruction) + noteNeeds(context.scenario, edits);
 }
 
 function noteExpansion(context: CureContext, edits: Edits, instruction: string): string {

@@ -7,6 +7,7 @@ import {
   linkInstructions,
   outcomeInstructions,
 } from '../../../model/catalog/rules/instructions.ts';
+import { noteLacking } from '../../../model/catalog/versions/old-releases/needs.ts';
 import { findUpgradePath } from '../../../model/catalog/versions/upgrade-path.ts';
 import { getVersion } from '../../../model/catalog/versions/versions.ts';
 import { listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
@@ -16,6 +17,7 @@ import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/own-preventions.ts';
 import { type Edits, formatInstruction } from '../edits/edit.ts';
+import { noteNeeds } from '../edits/for-release.ts';
 import type { FixSearcher } from '../search/searcher.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toClause } from './step-reasons.ts';
@@ -29,7 +31,7 @@ export function toMildest(edits: Edits): Edits {
 export function describeUntested({ untested: all, trials }: FixSearcher, patch: Edits = []): string {
   const untested = all.filter(({ target }) => !patch.some((edit) => edit.target === target));
   if (untested.length > 0)
-    return `Not tested, because the search ran out of its budget: ${toClause(formatInstruction(toMildest(untested)))}.`;
+    return `Not tested, because the search ran out of its budget: ${toClause(formatInstruction(toMildest(untested)))}${noteNeeds(trials.scenario, untested)}.`;
   return trials.hasSkippedRuns ? 'The search ran out of its budget, so further changes may help.' : '';
 }
 
@@ -58,7 +60,8 @@ export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecove
     ...listExplainedOutcomes(run).flatMap((outcome) => outcomeInstructions[outcome] ?? []),
   ].find(({ when }) => !(hasRecovery && when === 'unresolved') && applies(when, scenario, run.result));
   if (instruction === undefined) return '';
-  return `${instruction.text.replace('{path}', () => formatUpgradePath(scenario))} (not tested).`;
+  const text = instruction.text.replace('{path}', () => formatUpgradePath(scenario));
+  return `${text} (not tested)${noteLacking(run.result.release, ...instruction.needs)}.`;
 }
 
 /** Returns the instruction for the first factor of `before` that still does damage in `after`; empty if none. */

@@ -1,4 +1,5 @@
 /** Words the "Done when" of a step: the commands that show it, and what to look for. */
+import { chooseTerm } from '../../../model/catalog/versions/old-releases/needs.ts';
 import type { RecoveryStep } from '../../analysis/result/recovery.ts';
 import { list, quoteFew } from '../../output/words/phrases.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
@@ -38,7 +39,10 @@ export function describeDoneWhen(
     case 'external':
       return show(condition.text);
     case 'running':
-      return show('the check succeeds', 'rabbitmq-diagnostics check_running');
+      return show(
+        'the check succeeds',
+        chooseTerm(state.result.release, 'rabbitmq-diagnostics check_running'),
+      );
     case 'store_started':
       return show('the check prints true', "rabbitmqctl eval 'is_pid(whereis(rabbitmq_metadata)).'");
     case 'joined':

@@ -1,4 +1,5 @@
 /** Plans the recovery of a run that ends badly, and adds the plan to its advice. */
+import { translateCommands } from '../../../model/catalog/versions/old-releases/translate-lines.ts';
 import { redactSetOptions } from '../../scenario/redaction/scenario-text.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { RecoveryPlan, RecoveryStep, RehearsedPlan } from '../../analysis/result/recovery.ts';
@@ -96,7 +97,10 @@ export function toRecoveryStep(move: RecoveryMove, state: EndState): Required<Re
     move: name,
     sentence: `${instruction}.${isIrreversible ? ' This cannot be undone.' : ''}`,
     notes,
-    commands: acts.flatMap(({ commands }) => commands),
+    commands: translateCommands(
+      state.result.release,
+      acts.flatMap(({ commands }) => commands),
+    ),
     ...describeDoneWhen(doneWhen, state),
     is_irreversible: isIrreversible,
   };

@@ -1,6 +1,8 @@
 /** The conditions and notes of the known gaps in what a lost or removed node does to queues and bindings. */
+import { noteLacking } from '../../../model/catalog/versions/old-releases/needs.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import { getRoutingType } from '../../scenario/delayed-exchanges.ts';
+import { findRelease } from '../../scenario/series.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import { formatNounWithNames } from '../words/phrases.ts';
@@ -42,7 +44,7 @@ export function describeBindingCleanupRace({
     .map(({ name }) => name);
   if (names.length === 0) return [];
   return [
-    `Not modelled: with Mnesia, the cleanup after a lost node can break the new bindings of the transient queues that ${formatNounWithNames('consumer', names)} declared again, which then receive nothing. Durable queues, server-named queues or Khepri avoid this race.`,
+    `Not modelled: with Mnesia, the cleanup after a lost node can break the new bindings of the transient queues that ${formatNounWithNames('consumer', names)} declared again, which then receive nothing. Durable queues, server-named queues or Khepri avoid this race${noteLacking(findRelease(scenario), 'Khepri as the default store')}.`,
   ];
 }
 

@@ -1,4 +1,5 @@
 /** Notes as sentences. */
+import { noteLacking } from '../../../model/catalog/versions/old-releases/needs.ts';
 import { classifyReply, findInequivalentArgument } from '../../analysis/facts/cluster/replies.ts';
 import type { Note, NoteOf } from '../../analysis/verdict/notes/note.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
@@ -262,8 +263,10 @@ const FIXED_ARGUMENTS: readonly string[] = ['x-queue-type', 'x-max-priority', 'x
 
 const SEPARATE_URGENT = 'Use a separate queue for high-priority messages.';
 
+type NoteAdvice<Kind extends Note['kind']> = (note: NoteOf<Kind>, release: string | undefined) => string;
+
 /** Advice for each kind of note, as a sentence. */
-const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string } = {
+const advice: { readonly [Kind in Note['kind']]?: NoteAdvice<Kind> } = {
   key_leads_nowhere: ({ exchange, key, meant, isBound }) => {
     const placeholder = findFalsePlaceholder(key, meant);
     if (placeholder !== undefined) return `Write {n} instead of ${placeholder} for the client number.`;
@@ -299,9 +302,9 @@ const advice: { readonly [Kind in Note['kind']]?: (note: NoteOf<Kind>) => string
       : `Remove the message at the head of queue "${queue}", and declare queues with x-message-ttl from the start.`,
   stream_keeps_messages: ({ queue }) =>
     `Declare stream "${queue}" with a smaller x-stream-max-segment-size-bytes.`,
-  message_kills_consumers: ({ queue, type, workload, hasDeadLetterExchange }) => {
+  message_kills_consumers: ({ queue, type, workload, hasDeadLetterExchange }, release) => {
     if (type !== 'quorum')
-      return `Make "${queue}" a quorum queue with a delivery limit${hasDeadLetterExchange ? '' : ' and a dead-letter exchange'}, and set the prefetch to 1.`;
+      return `Make "${queue}" a quorum queue with a delivery limit${hasDeadLetterExchange ? '' : ' and a dead-letter exchange'}, and set the prefetch to 1${noteLacking(release, 'quorum queues', 'delivery-limit')}.`;
     return hasDeadLetterExchange
       ? `Let consumer "${workload}" reject a message that it cannot process, instead of crashing.`
       : `Give queue "${queue}" a dead-letter exchange to collect poison messages, and inspect them.`;
@@ -389,9 +392,9 @@ function describePrefetch(prefetch: number): string {
   return prefetch === 0 ? 'an unlimited prefetch' : `a prefetch of ${formatNumber(prefetch)}`;
 }
 
-function describeAdvice<Kind extends Note['kind']>(note: NoteOf<Kind>): string {
-  const words: ((note: NoteOf<Kind>) => string) | undefined = advice[note.kind];
-  return words?.(note) ?? '';
+function describeAdvice<Kind extends Note['kind']>(note: NoteOf<Kind>, release: string | undefined): string {
+  const words: NoteAdvice<Kind> | undefined = advice[note.kind];
+  return words?.(note, release) ?? '';
 }
 
 function formatSize(bytes: number): string {
@@ -407,14 +410,14 @@ export function noteSentence<Kind extends Note['kind']>(note: NoteOf<Kind>): str
 }
 
 /** The note as the result has it. `isReason`: the note explains why the run came out as it did. */
-export function summariseNote(note: Note, isReason: boolean): NoteSummary {
+export function summariseNote(note: Note, isReason: boolean, release?: string): NoteSummary {
   const { kind } = note;
   return {
     kind,
     ...('line' in note && { line: note.line }),
     sentence: noteSentence(note),
     is_reason: isReason,
-    advice: describeAdvice(note),
+    advice: describeAdvice(note, release),
   };
 }
 

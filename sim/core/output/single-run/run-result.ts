@@ -60,7 +60,6 @@ import { listExercisedRules } from '../../analysis/facts/gather-facts.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 import { listStepCaveats } from '../caveats/step-caveats.ts';
-import { fitAnswer, fitToRelease } from '../../../model/catalog/versions/old-releases/fit-advice.ts';
 import { findRelease, listSeries, listSeriesAssumptions } from '../../scenario/series.ts';
 import { markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { weighLateness } from '../../analysis/why/stalls/service-waits.ts';
@@ -222,9 +221,11 @@ export function buildRunResult(parts: ResultParts): {
       .map(({ fault, text }) => ({ ...fault!, text })) ?? [];
   const describeRun = ({ kind }: Headline, groups: readonly JobGroup[]) => {
     const effect = describeEffect(kind, metrics, groups);
-    const notes = parts.notes.map((note) => summariseNote(note, isReason(note, effect)));
+    const notes = parts.notes.map((note) =>
+      summariseNote(note, isReason(note, effect), findRelease(scenario)),
+    );
     return {
-      notes: fitToRelease(notes, findRelease(scenario)),
+      notes,
       caveats: scenario.stopsAt === undefined ? listCaveats(parts, kind, usedRules) : [],
     };
   };
@@ -284,7 +285,7 @@ export function buildRunResult(parts: ResultParts): {
   );
   const result: RunResult = {
     answer: {
-      ...fitAnswer(findRelease(scenario), answer),
+      ...answer,
       faults: faults.slice(0, FAULTS_MAX),
     },
     ...measured,

@@ -1,19 +1,20 @@
 /** The words for the hazards that `accept` names. */
 import { findStableSeries, KHEPRI } from '../../../model/catalog/versions/feature-flags.ts';
-import { compareVersions, getVersion } from '../../../model/catalog/versions/versions.ts';
+import { noteLacking } from '../../../model/catalog/versions/old-releases/needs.ts';
+import { compareVersions, DEFAULT_VERSION } from '../../../model/catalog/versions/versions.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 
 interface UnavoidableHazardText {
   readonly description: string;
   /** What a user can do about it. It may depend on the release. */
-  readonly wayOut: string | ((rabbitmq: string | undefined) => string);
+  readonly wayOut: string | ((release: string | undefined) => string);
 }
 
 export const unavoidableHazardWords: Readonly<Record<UnavoidableHazardName, UnavoidableHazardText>> = {
   mnesia_split_brain: {
     description:
       'With Mnesia, a node that returns from a freeze or a partition may stay partitioned under any strategy.',
-    wayOut: (rabbitmq) => `Alert on partitions and rehearse the recovery, or ${adviseKhepri(rabbitmq)}.`,
+    wayOut: (release) => `Alert on partitions and rehearse the recovery, or ${adviseKhepri(release)}.`,
   },
   stalled_quorum_consumer: {
     description:
@@ -37,23 +38,23 @@ export const unavoidableHazardWords: Readonly<Record<UnavoidableHazardName, Unav
   mirror_confirms_before_pause: {
     description:
       'Until it pauses, an isolated node confirms messages for a mirrored queue on new channels, and later loses them.',
-    wayOut: 'Use a quorum queue.',
+    wayOut: (release) => `Use a quorum queue${noteLacking(release, 'quorum queues')}.`,
   },
 };
 
-function adviseKhepri(rabbitmq: string | undefined): string {
+function adviseKhepri(release: string | undefined): string {
   const series = findStableSeries(KHEPRI);
-  return compareVersions(getVersion(rabbitmq).name, series) < 0
+  return compareVersions(release ?? DEFAULT_VERSION, series) < 0
     ? `use Khepri (RabbitMQ ${series}+)`
     : `enable Khepri (${KHEPRI})`;
 }
 
-export function describeWayOut(name: UnavoidableHazardName, rabbitmq: string | undefined): string {
+export function describeWayOut(name: UnavoidableHazardName, release: string | undefined): string {
   const { wayOut } = unavoidableHazardWords[name];
-  return typeof wayOut === 'string' ? wayOut : wayOut(rabbitmq);
+  return typeof wayOut === 'string' ? wayOut : wayOut(release);
 }
 
 /** What happens, and what a user can do about it. */
-export function adviseOnHazard(name: UnavoidableHazardName, rabbitmq: string | undefined): string {
-  return `${unavoidableHazardWords[name].description} ${describeWayOut(name, rabbitmq)}`;
+export function adviseOnHazard(name: UnavoidableHazardName, release: string | undefined): string {
+  return `${unavoidableHazardWords[name].description} ${describeWayOut(name, release)}`;
 }

@@ -70,6 +70,8 @@ export interface Hazard {
   readonly preventedBy: string;
   /** The same ways one by one, the best first. */
   readonly ways: readonly Prevention[];
+  /** What those ways need and an old release may lack, by the names in `additions.ts`. */
+  readonly needs: readonly string[];
   /** Ids of the rules from which the outcome follows. */
   readonly rules: readonly string[];
   /** The equivalent hazard of an older version, which causes cite in every version; null if there is none. */
@@ -114,8 +116,19 @@ export function parseHazards(chapter: string): readonly Omit<Hazard, 'index'>[] 
   return splitEntries(chapter).map(([head = '', ...lines]) => {
     const [, id = '', kind = '', title = ''] = /^(\S+) (\S+): (.*)$/.exec(head) ?? [];
     if (!isHazardId(id)) throw new Error(`hazard ${id} is missing from hazard-id.ts`);
-    const { rules, ...words } = parseLabelledLines(lines) as HazardWords & { readonly rules: string };
-    return { id, kind: kind as HazardKind, title, toldAs: null, ...words, rules: rules.split(' ') };
+    const { rules, needs, ...words } = parseLabelledLines(lines) as HazardWords & {
+      readonly rules: string;
+      readonly needs?: string;
+    };
+    return {
+      id,
+      kind: kind as HazardKind,
+      title,
+      toldAs: null,
+      ...words,
+      needs: needs?.split('; ') ?? [],
+      rules: rules.split(' '),
+    };
   });
 }
 
@@ -128,6 +141,7 @@ const fields: Readonly<Record<string, Exclude<keyof Hazard, 'ways'>>> = {
   When: 'conditions',
   What: 'outcome',
   'Prevented by': 'preventedBy',
+  Needs: 'needs',
   'Follows from': 'rules',
   'Told as': 'toldAs',
 };

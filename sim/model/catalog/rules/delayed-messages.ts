@@ -31,6 +31,7 @@ D-HAZ-1 loss: A delayed message is due while its queue is unreachable
   When: The queue is down, has no leader or is partitioned from the node that holds the message
   What: The message is lost, although it was confirmed, and even if the queue is a quorum queue
   Prevented by: delay queues of quorum type, with a message TTL and at-least-once dead-lettering, instead of the plugin
+  Needs: dead-letter-strategy
   Follows from: DM-3 DM-4
 D-HAZ-2 loss: A crash undoes the latest delayed messages
   When: The node that holds delayed messages is killed or loses power

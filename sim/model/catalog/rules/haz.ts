@@ -9,16 +9,19 @@ HAZ-2 loss: A restart loses transient messages
   When: A transient message or queue is not mirrored, and the leader's node restarts, cleanly or not
   What: The message is lost
   Prevented by: {persistent} in a durable queue; {quorum_queue}; {mirrors}
+  Needs: quorum queues
   Follows from: BRK-19 BRK-21
 HAZ-3 loss: An unsynchronised mirror is promoted
   When: The leader's node fails while the oldest mirror is unsynchronised, with the default "ha-promote-on-failure"
   What: The unsynchronised mirror becomes the leader. All messages older than that mirror are lost, confirmed or not
   Prevented by: {sync_automatically}; {quorum_queue}; {promote_when_synced}, at the cost of availability
+  Needs: ha-promote-on-failure; quorum queues
   Follows from: MIR-16 MIR-18 MIR-23
 HAZ-4 loss: "when-synced" checks the wrong mirror
   When: With "when-synced", the leader's node fails while the oldest mirror is unsynchronised, but a younger or dead mirror is listed as synchronised
   What: The unsynchronised mirror is promoted anyway
   Prevented by: {sync_automatically: keeping all mirrors synchronised}; {quorum_queue}
+  Needs: quorum queues
   Follows from: MIR-17
 HAZ-5 loss: A graceful shutdown promotes an unsynchronised mirror
   When: The leader's node shuts down gracefully with "ha-promote-on-shutdown: always", or while an unsynchronised mirror is older than a synchronised one
@@ -29,26 +32,31 @@ HAZ-6 loss: The leader fails during synchronisation
   When: The leader fails during eager synchronisation of its mirrors
   What: The mirrors have already discarded their contents, so nearly all messages are lost
   Prevented by: {promote_when_synced}; synchronising during quiet periods; {quorum_queue}
+  Needs: ha-promote-on-failure; quorum queues
   Follows from: MIR-28 MIR-29
 HAZ-7 loss: Booting a node erases the last replica
   When: All nodes are down and the leader's node is permanently lost. A mirror's node is started before the lost node has been forgotten offline
   What: The node wipes its replica. The queue is absent, and is later deleted
   Prevented by: running "forget_cluster_node --offline" on a stopped mirror node first; {quorum_queue}
+  Needs: quorum queues
   Follows from: MIR-49 CLU-19 CLU-20
 HAZ-8 loss: Autoheal discards the losing side
   When: With "autoheal", the losing side confirms messages during a network partition
   What: Autoheal wipes the replicas on the losing side, and those messages are lost
   Prevented by: {pause_minority}; {quorum_queue}
+  Needs: quorum queues
   Follows from: PAR-17 PAR-26 MIR-23
 HAZ-9 loss: Manual split-brain recovery discards one side
   When: With "ignore", an operator restarts one side after a network partition has healed
   What: The messages that the restarted side accepted are lost
   Prevented by: {pause_minority}; {quorum_queue}; draining the queues on a side before restarting it
+  Needs: quorum queues
   Follows from: PAR-5 CLU-11
 HAZ-10 stall: Publishers and consumers are on opposite sides
   When: Both sides of a network partition keep serving clients, with publishers on one side and consumers on the other
   What: Messages pile up on the side without consumers, and are lost if that side is discarded
   Prevented by: {pause_minority}; {quorum_queue}; monitoring for partitions
+  Needs: quorum queues
   Follows from: PAR-33 MIR-48
 HAZ-11 loss: Definitions are lost with their side of a partition
   When: A queue, binding or policy is created on the side of a partition that later loses autoheal, restarts or resumes
@@ -59,11 +67,13 @@ HAZ-12 duplicate: The backlog is processed on both sides
   When: A split-brain leaves a leader on each side, both with the same backlog
   What: Both leaders deliver the backlog, and neither sees the other's acks
   Prevented by: {pause_minority}; {quorum_queue}; {idempotent_consumer}
+  Needs: quorum queues
   Follows from: MIR-48 MIR-33
 HAZ-13 loss: A paused node takes its queues down
   When: With "pause_minority", all replicas of a queue are in the minority
   What: Confirmed persistent messages are delayed, and transient messages are lost
   Prevented by: {persistent}; {quorum_queue}; {mirrors: replicas in several failure domains}
+  Needs: quorum queues
   Follows from: PAR-9 PAR-11
 HAZ-14 loss: The minority's most recent work is discarded
   When: With "pause_minority", the leader is in the minority and has not yet detected the partition
@@ -74,21 +84,25 @@ HAZ-15 loss: A false majority confirms unreplicated messages
   When: With "pause_minority", a leader first loses the node that hosts its mirrors, and later a third node
   What: In between, the leader confirms messages that only it holds. They are lost when it pauses
   Prevented by: {mirrors: "ha-mode: all"}; {quorum_queue}
+  Needs: quorum queues
   Follows from: PAR-12 MIR-30
 HAZ-16 loss: A forced boot rolls back the cluster
   When: "force_boot" is used on a node that was not the last to stop
   What: Definitions and leaders revert to the state that this node last saw. Newer queues and messages are lost
   Prevented by: starting the node that stopped last; {quorum_queue}
+  Needs: quorum queues
   Follows from: CLU-14 MIR-23
 HAZ-17 loss: Joining or resetting deletes a node's data
   When: "join_cluster", "reset" or "force_reset" is run on a node with durable queues, or the node loses its disk
   What: All data on the node is deleted. With Mnesia, a reset also removes its classic queues and their bindings from the cluster
   Prevented by: {quorum_queue}; {mirrors: replicas on other nodes}; {persistent_volumes}; draining the node's queues first
+  Needs: quorum queues
   Follows from: CLU-2 CLU-6
 HAZ-18 loss: Forgetting a node deletes its queues
   When: "forget_cluster_node" is run for a node that hosts durable classic queues
   What: Each queue moves to a stopped mirror, or is deleted with its bindings if it has none
   Prevented by: {quorum_queue}; {mirrors: mirroring} or moving the queues first
+  Needs: quorum queues
   Follows from: CLU-19 CLU-33
 HAZ-19 loss: Leadership moves to an unsynchronised mirror
   When: A policy change, rebalance or transfer moves the leader
@@ -124,21 +138,25 @@ HAZ-25 loss-by-design: A transient queue is lost with its node
   When: The node of a transient queue is declared down, or all nodes that know a transient exchange stop
   What: The other nodes delete the queue, even if its node was only partitioned. A lost queue or exchange takes its bindings with it
   Prevented by: {durable_queue} or exchange; {quorum_queue}
+  Needs: quorum queues
   Follows from: BRK-15
 HAZ-26 loss-by-design: TTLs and length limits drop messages
   When: A message expires or exceeds a length limit in a queue without a dead-letter exchange
   What: The queue drops the message although it was confirmed
   Prevented by: {larger_limits}; {reject_publish: "reject-publish"}; {dead_letter_exchange}; enough consumers to keep up with the publishers
+  Needs: overflow modes such as reject-publish
   Follows from: BRK-39 BRK-41
 HAZ-27 loss-by-design: Dead-lettering is not retried
   When: The dead-letter target is down, full, unbound or electing a leader, or a node fails while the message is in transit
   What: The message is lost
   Prevented by: {dead_letter_route}; {at_least_once}; {alternate_exchange} on the dead-letter exchange
+  Needs: quorum queues; dead-letter-strategy
   Follows from: BRK-40 QQ-16 QQ-25
 HAZ-28 loss-by-design: A message exceeds the delivery limit
   When: A quorum queue has a delivery limit but no dead-letter exchange, and a consumer or its connection keeps failing
   What: The queue drops the message when it exceeds the limit
   Prevented by: {dead_letter_exchange}; {delivery_limit}, or none
+  Needs: delivery-limit
   Follows from: QQ-24
 HAZ-29 loss-by-design: Deleting or purging a queue discards publishes in flight
   When: A queue is deleted or purged while publishes are outstanding
@@ -164,11 +182,13 @@ HAZ-33 duplicate: Killing a node brings back acknowledged messages
   When: The node that hosts a non-mirrored queue is killed
   What: Persistent messages that were acknowledged just before are delivered again. All recovered messages are flagged as redelivered
   Prevented by: {idempotent_consumer}; {quorum_queue}
+  Needs: quorum queues
   Follows from: BRK-25 BRK-26
 HAZ-34 duplicate: A poison message is redelivered endlessly
   When: A consumer rejects a message with requeue, as many frameworks do on an exception
   What: The message is redelivered immediately, ahead of all others, and possibly forever
   Prevented by: {counted_tries}; a delivery limit
+  Needs: delivery-limit
   Follows from: BRK-32 CLI-10
 HAZ-35 duplicate: A suspected consumer's messages are redelivered
   When: A quorum queue leader loses contact with a consumer's node for long enough to detect it
@@ -184,6 +204,7 @@ HAZ-37 duplicate: A stuck mirror duplicates a channel's messages
   When: A mirror receives a publish from the channel but never from the leader, and is later promoted
   What: The mirror enqueues that channel's rejected and already stored messages again, flagged as redelivered
   Prevented by: {confirms} for "reject-publish" queues; {quorum_queue}
+  Needs: overflow modes such as reject-publish; quorum queues
   Follows from: MIR-38
 HAZ-38 duplicate: A slow client is considered dead
   When: A client misses more than two heartbeats, or takes more than 30 min to acknowledge a delivery
@@ -199,6 +220,7 @@ HAZ-40 reorder: Later messages are processed first
   When: Messages are requeued, a consumer is lost, several messages are unacknowledged at once, or a publisher switches to another connection
   What: Consumers process messages in a different order than they were published
   Prevented by: a single active consumer with prefetch 1, except during failovers
+  Needs: single active consumer
   Follows from: BRK-32 BRK-50
 HAZ-41 reorder: A failover reorders messages across channels
   When: A mirror is promoted
@@ -214,6 +236,7 @@ HAZ-43 reorder: A requeued message goes to the back
   When: A consumer rejects a message with requeue, in a quorum queue without a delivery limit
   What: The message is requeued behind all others
   Prevented by: a delivery limit
+  Needs: delivery-limit
   Follows from: QQ-23
 HAZ-44 reorder: Some features reorder messages by design
   When: Priorities, dead-letter cycles or per-message TTLs are used
@@ -224,6 +247,7 @@ HAZ-45 stall: Publishers stall until a failure is detected
   When: The node of a leader or mirror stops responding, and has not yet been declared down
   What: Confirms stop. After a few hundred more publishes, flow control blocks the publisher until the net tick times out or a new leader is elected
   Prevented by: {quorum_queue}; {lower_net_ticktime}
+  Needs: quorum queues
   Follows from: MIR-47 NET-3 QQ-14
 HAZ-46 stall: Metadata changes stall until a failure is detected
   When: A running node stops responding, and has not yet been declared down
@@ -239,11 +263,13 @@ HAZ-48 stall: A queue is unavailable until its old leader returns
   When: The leader's node is down and no mirror can be promoted
   What: Operations fail with 404 after a minute, and publishes are nacked. The queue recovers when its node is back
   Prevented by: {sync_automatically: synchronised mirrors}; {quorum_queue}; restarting the node that last led the queue, and starting it first after a full stop; {quorum_sessions: quorum queues for MQTT sessions}
+  Needs: quorum queues
   Follows from: MIR-20 MIR-21 MIR-45
 HAZ-49 stall: Confirms never arrive after a promotion
   When: A mirror is promoted after it has processed publishes from the leader but not the direct copies from the channel, and the channel stays open
   What: Those publishes are never confirmed, and retrying them creates duplicates
   Prevented by: {confirm_timeout}; {quorum_queue}
+  Needs: quorum queues
   Follows from: MIR-37
 HAZ-50 stall: Confirms are stuck behind a lost command
   When: The connection between a channel and a quorum queue leader drops briefly, with only a few commands pending
@@ -319,11 +345,13 @@ HAZ-64 stall: A frozen node resumes with stale state
   When: A frozen VM resumes after its peers declared it down
   What: The node serves clients from stale state. "pause_minority" may not pause it, because it has reconnected to its peers by the time it counts them
   Prevented by: never suspending a node's VM; {quorum_queue}; {default_net_ticktime}
+  Needs: quorum queues
   Follows from: NET-9 NET-21 PAR-4
 HAZ-65 loss: A late ack removes the wrong message
   When: A client acknowledges an old delivery tag after a failover to a mirror that is younger than the queue
   What: The queue removes a different message, which has not been processed yet
   Prevented by: {quorum_queue}; consumers that discard their delivery tags on failover ("x-cancel-on-ha-failover")
+  Needs: quorum queues
   Follows from: MIR-39
 HAZ-66 loss-by-design: A full queue rejects publishes silently
   When: A queue with "reject-publish" is full, and the publisher does not use confirms
@@ -349,6 +377,7 @@ HAZ-70 loss: A partition heals just as it is detected
   When: With "pause_minority", the leader's node is isolated, and connectivity returns at about the moment the partition is detected
   What: The node sends the confirms that were waiting for its mirrors. It then either pauses and loses those confirmed messages, or keeps running in a split-brain
   Prevented by: {quorum_queue}
+  Needs: quorum queues
   Follows from: PAR-4 PAR-10 NET-11
 HAZ-71 loss: A redeclared queue is deleted
   When: Many transient queues go down with their node, and their clients redeclare them while the other nodes are still deleting the old ones
@@ -359,6 +388,7 @@ HAZ-72 loss: A federation link abandons its upstream queue
   When: The cluster name is not set, and an exchange federation link moves to another node after a node failure
   What: The link consumes from a new queue. The old upstream queue stays bound, grows without limit, and keeps the messages from before the move
   Prevented by: {cluster_name}; "expires" on the upstream
+  Needs: rabbitmq.conf; cluster_name
   Follows from: BRK-58 BRK-54
 HAZ-73 stall: The RabbitMQ application hangs during startup
   When: After a node was partitioned from several others, the links are restored one at a time. Its application is then started manually, after a pause or by autoheal
@@ -394,6 +424,7 @@ HAZ-79 stall: An unavailable error queue stops the consumer
   When: A service declares its error queue, or another target, on the channel that it consumes on, and that queue is unavailable
   What: The declaration blocks the channel, or the broker closes it with 404. The service processes nothing, although its own queue is available
   Prevented by: {quorum_queue} as the target; declaring the target once at startup, on a separate channel
+  Needs: quorum queues
   Follows from: CLI-22 CLI-6
 HAZ-80 loss-by-design: Closing a channel drops its last publishes
   When: Up to RabbitMQ 3.12, a client publishes a burst to a quorum queue and closes its channel or connection without waiting for confirms
@@ -419,6 +450,7 @@ HAZ-84 stall: One unacknowledged message fills the disk
   When: Before RabbitMQ 4.3, a consumer of a quorum queue holds one message while others keep consuming
   What: The queue keeps every later segment although it is nearly empty, until a disk alarm blocks all publishers
   Prevented by: {manual_acks: consumers that settle every message}; {shorter_consumer_timeout: a shorter "consumer_timeout"}; {upgrade: RabbitMQ 4.3}
+  Needs: consumer_timeout
   Follows from: DSK-7 DSK-1
 HAZ-85 stall: A consumer without a prefetch limit fills the memory
   When: A slow consumer of a classic queue uses manual acknowledgements and no prefetch limit
@@ -429,6 +461,7 @@ HAZ-86 stall: A backlog fills the disk
   When: A queue without a length limit has no consumers, or consumers that are too slow
   What: A disk alarm blocks all publishers, including those of other queues, until the backlog is consumed
   Prevented by: {consumer}; {larger_disk: a disk that holds the longest expected backlog}; {byte_limit}
+  Needs: overflow modes such as reject-publish
   Follows from: DSK-1 DSK-2 DSK-4
 HAZ-87 stall: The WAL fills the volume
   When: The volume has no room for twice the WAL of the quorum queues, which is 512 MiB by default
@@ -439,16 +472,19 @@ HAZ-88 loss: A dropped mirror is promoted
   When: In a partial or asymmetric partition, the leader drops the mirror that it cannot reach, keeps confirming with another, and then pauses or is cut off
   What: The up-to-date mirror crashes, and the dropped one becomes the leader. Every message confirmed since it was dropped is lost, or the whole queue if the crashed mirror restarts first
   Prevented by: {quorum_queue}
+  Needs: quorum queues
   Follows from: MIR-54 PAR-14 MIR-23
 HAZ-89 loss: A pausing node releases its confirms
   When: With "pause_minority", the leader's node is isolated, and the links return after it has detected the partition but before it has closed its connections
   What: The node confirms everything that it accepted during the partition. It pauses all the same, and discards those messages when it resumes
   Prevented by: {quorum_queue}
+  Needs: quorum queues
   Follows from: PAR-40 PAR-10 PAR-9
 HAZ-90 loss: An isolated node confirms on a new channel
   When: With "pause_minority", a publisher gets its channel's first confirm from a node that has lost all its peers but has not paused yet. Since 3.12 that lasts 7 to 14 s
   What: The node leads the mirrored queue on its own and confirms the messages. It discards them when it resumes
   Prevented by: {quorum_queue}
+  Needs: quorum queues
   Follows from: PAR-41 PAR-10 PAR-9
 HAZ-91 loss: A federation link deletes its upstream queue
   When: An exchange's link is reconfigured or loses the Khepri majority, or from 4.1.8 and 4.2.3 its node stops or is drained
@@ -459,6 +495,7 @@ HAZ-92 loss: A shovel uses up the delivery limit of its source
   When: The destination of an "on-confirm" shovel nacks messages, and its source is a quorum queue that counts each requeue towards a delivery limit
   What: The shovel requeues each message and gets it again at once, until the source queue drops it
   Prevented by: {no_delivery_limit}; {dead_letter_exchange}; {larger_limits: more room at the destination}
+  Needs: delivery-limit
   Follows from: BRK-53 BRK-41 QQ-24
 HAZ-93 loss: Two nodes run the same federation link
   When: After a freeze or a partition of the downstream cluster, the link of a federated exchange starts on one node while it runs on another
@@ -474,26 +511,31 @@ HAZ-95 loss: A failover brings back an old policy
   When: A policy raised a length limit or changed dead-lettering after the mirrors had started, and one of them is promoted
   What: The new leader drops the messages above the old limit, even with "reject-publish", and expires messages with the old dead-letter settings
   Prevented by: {quorum_queue}; restarting the nodes of the mirrors one at a time after such a change, before that of the leader
+  Needs: quorum queues
   Follows from: MIR-55 BRK-41
 HAZ-96 stall: A memory alarm suspends a synchronisation
   When: A mirror synchronises while any node has a memory alarm, as after a restart that was meant to clear it
   What: The queue serves no consumer until the alarm clears, and the mirror stays empty. If the leader fails meanwhile, all messages are lost
   Prevented by: {quorum_queue}; clearing the alarm before a node with mirrors is restarted
+  Needs: quorum queues
   Follows from: MIR-56 MIR-28 MIR-29
 HAZ-97 loss: A priority queue crashes when its synchronisation is interrupted
   When: "cancel_sync_queue" or a shutdown of the leader interrupts the synchronisation of a queue with messages of several priorities
   What: The leader crashes, and an empty mirror takes over, even after a graceful shutdown
   Prevented by: {promote_when_synced}; letting the synchronisation finish
+  Needs: ha-promote-on-failure
   Follows from: MIR-58 MIR-29 MIR-18
 HAZ-98 loss: A classic queue of 3.x confirms before the disk has the message
   When: The host loses power, and the queue has version 2, or runs on 3.13 with bodies of 4,096 bytes or more
   What: Unless a mirror takes over, the confirmed messages of up to about 30 s are lost
   Prevented by: {quorum_queue}
+  Needs: quorum queues
   Follows from: BRK-88
 HAZ-99 loss: A promoted mirror deletes its queue
   When: Before 3.10.14 and 3.11.4, the leader fails just after it began a synchronisation, and a busy mirror has not yet read that request
   What: The mirror is promoted first. It then takes the request for one from a rival leader, and deletes the queue with its messages
   Prevented by: {quorum_queue}; {upgrade}
+  Needs: quorum queues
   Follows from: MIR-61 MIR-11
 HAZ-100 duplicate: Two routes lead to one queue
   When: A message is routed to two queues, and a shovel or federation link moves one of the copies to the other queue, as when bindings overlap during a migration

@@ -19,13 +19,17 @@ interface CatalogInstruction {
   readonly when: InstructionCondition;
   /** One imperative sentence, without its full stop. */
   readonly text: string;
+  /** What it needs and an old release may lack, by the names in `additions.ts`. */
+  readonly needs: readonly string[];
 }
 
 /** The first instruction that applies is given. */
 type CatalogInstructions = readonly CatalogInstruction[];
 
-const provided = (when: InstructionCondition, text: string): CatalogInstructions => [{ when, text }];
-const always = (text: string): CatalogInstructions => provided('always', text);
+const provided = (when: InstructionCondition, text: string, ...needs: string[]): CatalogInstructions => [
+  { when, text, needs },
+];
+const always = (text: string, ...needs: string[]): CatalogInstructions => provided('always', text, ...needs);
 const unresolved = (text: string): CatalogInstructions => provided('unresolved', text);
 const after = (steps: readonly string[], text: string): CatalogInstructions =>
   provided({ after: steps }, text);
@@ -34,8 +38,6 @@ const after = (steps: readonly string[], text: string): CatalogInstructions =>
 export const REHEARSE_RESTART =
   'A restart discards the messages and changes that only its side has, so empty the classic queues there and rehearse it first: see the guide "Recover from a split-brain".';
 
-const REPLACE_DELAY_PLUGIN =
-  'Replace the delayed message exchange with a quorum queue for each delay, with a message TTL and at-least-once dead-lettering';
 const ACCEPT_DEAD_LETTERS =
   'Declare and bind a queue that accepts these dead letters, or give their exchange an alternate exchange';
 const SETTLE_EVERY_DELIVERY =
@@ -47,6 +49,12 @@ const rejoinBlank = unresolved(
 );
 const removeMirroring = always(
   'Run `rabbitmqctl remove_classic_queue_mirroring_from_policies` before you upgrade the first node',
+  'the commands for deprecated features',
+);
+const replaceDelayPlugin = always(
+  'Replace the delayed message exchange with a quorum queue for each delay, with a message TTL and at-least-once dead-lettering',
+  'quorum queues',
+  'dead-letter-strategy',
 );
 const rollForward = unresolved('Start the downgraded nodes on the newer version again');
 const numberMessages = always(
@@ -56,6 +64,7 @@ const channelPerQueue = always('Use a separate channel for each queue');
 const prefetchPerConsumer = always('Set a prefetch for each consumer instead of a global one');
 const stopWithQuorum = always(
   'Stop one node at a time, and run `rabbitmq-upgrade await_online_quorum_plus_one` before each',
+  'rabbitmq-upgrade await_online_quorum_plus_one',
 );
 
 /** By what became of the messages, whatever the cause. The instructions of a link or a hazard come first. */
@@ -115,6 +124,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'HAZ-42': always('Route all publishes of a channel to the same set of queues'),
   'HAZ-43': always(
     'If order matters, give the queue a delivery limit, so that requeued messages keep their place',
+    'delivery-limit',
   ),
   'HAZ-47': channelPerQueue,
   'HAZ-51': always('Let consumers shorten the queue before a mirror synchronises'),
@@ -131,6 +141,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   ],
   'HAZ-58': always(
     'Once all replicas have caught up, run `rabbitmq-queues rebalance all` and reconnect the clients',
+    'rabbitmq-queues rebalance',
   ),
   'HAZ-63': always('Run `rabbitmqctl sync_queue` again, and let it finish'),
   'HAZ-71': always('Use a new queue name for each connection, such as one that the broker generates'),
@@ -197,13 +208,14 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
     'Enable the feature flags only when every member of each quorum queue has run the new version for 30 s',
   ),
   'U-HAZ-7': always('Count attempts in a header of your own instead of `x-death`'),
-  'D-HAZ-1': always(REPLACE_DELAY_PLUGIN),
-  'D-HAZ-2': always(REPLACE_DELAY_PLUGIN),
-  'D-HAZ-4': always(REPLACE_DELAY_PLUGIN),
+  'D-HAZ-1': replaceDelayPlugin,
+  'D-HAZ-2': replaceDelayPlugin,
+  'D-HAZ-4': replaceDelayPlugin,
   'U-HAZ-10': always('Drain and disable the delayed message exchange plugin before you enable `khepri_db`'),
   'U-HAZ-12': always('Do not delete and redeclare a quorum queue during an upgrade'),
   'U-HAZ-13': always(
     'Start the old version again, and run `rabbitmqctl enable_feature_flag all` before each upgrade{path}',
+    'rabbitmqctl enable_feature_flag',
   ),
   'U-HAZ-14': always('Upgrade every node to 3.11.17 or later before you move to 3.12 and Erlang 26'),
   'U-HAZ-15': removeMirroring,
@@ -230,6 +242,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'KB-HAZ-7': unresolved('Add or uncordon a worker node on which the pending pod can run'),
   'KB-HAZ-8': always(
     'Evict or delete a pod only while `rabbitmq-queues check_if_node_is_quorum_critical` passes on it',
+    'rabbitmq-queues check_if_node_is_quorum_critical',
   ),
   'KB-HAZ-9': unresolved(
     'Once you know that the worker node is off, give it the `node.kubernetes.io/out-of-service` taint',
@@ -242,6 +255,7 @@ export const hazardInstructions: Readonly<Partial<Record<HazardId, CatalogInstru
   'KB-HAZ-21': always('Force-delete a pod only once you know that its worker node is off'),
   'KB-HAZ-22': always(
     'Run `rabbitmq-queues shrink` and `rabbitmqctl forget_cluster_node` for each pod before you scale down',
+    'rabbitmq-queues',
   ),
   'KB-HAZ-24': always('Set `cluster_formation.node_cleanup.only_log_warning` to true'),
   'KB-HAZ-25': always('Keep a fixed Erlang cookie in a Secret'),

@@ -91,6 +91,7 @@ KB-HAZ-8 stall: A pod is stuck terminating for a week
   When: A pod's preStop hook waits for quorum plus one, the grace period is long, and another pod is down
   What: The pod stays Terminating and gets no new clients, and its worker node cannot be drained
   Prevented by: making sure that all pods are ready before planned maintenance; "rabbitmq-queues grow" after losing a member
+  Needs: rabbitmq-queues
   Follows from: KB-23 KB-66
 KB-HAZ-9 stall: The pod on a dead worker node is never replaced
   When: A worker node is lost, but Kubernetes still lists it
@@ -161,11 +162,13 @@ KB-HAZ-22 stall: Scaling down does not remove cluster members
   When: A StatefulSet is scaled down without first removing the nodes from the cluster
   What: The removed pods still count as members, so queues and the metadata store lose quorum
   Prevented by: running "rabbitmq-queues shrink" and "forget_cluster_node" for each pod first; to recover, scaling back up
+  Needs: rabbitmq-queues
   Follows from: KB-8 QQ-7
 KB-HAZ-23 stall: A container is OOM-killed repeatedly
   When: A container has a memory limit that RabbitMQ is unaware of
   What: No alarm blocks publishers. The container is killed at its limit, recovers the same queues, and is killed again
   Prevented by: {fitting_watermark}; "total_memory_available_override_value" at 80% of the limit
+  Needs: total_memory_available_override_value
   Follows from: KB-22 MEM-2
 KB-HAZ-24 loss: Node cleanup removes a pod that is only restarting
   When: "cluster_formation.node_cleanup.only_log_warning = false" is set, and a pod is down during one of the checks

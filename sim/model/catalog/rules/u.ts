@@ -56,34 +56,40 @@ U-HAZ-1 loss: Feature flags are enabled before quorum queues have upgraded
   When: After an upgrade from 3.13, "enable_feature_flag all" runs within seconds of the last node's upgrade, or after a node was forgotten during the upgrade
   What: Quorum queues confirm messages and drop them. The next subscription breaks them permanently, with all their messages
   Prevented by: waiting 30 s after the last node before enabling flags; if a node was forgotten, running "rabbitmq-queues grow" first
+  Needs: rabbitmq-queues
   Follows from: U-35 U-32
 U-HAZ-2 loss: Nodes restart faster than mirrors synchronise
   When: Mirrored queues use manual synchronisation, and the nodes are restarted back to back
   What: By the second restart, no mirror has the backlog. The queue becomes unavailable ("when-synced") or loses its older messages ("always")
   Prevented by: {sync_automatically} or "sync_queue", plus "rabbitmq-upgrade await_online_synchronized_mirror" before each shutdown
+  Needs: rabbitmq-upgrade await_online_synchronized_mirror
   Follows from: MIR-20 MIR-23
   Told as: HAZ-48
 U-HAZ-3 loss: The last leader of a mirrored queue does not come back
   When: All nodes of a 3.x cluster with mirrored queues are stopped and restarted as 4.x, except the node that last led the queue
   What: The other nodes erase their replicas on boot, and all of the queue's messages are lost
   Prevented by: {quorum_queue: migrating to quorum queues}, or draining the queues, before the upgrade
+  Needs: quorum queues
   Follows from: MIR-49 U-41
   Told as: HAZ-7
 U-HAZ-4 loss: Removing mirrors leaves a single replica
   When: Mirroring was removed in preparation for the upgrade, and then a node loses its disk
   What: The node's classic queues are lost with all their messages
   Prevented by: {quorum_queue}; upgrading soon after removing the mirrors; a backup
+  Needs: quorum queues
   Follows from: MIR-25 CLU-6
   Told as: HAZ-17
 U-HAZ-5 loss-by-design: Publishers without confirms lose messages during a restart
   When: The node of a classic queue restarts, and publishers do not use confirms
   What: The broker drops their messages until the node is back
   Prevented by: {send_again}; {quorum_queue}
+  Needs: quorum queues
   Follows from: V40-1
 U-HAZ-6 loss: Existing quorum queues get a delivery limit
   When: A 4.x node leads a quorum queue created on 3.13, and a message is requeued more than 20 times
   What: The queue drops the message, or dead-letters it if it has a dead-letter exchange
   Prevented by: {dead_letter_exchange}, or an explicit delivery limit in a policy, before the upgrade
+  Needs: delivery-limit
   Follows from: U-38
 U-HAZ-7 stall: Retries are no longer counted
   When: An application republishes rejected messages and counts attempts with the "x-death" header
@@ -104,6 +110,7 @@ U-HAZ-13 stall: A required feature flag is not enabled
   When: A feature flag of the old version was never enabled, and a node is started on the next version
   What: The node fails to boot
   Prevented by: "rabbitmqctl enable_feature_flag all" before the upgrade
+  Needs: rabbitmqctl enable_feature_flag
   Follows from: U-2
 U-HAZ-14 stall: Erlang 26 is installed together with RabbitMQ 3.12
   When: An upgrade from 3.11.16 or earlier to 3.12 also moves from Erlang 25 to 26
@@ -114,6 +121,7 @@ U-HAZ-15 stall: A mirroring policy stops the upgraded node from booting
   When: A policy has ha-mode when the first node is started as 4.x in a 3.13 cluster
   What: The node fails to boot, and can no longer start as 3.13 either
   Prevented by: running "remove_classic_queue_mirroring_from_policies" before stopping the first node
+  Needs: the commands for deprecated features
   Follows from: U-7 U-12
 U-HAZ-16 stall: Transient queues block the upgrade to 4.3
   When: A transient non-exclusive queue exists, or an application declares one, as Celery does
@@ -149,6 +157,7 @@ U-HAZ-24 stall: The next node is stopped too early
   When: A node is stopped for its upgrade while another is still down or catching up
   What: Quorum queues and streams lose quorum, and with Khepri nothing can be declared
   Prevented by: running "rabbitmq-upgrade await_online_quorum_plus_one" before each shutdown
+  Needs: rabbitmq-upgrade await_online_quorum_plus_one
   Follows from: QQ-3
 U-HAZ-25 stall: Applications declare queues during the Khepri migration
   When: "khepri_db" is enabled while clients are constantly declaring, binding and deleting
@@ -169,6 +178,7 @@ U-HAZ-29 stall: Upgraded nodes reject a client
   When: A client requests 4,096-byte frames, as amqplib did before 0.10.7, or publishes messages larger than 16 MiB
   What: The client only works with old nodes. It fails intermittently until the last node is upgraded, and then always
   Prevented by: upgrading client libraries first; {larger_messages: setting "max_message_size"} on all nodes
+  Needs: max_message_size
   Follows from: U-61
 U-HAZ-30 stall: A stream consumer stalls after a restart
   When: A node restarts while AMQP 0-9-1 clients read a stream through other nodes
@@ -204,11 +214,13 @@ U-HAZ-37 loss: A killed node is restarted on the next version
   When: A 3.x node with version 1 classic queues is killed and comes back as 4.x
   What: Its classic queues are empty: confirmed persistent messages are lost
   Prevented by: starting the old version and shutting it down gracefully before the upgrade; {longer_grace_period: a grace period that covers the shutdown}; "x-queue-version: 2"; {quorum_queue}
+  Needs: quorum queues; queue-version
   Follows from: U-41
 U-HAZ-38 loss: A node that hosted mirrors is restarted on the next version
   When: A 3.x node hosted replicas of mirrored queues when it stopped, cleanly or not, and comes back as 4.x
   What: Its other classic queues are empty: confirmed persistent messages are lost
   Prevented by: running "remove_classic_queue_mirroring_from_policies" before stopping the first node
+  Needs: the commands for deprecated features
   Follows from: U-41
 U-HAZ-39 stall: A rollback is no longer possible
   When: A node that has been started as 4.x is started as 3.13 again

@@ -1,5 +1,6 @@
 /** What to do about an incident now. It is given facts only: a guess must never lead anyone to restart a node. */
 import { REHEARSE_RESTART } from '../../../core/public/rabbitmq.ts';
+import { chooseTerm } from '../../../core/public/versions.ts';
 import { list } from '../../../core/public/wording.ts';
 import { findBriefVisits } from '../evidence/brief-visits.ts';
 import { type Absence, type LoggedFact, ownEnds } from '../evidence/evidence.ts';
@@ -12,27 +13,46 @@ export interface OpenSplitBrain {
   readonly hasAutoheal: boolean;
 }
 
-/** Empty if all is well again. */
-export function advise(
+/** What has not come back to normal when the logs end. Nodes have their short names. */
+export interface OpenMatters {
+  readonly missing: readonly { readonly node: string; readonly state: LastNodeState }[];
+  readonly split: OpenSplitBrain;
+  readonly alarms: readonly { readonly node: string; readonly resource: string }[];
+}
+
+export function findOpenMatters(
   facts: readonly LoggedFact[],
   all: readonly LoggedFact[],
   absences: readonly Absence[],
   split: OpenSplitBrain,
   short: NameShortener,
-): string {
+): OpenMatters {
   const isRemoved = (node: string): boolean =>
     all.some(({ kind, peer }) => kind === 'member_removed' && peer === node);
-  const missing = absences
-    .filter(({ node, back }) => back === null && !isRemoved(node))
-    .map(({ node }) => node);
   const looping = findBriefVisits(absences, all).map(({ node }) => node);
+  return {
+    missing: absences
+      .filter(({ node, back }) => back === null && !isRemoved(node))
+      .map(({ node }) => ({
+        node: short(node),
+        state: looping.includes(node) ? 'looping' : findFinalState(node, all),
+      })),
+    split: { ...split, sides: split.sides.map((side) => side.map(short)) },
+    alarms: listOpenAlarms(facts, absences).map(({ peer, detail }) => ({
+      node: short(peer),
+      resource: detail,
+    })),
+  };
+}
+
+export function isOver({ missing, split, alarms }: OpenMatters): boolean {
+  return missing.length === 0 && split.sides.length < 2 && alarms.length === 0;
+}
+
+/** Empty if all is well again. */
+export function advise({ missing, split, alarms }: OpenMatters, release: string | undefined): string {
   const names = (...states: LastNodeState[]): string =>
-    list(
-      missing
-        .filter((node) => states.includes(looping.includes(node) ? 'looping' : findFinalState(node, all)))
-        .map(short)
-        .toSorted(),
-    );
+    list(missing.flatMap(({ node, state }) => (states.includes(state) ? node : [])).toSorted());
   const failed = names('failed');
   const ended = names('ended', 'failed');
   const waiting = names('waiting');
@@ -41,14 +61,19 @@ export function advise(
   return [
     vanishing &&
       `Look for "BOOT FAILED" or a kill in the logs of ${vanishing}; on Kubernetes, use "kubectl logs --previous".`,
-    ended && `Start ${ended}, unless "rabbitmq-diagnostics check_running" shows that this has been done.`,
+    ended &&
+      `Start ${ended}, unless "${chooseTerm(release, 'rabbitmq-diagnostics check_running')}" shows that this has been done.`,
     failed && `The last start of ${failed} failed, so fix that error first.`,
     (waiting || lost) && 'Check "rabbitmqctl cluster_status".',
     waiting && `The partition handling starts ${waiting} again by itself once the other nodes are reachable.`,
     lost &&
       `If it does not list ${lost} as running, read the log and check the host there, and test port 25672 in both directions.`,
-    split.sides.length > 1 && adviseOnSplit(split, short),
-    ...adviseOnAlarms(facts, absences, short),
+    split.sides.length > 1 && adviseOnSplit(split),
+    ...alarms.map(({ node, resource }) =>
+      resource === 'memory'
+        ? `If the alarm is still on, let consumers drain the queues on ${node}, or add memory.`
+        : `If the alarm is still on, free disk space on ${node}, but not in its data directory.`,
+    ),
   ]
     .filter(Boolean)
     .join(' ');
@@ -80,30 +105,20 @@ export function suggestFollowUp(facts: readonly LoggedFact[]): string {
     : '';
 }
 
-function adviseOnSplit({ sides, hasAutoheal }: OpenSplitBrain, short: NameShortener): string {
-  const named = sides.map((side) => list(side.map(short))).join(' | ');
+function adviseOnSplit({ sides, hasAutoheal }: OpenSplitBrain): string {
+  const named = sides.map((side) => list(side)).join(' | ');
   const next = hasAutoheal
     ? 'Autoheal is on, and restarts the losing side by itself once every member is reachable. If the partitions remain, look for a member that is down, and for later "Autoheal" lines in the logs of all nodes.'
     : REHEARSE_RESTART;
   return `Check whether "rabbitmqctl cluster_status" still lists partitions (${named}). ${next}`;
 }
 
-function adviseOnAlarms(
-  facts: readonly LoggedFact[],
-  absences: readonly Absence[],
-  short: NameShortener,
-): readonly string[] {
+function listOpenAlarms(facts: readonly LoggedFact[], absences: readonly Absence[]): readonly LoggedFact[] {
   const latest = new Map<string, LoggedFact>();
   for (const fact of facts)
     if (fact.kind.startsWith('alarm')) latest.set(`${fact.peer} ${fact.detail}`, fact);
-  return [...latest.values()]
-    .filter(
-      ({ kind, peer, fromMs }) =>
-        kind === 'alarm_set' && !absences.some(({ node, since }) => node === peer && since.toMs > fromMs),
-    )
-    .map(({ peer, detail }) =>
-      detail === 'memory'
-        ? `If the alarm is still on, let consumers drain the queues on ${short(peer)}, or add memory.`
-        : `If the alarm is still on, free disk space on ${short(peer)}, but not in its data directory.`,
-    );
+  return [...latest.values()].filter(
+    ({ kind, peer, fromMs }) =>
+      kind === 'alarm_set' && !absences.some(({ node, since }) => node === peer && since.toMs > fromMs),
+  );
 }

@@ -1,18 +1,16 @@
 /** The first lines of the answer, and the limits of the logs that qualify them. */
+import { noteLacking } from '../../../core/public/versions.ts';
 import type { IncidentHeadline } from './report-data.ts';
 import { formatCounted, formatSeconds } from '../../../core/public/wording.ts';
-import { suggestFollowUp } from './advice.ts';
+import { suggestFollowUp, advise, isOver } from './advice.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { LogExamination } from '../examination.ts';
 import { formatCause } from '../diagnoses/diagnosis.ts';
 
-export function buildIncidentHeadline({
-  observed,
-  facts,
-  summary,
-  why,
-  doThis,
-}: Reconstruction): IncidentHeadline {
+export function buildIncidentHeadline(
+  { observed, facts, summary, why, open }: Reconstruction,
+  release: string | undefined,
+): IncidentHeadline {
   const { label, sentence, status } = observed;
   return {
     kind: summary.kind,
@@ -21,7 +19,7 @@ export function buildIncidentHeadline({
     sentence,
     ...(status !== '' && { status }),
     why,
-    doThis: doThis || suggestFollowUp(facts),
+    doThis: isOver(open) ? suggestFollowUp(facts) : advise(open, release),
   };
 }
 
@@ -30,7 +28,7 @@ export function chooseHeadline(examination: LogExamination): IncidentHeadline {
   if (leading === null)
     return reconstruction.incident === null
       ? buildQuietHeadline(examination)
-      : buildIncidentHeadline(reconstruction);
+      : buildIncidentHeadline(reconstruction, examination.release);
   return {
     kind: reconstruction.incident === null ? 'diagnosed' : reconstruction.summary.kind,
     label: leading.label,
@@ -41,7 +39,7 @@ export function chooseHeadline(examination: LogExamination): IncidentHeadline {
   };
 }
 
-function buildQuietHeadline({ unrecognized, coverage }: LogExamination): IncidentHeadline {
+function buildQuietHeadline({ unrecognized, coverage, release }: LogExamination): IncidentHeadline {
   const countEntries = (level: string): number =>
     unrecognized.reduce((sum, group) => sum + (group.level === level ? group.count : 0), 0);
   const logs = coverage.nodes === 1 && !coverage.mayHaveMoreNodes ? 'this log' : 'these logs';
@@ -57,8 +55,7 @@ function buildQuietHeadline({ unrecognized, coverage }: LogExamination): Inciden
     return {
       ...unexplained,
       sentence: `${unknown.join(' and ')} ${where} ${errors + warnings === 1 ? 'matches' : 'match'} no known problem.`,
-      doThis:
-        'Read the log at the lines below, beginning with the earliest, and check the node with "rabbitmq-diagnostics status".',
+      doThis: `Read the log at the lines below, beginning with the earliest, and check the node with "rabbitmq-diagnostics status"${noteLacking(release, 'rabbitmq-diagnostics')}.`,
     };
   if (coverage.understood === 0)
     return {

@@ -26,7 +26,7 @@ export function buildLogReport(examination: LogExamination): LogReport {
     alsoHappened:
       incident === null || leading === null || replacesIncident
         ? null
-        : toPrintableHeadline(buildIncidentHeadline(incident)),
+        : toPrintableHeadline(buildIncidentHeadline(incident, examination.release)),
     diagnoses,
     unrecognized: examination.unrecognized.map((group) => ({
       level: group.level,

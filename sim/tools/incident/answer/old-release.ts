@@ -1,5 +1,5 @@
 /** What the answer adds if the logs are those of a release that is older than any model. */
-import { ADVISED_SERIES, fitToRelease } from '../../../core/public/versions.ts';
+import { ADVISED_SERIES } from '../../../core/public/versions.ts';
 import { describeKnownBugs } from '../../../core/public/wording.ts';
 import type { LogReport } from './report-data.ts';
 
@@ -28,12 +28,9 @@ export function addOldRelease(
     hasExclusiveQueue: false,
     hasDirectReply: false,
   });
-  if (bugs.length === 0) return fitToRelease(report, release);
+  if (bugs.length === 0) return report;
   const { headline, caveats } = report;
   const doThis =
     `${headline.doThis} To be rid of the known bugs, upgrade to RabbitMQ ${ADVISED_SERIES}.`.trim();
-  return fitToRelease(
-    { ...report, headline: { ...headline, doThis }, caveats: [...caveats, ...bugs] },
-    release,
-  );
+  return { ...report, headline: { ...headline, doThis }, caveats: [...caveats, ...bugs] };
 }

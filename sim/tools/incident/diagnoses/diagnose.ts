@@ -34,6 +34,8 @@ export interface Diagnosed {
 interface Naming extends Aliases {
   /** Shortens a name that `node` returned. */
   readonly short: (name: string) => string;
+  /** The release that wrote the logs, if it is older than any model. Advice uses its commands. */
+  readonly release: string | undefined;
 }
 
 /** A problem below its `minCount` still counts if it is this share of the entries: someone cut the log down to it. */
@@ -41,11 +43,18 @@ const excerptShare = 0.2;
 /** Occurrences that are scattered over a long log count only when there are this many times more. */
 const scatteredFactor = 10;
 
-export function diagnose(collector: Collector, logs: Logs, period: LogPeriod, aliases: Aliases): Diagnosed {
+export function diagnose(
+  collector: Collector,
+  logs: Logs,
+  period: LogPeriod,
+  aliases: Aliases,
+  release?: string,
+): Diagnosed {
   const matches = collectSightings(collector, logs, period).toSorted((a, b) => compareByTime(a.last, b.last));
   const named = matches.flatMap(({ node, subjects }) => [node ?? [], ...(subjects.get('peer') ?? [])].flat());
   const naming = {
     ...aliases,
+    release,
     short: createNameShortener([...new Set([...logs.members, ...named])].map(aliases.node)),
   };
   const entries = [...collector.sources.values()].reduce((sum, tallies) => sum + tallies.entries, 0);
@@ -125,6 +134,7 @@ function buildDiagnosis(
     shortNodes,
     new Map([...subjects, ...(shortPeers.length > 0 ? [['peer', shortPeers] as const] : [])]),
     count,
+    naming.release,
   );
   const clause = isBootFailure
     ? `${facts.node} failed to start: ${renderProse(signature.bootFailure ?? '', facts)}`
@@ -224,7 +234,7 @@ function explain(
           .filter((each) => each !== undefined)
           .slice(0, errorsExplainedMax);
   const own = renderProse(signature.fix, facts);
-  const steps = known.map(([, step]) => step);
+  const steps = known.map(([, step = '']) => renderProse(step, facts));
   const join = (sentences: readonly (string | undefined)[]): string =>
     [...new Set(sentences)].filter(Boolean).join(' ');
   return {

@@ -1,4 +1,5 @@
 /** Turns the subjects of a diagnosis into the phrases that signatures use. */
+import { chooseTerm, noteLacking } from '../../../core/public/versions.ts';
 import { capitalise, formatNumber, formatSeconds, list, quote } from '../../../core/public/wording.ts';
 import type { DiagnosisFacts, Prose, LogSubjectKind } from './signature.ts';
 import { VALUES_MAX } from './tally.ts';
@@ -21,6 +22,7 @@ export function buildFacts(
   nodes: readonly string[],
   subjects: ReadonlyMap<LogSubjectKind, readonly string[]>,
   count: number,
+  release: string | undefined,
 ): DiagnosisFacts {
   const formatValues = (kind: LogSubjectKind): readonly string[] =>
     (subjects.get(kind) ?? []).map(
@@ -65,6 +67,8 @@ export function buildFacts(
     quoted: inQuotes,
     aside: (kind, prefix = '', suffix = '') =>
       subjects.has(kind) ? ` (${prefix}${value(kind, '')}${suffix})` : '',
+    term: (name) => chooseTerm(release, name),
+    needs: (...names) => noteLacking(release, ...names),
     numbers: (kind) => (subjects.get(kind) ?? []).map(Number).toSorted((a, b) => a - b),
     first,
   };

@@ -1,5 +1,6 @@
 /** Orders diagnoses: the most pressing problem first, and each root cause before its consequences. */
 import type { Severity } from '../../../core/public/results.ts';
+import { isOver } from '../answer/advice.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { InferredFault } from '../faults/fault.ts';
 import type { IncidentKind } from '../faults/summary.ts';
@@ -78,12 +79,14 @@ function scoreDiagnosis({ severity, status, lastMs }: Diagnosis, endMs: number):
   return weights[severity] - (status === 'resolved' ? resolvedPenalty : 0) - (isStale ? stalePenalty : 0);
 }
 
-function scoreIncident({ summary, doThis, incident }: Reconstruction, endMs: number): number {
-  const isOver = doThis === '';
+function scoreIncident({ summary, open, incident }: Reconstruction, endMs: number): number {
+  const hasEnded = isOver(open);
   const isPlanned = incident.faults.every(({ kind }) => /^(?:stop|start|forget)/.test(kind));
   const weight = isPlanned && summary.hasLostQuorum !== true ? weights.warning + 1 : weights.critical;
   return (
-    weight - (isOver ? resolvedPenalty : 0) - (isOver && endMs - incident.toMs > staleMs ? stalePenalty : 0)
+    weight -
+    (hasEnded ? resolvedPenalty : 0) -
+    (hasEnded && endMs - incident.toMs > staleMs ? stalePenalty : 0)
   );
 }
 
@@ -137,8 +140,8 @@ function explains(cause: Diagnosis, effect: Diagnosis): boolean {
 const isOutage = ({ kind }: InferredFault): boolean => !/^(?:start|fill_|crash_queue)/.test(kind);
 
 /** A critical problem that survives the recovery of the nodes needs attention of its own. */
-function outlasts({ severity, status, lastMs }: Diagnosis, { incident, doThis }: Reconstruction): boolean {
-  if (severity !== 'critical' || status === 'resolved' || doThis !== '' || lastMs === null) return false;
+function outlasts({ severity, status, lastMs }: Diagnosis, { incident, open }: Reconstruction): boolean {
+  if (severity !== 'critical' || status === 'resolved' || !isOver(open) || lastMs === null) return false;
   const restartMs = incident.faults.findLast(({ kind }) => kind.startsWith('start'))?.earliestMs ?? Infinity;
   return lastMs > incident.toMs + MINUTE_MS || (status === 'unresolved' && lastMs >= restartMs);
 }

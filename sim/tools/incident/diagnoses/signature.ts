@@ -80,6 +80,10 @@ export interface DiagnosisFacts {
   readonly quoted: (kind: LogSubjectKind, otherwise: string) => string;
   /** The values in parentheses after a space, or empty. */
   readonly aside: (kind: LogSubjectKind, prefix?: string, suffix?: string) => string;
+  /** A command or a setting, or its equivalent in the release that wrote the log. */
+  readonly term: (name: string) => string;
+  /** What that release lacks of these rows of `additions.ts`, in parentheses after a space, or empty. */
+  readonly needs: (...names: readonly string[]) => string;
   /** The numeric values, in ascending order. */
   readonly numbers: (kind: LogSubjectKind) => readonly number[];
   /** The first value, for use in a command. */

@@ -10,11 +10,9 @@ import {
   isInvented,
   type Risk,
   type TrialFailure,
-  findOldRelease,
 } from '../rules/index.ts';
 import type { AuditedCluster, AuditFinding, Proof, Remark, TriedFailure } from './audit-finding.ts';
 import { redactScenarioText } from '../../../core/public/parsing.ts';
-import { fitToRelease } from '../../../core/public/versions.ts';
 
 /** What a proof ran: the cut of a rule, or a cell of the general sweep. */
 export type ProofRun =
@@ -100,7 +98,7 @@ export class ClusterAudit {
     this.skipped.push({
       cluster: this.name,
       kind,
-      message: fitToRelease(message, findOldRelease(this.cluster)),
+      message,
       location: null,
       ...more,
     });
@@ -131,7 +129,7 @@ export class ClusterAudit {
       proven: proof !== null,
       proof,
       fix: fix && {
-        ...fitToRelease(fix, findOldRelease(this.cluster)),
+        ...fix,
         tested: (proof?.cost_with_fix ?? null) !== null,
       },
     };

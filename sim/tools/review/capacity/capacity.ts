@@ -7,7 +7,6 @@ import { assess, type Assessment } from './assess.ts';
 import { listFindings } from './findings.ts';
 import { type CapacityRequest, type CapacityQuestion, readQuestion } from './request.ts';
 import { type Setup, buildSetup } from './setup.ts';
-import { findRelease, fitAnswer, fitToRelease } from '../../../core/public/versions.ts';
 
 export interface CapacityResult {
   readonly answer: Answer;
@@ -41,11 +40,9 @@ export async function capacity(
 
 function* planCapacity(setup: Setup, question: CapacityQuestion): Rounds<InternalCapacityResult, unknown> {
   const assessment = yield* assess(setup, question);
-  const release = findRelease(setup.scenario);
-  const built = buildAnswer(assessment);
-  const worded = { ...built, answer: fitAnswer(release, built.answer) };
+  const worded = buildAnswer(assessment);
   const { answer, verdict } = worded;
-  const findings = fitToRelease(listFindings(assessment, worded), release);
+  const findings = listFindings(assessment, worded);
   const passed =
     (verdict === 'survives' || verdict === 'headroom') && findings.every(({ status }) => status === 'passed');
   const data = buildData(assessment, answer, findings);

@@ -6,7 +6,6 @@ import { DISK_ERROR, PEAK_MEMORY_ERROR } from './forecast.ts';
 import { endsGrowth } from './queue-limits.ts';
 import { HOUR_S } from './request.ts';
 import { formatForecast, formatRate } from './words.ts';
-import { findRelease, fitToRelease } from '../../../core/public/versions.ts';
 
 export const QUEUE_COLUMNS = ['type', 'rate', 'bodies per hour', 'first limit'] as const;
 
@@ -25,11 +24,10 @@ export function buildQueueRows({ inflows, outage }: Assessment): readonly (reado
   });
 }
 
-export function findAdvisedChange({ answer, outage, setup }: InternalCapacityResult['internal']) {
-  const fitLines = (lines: unknown) => fitToRelease({ lines }, findRelease(setup.scenario)).lines;
+export function findAdvisedChange({ answer, outage }: InternalCapacityResult['internal']) {
   return outage?.changes.find(
     ({ clauses, lines }) =>
-      clauses.length > 0 && JSON.stringify(answer.do_this?.lines) === JSON.stringify(fitLines(lines)),
+      clauses.length > 0 && JSON.stringify(answer.do_this?.lines) === JSON.stringify(lines),
   );
 }
 

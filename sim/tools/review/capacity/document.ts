@@ -21,7 +21,7 @@ import {
   pointToMore,
   remark,
 } from '../../../core/public/documents.ts';
-import { findRelease, fitToRelease } from '../../../core/public/versions.ts';
+import { findRelease } from '../../../core/public/versions.ts';
 import { formatCounted } from '../../../core/public/wording.ts';
 import type { InternalCapacityResult } from './capacity.ts';
 import { findAdvisedChange, describeMethod, QUEUE_COLUMNS, buildQueueRows } from './details.ts';
@@ -64,9 +64,7 @@ export function describeCapacity(
 function describeDetails(internal: InternalCapacityResult['internal']): Blocks {
   const { answer, outage } = internal;
   if (outage === null) return null;
-  const lines = outage.changes.flatMap(
-    (change) => fitToRelease({ lines: change.lines }, findRelease(internal.setup.scenario)).lines,
-  );
+  const lines = outage.changes.flatMap((change) => change.lines);
   const distinct = new Map(lines.map((line) => [`${line.place} ${line.text}`, line]));
   const advised = findAdvisedChange(internal);
   const queues = buildQueueRows(internal);

@@ -5,7 +5,13 @@ import { WATERMARK_SHARE } from '../../../core/public/kubernetes.ts';
 import { formatDisplayName } from '../../../core/public/rabbitmq.ts';
 import type { AdviceLine } from '../../../core/public/results.ts';
 import { computeNodeSizes, getWalSizeKey } from '../../../core/public/scenario.ts';
-import { getVersion, findLacking, findRelease } from '../../../core/public/versions.ts';
+import {
+  getVersion,
+  findLacking,
+  findRelease,
+  noteLacking,
+  translateLines,
+} from '../../../core/public/versions.ts';
 import {
   formatBytes,
   formatConfiguredBytes,
@@ -210,7 +216,7 @@ export function* testChanges(
   const isLarger = larger.clauses.length > 0;
   // What has cut the run without limits short would cut every test short.
   if (sized.ample.run.obstacle !== null)
-    return isLarger ? [{ ...sized.ample, ...prependSafeguard(larger), troubles: [] }] : [];
+    return isLarger ? [{ ...sized.ample, ...completeChange(larger), troubles: [] }] : [];
   const candidates = [
     proposeSmallerWal(asItIs, sized),
     proposeLazyQueues(asItIs, sized),
@@ -218,7 +224,7 @@ export function* testChanges(
     mayReject ? proposeLengthLimits(asItIs) : null,
   ].filter((candidate) => candidate !== null);
   const tested = yield* runTrials(candidates.map(({ plan }) => plan));
-  return candidates.map((candidate, nth) => ({ ...prependSafeguard(candidate), ...tested[nth]! }));
+  return candidates.map((candidate, nth) => ({ ...completeChange(candidate), ...tested[nth]! }));
 }
 
 const toConfLine = (text: string): AdviceLine => ({ place: 'rabbitmq.conf', text });
@@ -226,9 +232,15 @@ const toConfLine = (text: string): AdviceLine => ({ place: 'rabbitmq.conf', text
 /** The safeguard alone, for a trial whose plan has it. */
 export function buildSafeguardChange(trial: OutageTrial): TestedChange {
   return {
-    ...prependSafeguard({ kind: 'safeguard', names: [], clauses: [], lines: [], plan: trial.plan }),
+    ...completeChange({ kind: 'safeguard', names: [], clauses: [], lines: [], plan: trial.plan }),
     ...trial,
   };
+}
+
+/** Adds the safeguard, and gives the lines the syntax of the cluster's release. */
+function completeChange(candidate: CapacityCandidate): CapacityCandidate {
+  const change = prependSafeguard(candidate);
+  return { ...change, lines: translateLines(findRelease(candidate.plan.setup.scenario), change.lines) };
 }
 
 /** Puts the safeguard that a candidate is tested with before its own changes. */
@@ -243,7 +255,10 @@ function prependSafeguard(candidate: CapacityCandidate): CapacityCandidate {
   return {
     ...candidate,
     names: [`${name} ${formatBytes(bytes)}`, ...candidate.names],
-    clauses: [`set ${key} to ${formatBytes(bytes)}`, ...candidate.clauses],
+    clauses: [
+      `set ${key} to ${formatBytes(bytes)}${noteLacking(findRelease(setup.scenario), key)}`,
+      ...candidate.clauses,
+    ],
     lines: [toConfLine(`${key} = ${bytes}`), ...candidate.lines],
   };
 }
@@ -352,7 +367,9 @@ function proposeLazyQueues(asItIs: OutageTrial, sized: Sizing): CapacityCandidat
   const change: CapacityChange = {
     kind: 'lazy',
     names: ['lazy queues'],
-    clauses: [`make ${formatNounWithNames('queue', names, 'classic queues')} lazy`],
+    clauses: [
+      `make ${formatNounWithNames('queue', names, 'classic queues')} lazy${noteLacking(findRelease(plan.setup.scenario), 'queue-mode')}`,
+    ],
     lines: [{ place: 'policy', text: '"queue-mode": "lazy"' }],
   };
   return proposeInsteadOfMemory(asItIs, sized, change, { isLazy: true });

@@ -1,5 +1,5 @@
 /** Applies the rules of the catalog. Commands may differ in what fails them, never in which risks they know. */
-import type { AdviceLine } from '../../../core/public/results.ts';
+import type { AdviceLine, Fix } from '../../../core/public/results.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
 import { chooseVerb, list } from '../../../core/public/wording.ts';
 import { canSimulate, type Cluster, hasModel, isRunning, knows, type ValueName } from './cluster/cluster.ts';
@@ -15,7 +15,13 @@ import { findRule, isRiskRuleId, type Risk, RISK_RULES } from './catalog/index.t
 import { UPGRADE_DETECTORS } from './catalog/upgrade.ts';
 import { addDocumentedPolicy, describeDoubted } from './messaging/guesses.ts';
 import { findOldRelease } from './cluster/known-bugs.ts';
-import { fitToRelease, lacks, QUORUM_QUEUES } from '../../../core/public/versions.ts';
+import {
+  lacks,
+  QUORUM_QUEUES,
+  describeLacking,
+  listNeeds,
+  translateLines,
+} from '../../../core/public/versions.ts';
 
 const DETECTORS = [
   ...new Set(Object.values(RISK_RULES).flatMap(({ detectors }) => detectors)),
@@ -74,7 +80,7 @@ export function applyRules(cluster: Cluster): RuleResults {
     for (const obstacle of own) mentioned.add(obstacle);
     return {
       risks: mentionBlockers(cluster, risks, own).map((risk) =>
-        completeRisk(cluster, each, addDocumentedPolicy(cluster, risk)),
+        completeRisk(cluster, each, addDocumentedPolicy(cluster, risk), release),
       ),
       unchecked: found.filter((result) => !('trials' in result)),
     };
@@ -96,12 +102,14 @@ export function applyRules(cluster: Cluster): RuleResults {
         .filter(({ kind }) => !(kind.startsWith('wal_') && lacks(release, QUORUM_QUEUES)))
         .map((risk) => ({
           ...risk,
-          fix: fitToRelease(risk.fix, release),
+
           severity: temper(cluster, risk),
           // A run on a guess proves nothing about this cluster.
           trials: canSimulate(cluster) && risk.assumes === undefined ? risk.trials : [],
         })),
-      ...reportBlockers(cluster, others).map((risk) => addDocumentedPolicy(cluster, risk)),
+      ...reportBlockers(cluster, others).map((risk) =>
+        addDocumentedPolicy(cluster, { ...risk, fix: writeFix(release, risk.fix) }),
+      ),
     ],
     doubted,
     unchecked: [
@@ -117,6 +125,7 @@ function completeRisk(
   cluster: Cluster,
   detector: RiskDetector,
   { since: ofCase = 1, ...found }: DetectedRisk,
+  release: string | undefined,
 ): Risk {
   const { kind } = found;
   if (!isRiskRuleId(kind)) throw new Error(`no rule has the id "${kind}"`);
@@ -124,15 +133,29 @@ function completeRisk(
   const input = cluster.source === 'live' || cluster.source === 'snapshot' ? 'running' : cluster.source;
   const since = Math.max(rule.extendedTo?.[input] ?? rule.since, detector.since ?? 1, ofCase);
   const summary = found.fix?.summary ?? rule.fix;
+  const needs = found.fix?.summary === undefined ? rule.fixNeeds : found.fix.needs;
   const risk: Risk = {
     ...found,
     kind,
     severity: found.severity ?? rule.severityIn?.[input] ?? rule.severity,
-    fix: summary === undefined ? null : { summary, lines: [], ...found.fix },
+    fix: summary === undefined ? null : writeFix(release, { lines: [], ...found.fix, summary }, needs),
     ...(since > 1 && { since }),
   };
   const qualified = mentionWrapper(cluster, rule.isAboutAbsence ? addCondition(cluster, risk) : risk);
   return detector.isOfDeployment ? addTrials(cluster, rule, qualified) : qualified;
+}
+
+/** The fix for this release. A last sentence says what an old one lacks for it. */
+function writeFix(
+  release: string | undefined,
+  { summary, lines }: Pick<Fix, 'summary' | 'lines'>,
+  needs: readonly string[] = [],
+): Pick<Fix, 'summary' | 'lines'> {
+  const lacking = describeLacking(release, [...needs, ...listNeeds(release, lines)]);
+  return {
+    summary: lacking === '' ? summary : `${summary} ${lacking}.`,
+    lines: translateLines(release, lines),
+  };
 }
 
 /** A risk that is part of another one leaves it only the entries for a baseline. */

@@ -71,7 +71,8 @@ export interface DetectedRisk extends Omit<Finding, 'feature' | 'status' | 'seve
   readonly isHappening?: boolean;
   /** Why a setting that should prevent this has no effect, as a sentence. Absent if there is no such setting. */
   readonly ineffective?: string | undefined;
-  readonly fix?: Partial<Omit<Fix, 'tested'>> | null;
+  /** `needs`: what the summary needs beyond its lines and an old release may lack, by the names in `additions.ts`. */
+  readonly fix?: (Partial<Pick<Fix, 'summary' | 'lines'>> & { readonly needs?: readonly string[] }) | null;
   /** True if the owner has to check something first, so that the fix is never written as a diff. */
   readonly needsJudgement?: boolean;
   /** The guesses on which it rests, as clauses. `message` ends with them. */

@@ -7,6 +7,7 @@ import {
   type Finding,
   compareSeverity,
 } from '../../../core/public/results.ts';
+import { listNeeds, noteLacking, toLastRelease, translateLines } from '../../../core/public/versions.ts';
 import {
   capitalise,
   formatCounted,
@@ -71,6 +72,7 @@ export function buildAnswer(
 ): UpgradeAnswer {
   const strategies = trials.filter(({ kind }) => kind !== 'mistake');
   const trial = chooseRecommended(trials);
+  const release = toLastRelease(plan.from);
   const strategy =
     plan.strategies.find(({ name }) => name === trial?.name) ??
     plan.strategies.find(({ isForbidden }) => isForbidden !== true)!;
@@ -84,7 +86,10 @@ export function buildAnswer(
       ...decideVerdict(rehearsed, strategy, trial, trials, gaps.unknown),
       hazard: trial?.works === false ? '' : (first[0]?.hazard ?? ''),
       rule: '',
-      do_this: trial?.works === false ? adviseOnFailure(needs, fix) : buildAdvice(needs, strategy, trial),
+      do_this:
+        trial?.works === false
+          ? adviseOnFailure(needs, fix, release)
+          : buildAdvice(needs, strategy, trial, release),
       table: strategies.length === 0 ? undefined : buildTable(`Strategy for ${plan.to}`, strategies, trial),
       caveats: skipped.map(({ message }) => message),
     },
@@ -128,42 +133,47 @@ function buildAdvice(
   needs: readonly Prerequisite[],
   { steps }: UpgradeStrategy,
   trial: Rehearsal | null,
+  release: string,
 ): Advice {
   return {
     sentence:
       needs.length === 0
         ? `Follow the ${steps.length} steps of the upgrade plan.`
-        : formatInstructions(needs),
+        : formatInstructions(needs, release),
     gain: '',
     price: trial === null ? '' : describeCost(trial),
-    lines: collectLines(needs),
+    lines: collectLines(needs, release),
     command: '',
   };
 }
 
 /** The changes that the failed rehearsal already had, followed by the fix for its failure. */
-function adviseOnFailure(needs: readonly Prerequisite[], fix: Advice | null): Advice | null {
+function adviseOnFailure(needs: readonly Prerequisite[], fix: Advice | null, release: string): Advice | null {
   if (needs.length === 0) return fix;
   const { sentence: more = '', gain = '', price = '', lines = [] } = fix ?? {};
   const isTooLittle = describeUnrehearsed(needs) === '';
   return {
     sentence:
-      `${formatInstructions(needs)} ${isTooLittle ? 'That alone is not enough. ' : ''}${more}`.trimEnd(),
+      `${formatInstructions(needs, release)} ${isTooLittle ? 'That alone is not enough. ' : ''}${more}`.trimEnd(),
     gain,
     price,
-    lines: [...collectLines(needs), ...lines],
+    lines: [...collectLines(needs, release), ...lines],
     command: '',
   };
 }
 
-function formatInstructions(needs: readonly Prerequisite[]): string {
+function formatInstructions(needs: readonly Prerequisite[], release: string): string {
   return needs
-    .map(({ instruction }, nth) => `${needs.length > 1 ? `(${nth + 1}) ` : ''}${toSentence(instruction)}`)
+    .map(({ instruction, lines }, nth) => {
+      const sentence = toSentence(instruction + noteLacking(release, ...listNeeds(release, lines)));
+      return needs.length > 1 ? `(${nth + 1}) ${sentence}` : sentence;
+    })
     .join(' ');
 }
 
-function collectLines(needs: readonly Prerequisite[]): Advice['lines'] {
-  return [...new Map(needs.flatMap(({ lines }) => lines).map((line) => [line.text, line])).values()];
+function collectLines(needs: readonly Prerequisite[], release: string): Advice['lines'] {
+  const distinct = new Map(needs.flatMap(({ lines }) => lines).map((line) => [line.text, line]));
+  return translateLines(release, [...distinct.values()]);
 }
 
 /** The cost for clients: duplicates and the longest wait. Empty if there is none. */

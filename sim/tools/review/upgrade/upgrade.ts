@@ -18,8 +18,6 @@ import {
   supportsStore,
   parseMinorVersion,
   compareVersions,
-  fitAnswer,
-  toLastRelease,
 } from '../../../core/public/versions.ts';
 import type { ClusterRequest } from '../readers/read-cluster.ts';
 import { buildAnswer, isSafe, chooseRecommended, type UpgradeAnswer } from './answer.ts';
@@ -95,7 +93,7 @@ function* rehearseUpgrade(
     gaps: findInputGaps(cluster, plan, request),
     fix: yield* searchFix(chooseRecommended(trials)),
   });
-  const answer = qualifyAnswer(fitAnswer(toLastRelease(from), judged.answer), plan.earlyHops, to);
+  const answer = qualifyAnswer(judged.answer, plan.earlyHops, to);
   const found = { ...judged, answer: { ...answer, ...collectAssumed([cluster.model.load()]) } };
   const data = buildData(found);
   const passed = request.rehearse === false ? !plan.obstacles.some(isBlocker) : isSafe(found);

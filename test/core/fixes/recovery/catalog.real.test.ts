@@ -34,7 +34,6 @@ import {
 import { listRescues } from '../../../../sim/core/fixes/recovery/moves/rescues.ts';
 import { toRecoveryStep } from '../../../../sim/core/fixes/recovery/recover.ts';
 import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { fitToRelease } from '../../../../sim/model/catalog/versions/old-releases/fit-advice.ts';
 import { noteMissing } from '../../../real-pair.ts';
 import { NODES, prepareOperator, shareShells, showsDone, VHOST } from './real-operator.ts';
 import { openRehearsals, performTrials } from '../../../../bench/recovery/rehearse.ts';
@@ -205,7 +204,7 @@ for (const [release, exempt] of Object.entries(RELEASES))
         for (const move of listPlanSteps(moves)) {
           // It changes nothing, and its lines are always the same.
           if (move.name === 'export_definitions' && typed.has(move.name)) continue;
-          const step = fitToRelease(toRecoveryStep(move, drills.state), release);
+          const step = toRecoveryStep(move, drills.state);
           let output = '';
           for (const { node, text } of shareShells(step.commands)) output += await type(node, text);
           // The same check on further nodes would show nothing new.

@@ -2,7 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { hazardInstructions } from '../../../../sim/model/catalog/rules/instructions.ts';
 import { hazards } from '../../../../sim/model/catalog/rules/registry.ts';
-import { fitToRelease } from '../../../../sim/model/catalog/versions/old-releases/fit-advice.ts';
+import { noteLacking } from '../../../../sim/model/catalog/versions/old-releases/needs.ts';
+import { signatures } from '../../../../sim/tools/incident/diagnoses/catalog/catalog.ts';
+import { components } from '../../../../sim/tools/incident/diagnoses/catalog/components.ts';
+import { buildFacts, renderProse } from '../../../../sim/tools/incident/diagnoses/facts.ts';
+import { RISK_RULES } from '../../../../sim/tools/review/rules/catalog/index.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 import { print, write } from './old-scenario.ts';
 
@@ -14,16 +18,60 @@ describe('advice for 3.5.3', () => {
   const listSilent = (texts: readonly string[]) =>
     texts.filter((text) => LATER.test(text) && !/RabbitMQ [\d.]+ added|^"\+ RabbitMQ 3\.13,/.test(text));
 
-  test('every prevention and instruction of the catalog says what it needs, once', () => {
-    const texts = [
-      ...hazards.filter(({ id }) => id.startsWith('HAZ-')).map(({ preventedBy }) => preventedBy),
-      ...Object.values(hazardInstructions).flatMap((all) => all?.map(({ text }) => text) ?? []),
-    ];
-    const fitted = fitToRelease(texts, '3.5.3');
-    expect(listSilent(texts).length).toBeGreaterThan(20);
-    expect(listSilent(fitted)).toEqual([]);
-    expect(fitToRelease(fitted, '3.5.3')).toEqual(fitted);
-    expect(fitToRelease(texts, '3.10.8')).toEqual(texts);
+  test('every prevention and instruction of the catalog says what it needs', () => {
+    // The hazards of 4.x cannot occur on the oldest model.
+    const all = hazards
+      .filter(({ id }) => !id.startsWith('HAZ4-'))
+      .flatMap(({ id, preventedBy, needs }) => [
+        { text: preventedBy, needs },
+        ...(hazardInstructions[id] ?? []),
+      ])
+      // These two are about quorum queues that exist.
+      .filter(({ text }) => !/^Enable the feature flags only|^Do not delete and redeclare/.test(text));
+    expect(listSilent(all.map(({ text }) => text)).length).toBeGreaterThan(20);
+    expect(listSilent(all.map(({ text, needs }) => text + noteLacking('3.5.3', ...needs)))).toEqual([]);
+    expect(all.map(({ needs }) => noteLacking('3.10.8', ...needs)).join('')).toBe('');
+  });
+
+  test('every diagnosis that such a broker can log says what its advice needs', () => {
+    const facts = buildFacts([], new Map(), 1, '3.5.3');
+    const silent = [
+      ...signatures,
+      ...Object.entries(components).map(([kind, { check }]) => ({ kind, fix: check, prevention: '' })),
+    ]
+      .filter(
+        ({ fix, prevention = '' }) =>
+          listSilent([fix, prevention].map((prose) => renderProse(prose, facts))).length > 0,
+      )
+      .map(({ kind }) => kind);
+    // The first one names the setting that 3.5 has. Only a later release logs the others.
+    expect([...new Set(silent)].toSorted()).toEqual([
+      'definitions_import_failed',
+      'deprecated_environment',
+      'deprecated_feature_denied',
+      'global_qos',
+      'khepri',
+      'maintenance_mode',
+      'metadata_timeout',
+      'no_leader',
+      'quorum_queue',
+      'raft_metadata_damaged',
+      'replica_behind',
+      'replica_recreated',
+      'segment_damaged',
+      'stream',
+      'stream_client',
+      'stream_unavailable',
+      'wal_damaged',
+    ]);
+  });
+
+  test('every fix of a rule says what it needs', () => {
+    const fixes = Object.values(RISK_RULES).map(
+      ({ fix = '', fixNeeds = [] }) => fix + noteLacking('3.5.3', ...fixNeeds),
+    );
+    // That rule is about quorum queues that exist.
+    expect(listSilent(fixes)).toEqual([expect.stringContaining('replace their replicas')]);
   });
 
   const text = write('3.5.3', {

@@ -2,8 +2,13 @@
 import { expect, test } from 'vitest';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { OLD_SERIES } from '../../../../sim/model/catalog/versions/names.ts';
-import { ADDITIONS } from '../../../../sim/model/catalog/versions/old-releases/additions.ts';
-import { fitToRelease } from '../../../../sim/model/catalog/versions/old-releases/fit-advice.ts';
+import { ADDITIONS, lacks } from '../../../../sim/model/catalog/versions/old-releases/additions.ts';
+import { chooseTerm, noteLacking } from '../../../../sim/model/catalog/versions/old-releases/needs.ts';
+import { isOldRelease } from '../../../../sim/model/catalog/versions/old-releases/releases.ts';
+import {
+  listNeeds,
+  translateLines,
+} from '../../../../sim/model/catalog/versions/old-releases/translate-lines.ts';
 import { settingRows } from '../../../../sim/model/catalog/versions/settings/rows.ts';
 import { compareVersions } from '../../../../sim/model/catalog/versions/versions.ts';
 import { fileWith } from '../../../app/cli/captured.ts';
@@ -97,23 +102,34 @@ test.each(
   expect(read(first)).not.toBe(value);
 });
 
-test.each(ADDITIONS.filter(({ name, parts = [], terms }) => parts.length === 0 && terms?.test(name)))(
-  'advice that names $name is changed only before it arrives',
-  ({ name, since }) => {
+test.each(ADDITIONS)(
+  'advice that needs $name has a note only before it arrives',
+  ({ name, since, extends: base }) => {
     for (const first of since.split(' ')) {
-      expect(fitToRelease(name, findPrevious(first))).not.toBe(name);
-      expect(fitToRelease(name, first)).toBe(name);
+      const previous = findPrevious(first);
+      expect(noteLacking(previous, name) !== '').toBe(
+        isOldRelease(previous) && !(base && lacks(previous, base)),
+      );
+      expect(noteLacking(first, name)).toBe('');
     }
   },
 );
 
+test('a command has its equivalent only in releases that lack it', () => {
+  expect(
+    ['3.8', '3.8.1', '3.8.2', '4.1'].map((release) => chooseTerm(release, 'rabbitmqctl export_definitions')),
+  ).toEqual([
+    'rabbitmqadmin export',
+    'rabbitmqadmin export',
+    'rabbitmqctl export_definitions',
+    'rabbitmqctl export_definitions',
+  ]);
+});
+
 test("users' names are not taken for features", () => {
-  const advice = {
-    sentence: 'Mirror "lazy" and "video-streams" in /etc/load_definitions.json.',
-    lines: [{ text: 'rabbitmqctl clear_policy -p streams lazy' }],
-  };
-  expect(fitToRelease(advice, '3.5.3')).toEqual(advice);
-  expect(fitToRelease('Make "q" lazy.', '3.5.3')).toContain('3.6 added queue-mode');
+  const lines = [{ text: 'rabbitmqctl clear_policy -p streams lazy' }];
+  expect(translateLines('3.5.3', lines)).toEqual(lines);
+  expect(listNeeds('3.5.3', [...lines, { text: 'queue-mode: lazy' }])).toEqual(['queue-mode']);
 });
 
 test('the known bugs are named by test and compare', async () => {

@@ -9,17 +9,15 @@ import { CLI_SYNTAX } from './cli-syntax.ts';
 import { findArrival } from './releases.ts';
 
 export interface Addition {
-  /** As it reads within a sentence. */
+  /** As it reads within a sentence. Advice names what it needs by this. */
   readonly name: string;
   /** The first release with it, or one for each series that got it separately. */
   readonly since: string;
   /** The parts of a scenario that use it, as the loader names them (`Checker.uses`). */
   readonly parts?: readonly string[];
-  /** RabbitMQ's terms for it, by which advice and printed lines name it. */
-  readonly terms?: RegExp;
-  /** Ordinary words for it. Users name things so too, so these count neither in quotes nor in printed lines. */
-  readonly words?: RegExp;
-  /** What older releases take in place of `terms`, with the same effect. */
+  /** How a command, a policy or a line of configuration writes it. */
+  readonly syntax?: RegExp;
+  /** What older releases take in its place, with the same effect. */
   readonly equivalent?: string;
   /** What comes closest on older releases. It follows "until then,". */
   readonly instead?: string;
@@ -35,7 +33,7 @@ export interface Addition {
 type AdditionDetails = Partial<Omit<Addition, 'since'>>;
 
 function policyKey(key: string, since: string, more?: AdditionDetails): Addition {
-  return { name: key, since, parts: [`policy key ${key}`], terms: new RegExp(key), ...more };
+  return { name: key, since, parts: [`policy key ${key}`], syntax: new RegExp(key), ...more };
 }
 
 /** A key of policies that is a queue argument, too. */
@@ -48,7 +46,7 @@ function quorumKey(key: string, since: string, more?: AdditionDetails): Addition
     name: `${key} on quorum queues`,
     since,
     parts: [`quorum queue with ${key}`],
-    terms: new RegExp(`x-${key}|${key}"?:`),
+    syntax: new RegExp(`x-${key}|${key}"?:`),
     classicQueuesHaveIt: true,
     extends: QUORUM_QUEUES,
     ...more,
@@ -62,7 +60,7 @@ function command(line: string, since: string, more?: AdditionDetails): Addition 
     name: line,
     since,
     parts: [line],
-    terms: new RegExp(`${name.includes('_') ? name : line}\\b`),
+    syntax: new RegExp(`${name.includes('_') ? name : line}\\b`),
     ...more,
   };
 }
@@ -72,7 +70,7 @@ export const FORMER_CONF_FILE = 'rabbitmq.config';
 export const CONF_FILE: Addition = {
   name: 'rabbitmq.conf',
   since: '3.7.0',
-  terms: /rabbitmq\.conf\b|advanced\.config|\w\.(?:absolute|relative)\b(?! = )/,
+
   instead: `write Erlang terms in ${FORMER_CONF_FILE}`,
 };
 export const TICKTIME_IN_CONF: Addition = { name: 'net_ticktime in rabbitmq.conf', since: '3.7.4' };
@@ -89,67 +87,67 @@ export const QUORUM_QUEUES: Addition = {
     'queue type quorum',
     ...['queue-type', 'quorum-initial-group-size'].map((key) => `queue argument x-${key}`),
   ],
-  terms: /quorum queue|type"?[:=] ?"?quorum/i,
+  syntax: /type"?[:=] ?"?quorum/i,
   instead: 'only mirroring replicates a queue',
   rules: ['QQ'],
 };
 export const PROMETHEUS: Addition = {
   name: 'the built-in Prometheus plugin',
   since: '3.8.0',
-  terms: /rabbitmq_prometheus/,
+  syntax: /rabbitmq_prometheus/,
 };
 
 const features: readonly Addition[] = [
   policyKey('ha-sync-batch-size', '3.6.0'),
-  queueKey('queue-mode', '3.6.0', { words: /\blazy\b/, rules: ['BRK-51'] }),
+  queueKey('queue-mode', '3.6.0', { rules: ['BRK-51'] }),
   queueKey('queue-master-locator', '3.6.0'),
   policyKey('ha-promote-on-failure', '3.6.16 3.7.5'),
   CONF_FILE,
   queueKey('overflow', '3.7.0', {
     name: 'overflow modes such as reject-publish',
-    terms: /x-overflow|overflow"?:|reject-publish/,
+    syntax: /x-overflow|overflow"?:|reject-publish/,
     rules: ['BRK-41'],
   }),
   {
     name: 'operator policies',
     since: '3.7.0',
     parts: ['operator_policies', 'rabbitmqctl set_operator_policy'],
-    terms: /operator[ _]polic/,
+    syntax: /operator_polic/,
   },
-  { name: 'topic permissions', since: '3.7.0', parts: ['topic_permissions'], terms: /topic[ _]permission/ },
+  { name: 'topic permissions', since: '3.7.0', parts: ['topic_permissions'], syntax: /topic_permission/ },
   {
     name: 'limits of virtual hosts',
     since: '3.7.0',
     parts: ['limits of vhosts', 'rabbitmqctl set_vhost_limits'],
-    terms: /vhost_limits/,
+    syntax: /vhost_limits/,
   },
   {
     name: 'peer discovery',
     since: '3.7.0',
-    terms: /peer[ _]discovery/,
+    syntax: /peer_discovery/,
     instead: 'use cluster_nodes or join_cluster',
   },
   TICKTIME_IN_CONF,
   ROLLING_UPGRADES,
   QUORUM_QUEUES,
   PROMETHEUS,
-  queueKey('delivery-limit', '3.8.0', { terms: /delivery[ -]limit/ }),
+  queueKey('delivery-limit', '3.8.0'),
   {
     name: 'single active consumer',
     since: '3.8.0',
     parts: ['queue argument x-single-active-consumer'],
-    terms: /single[ -]active[ -]consumer/,
+    syntax: /single-active-consumer/,
   },
   {
     name: 'reject-publish-dlx',
     since: '3.8.0',
     parts: ['overflow reject-publish-dlx'],
-    terms: /reject-publish-dlx/,
+    syntax: /reject-publish-dlx/,
   },
   {
-    name: 'the setting load_definitions',
+    name: 'load_definitions',
     since: '3.8.2',
-    terms: /(?<![.{/-])\bload_definitions\b(?!\.\w)/,
+    syntax: /(?<![.{/-])\bload_definitions\b(?!\.\w)/,
     equivalent: 'management.load_definitions',
   },
   quorumKey('overflow', '3.8.10', { rules: ['BRK-41'] }),
@@ -158,22 +156,21 @@ const features: readonly Addition[] = [
     name: 'limits of users',
     since: '3.8.10',
     parts: ['limits of users', 'rabbitmqctl set_user_limits'],
-    terms: /user_limits/,
+    syntax: /user_limits/,
   },
-  { name: 'target_cluster_size_hint', since: '3.8.24 3.9.9', terms: /target_cluster_size_hint/ },
+  { name: 'target_cluster_size_hint', since: '3.8.24 3.9.9', syntax: /target_cluster_size_hint/ },
   {
     name: 'streams',
     since: '3.9.0',
     parts: ['queue type stream', 'rabbitmq-streams'],
-    terms: /rabbitmq-streams|type"?[:=] ?"?stream/,
-    words: /\b(?:a stream|streams)\b/,
+    syntax: /rabbitmq-streams|type"?[:=] ?"?stream/,
+
     rules: ['S4'],
   },
-  { name: 'the settings definitions.*', since: '3.9.4', terms: /definitions\.(?:import_backend|local)/ },
+  { name: 'the settings definitions.*', since: '3.9.4', syntax: /definitions\.(?:import_backend|local)/ },
   quorumKey('message-ttl', '3.10.0', { rules: ['BRK-39', 'QQ-1'] }),
-  quorumKey('queue-leader-locator', '3.10.0', { terms: /queue-leader-locator/ }),
+  quorumKey('queue-leader-locator', '3.10.0', { syntax: /queue-leader-locator/ }),
   queueKey('dead-letter-strategy', '3.10.0', {
-    terms: /dead-letter-strategy|at-least-once dead/,
     rules: ['QQ-25', 'HAZ-27'],
   }),
   queueKey('queue-version', '3.10.0', { rules: ['BRK-51'] }),
@@ -187,16 +184,16 @@ const features: readonly Addition[] = [
     name: 'default_queue_type',
     since: '3.10.8',
     parts: ['default_queue_type'],
-    terms: /default[_-]queue[_-]type/,
+    syntax: /default[_-]queue[_-]type/,
   },
-  // The models know these. They are listed because advice names them whatever the release.
-  { name: 'consumer-timeout for single queues', since: '3.12.0', terms: /consumer-timeout/ },
+  // The models know these. They are listed because advice may need them whatever the release.
+  { name: 'consumer-timeout for single queues', since: '3.12.0', syntax: /consumer-timeout/ },
   {
     name: 'the commands for deprecated features',
     since: '3.13.0',
-    terms: /_deprecated_features|remove_classic_queue_mirroring/,
+    syntax: /_deprecated_features|remove_classic_queue_mirroring/,
   },
-  { name: 'Khepri as the default store', since: '4.2.0', terms: /Khepri(?! \()|metadata_store_status/ },
+  { name: 'Khepri as the default store', since: '4.2.0', syntax: /metadata_store_status/ },
 ];
 
 const READ_STATUS = { instead: 'read "rabbitmqctl status"' };
@@ -229,7 +226,7 @@ const commands: readonly Addition[] = [
   command('rabbitmqctl delete_queue', '3.7.4', { instead: 'use "rabbitmqadmin delete queue"' }),
   command('rabbitmqctl await_startup', '3.7.11', { instead: 'use "rabbitmqctl wait"' }),
   command('rabbitmq-diagnostics check_running', '3.7.11', {
-    terms: /rabbitmq-diagnostics (?:-q )?check_running/,
+    syntax: /rabbitmq-diagnostics (?:-q )?check_running/,
     equivalent: 'rabbitmqctl list_vhosts',
   }),
   ...['check_alarms', 'check_local_alarms', 'check_port_connectivity'].map((name) =>
@@ -239,19 +236,19 @@ const commands: readonly Addition[] = [
     name: 'rabbitmq-diagnostics',
     since: '3.7.0',
     parts: ['rabbitmq-diagnostics'],
-    terms: /rabbitmq-diagnostics(?! check_)/,
+    syntax: /rabbitmq-diagnostics(?! check_)/,
     ...READ_STATUS,
   },
   {
     name: 'rabbitmq-queues',
     since: '3.8.0',
     parts: ['rabbitmq-queues'],
-    terms: /rabbitmq-queues(?! check_| rebalance)/,
+    syntax: /rabbitmq-queues(?! check_| rebalance)/,
   },
   command('rabbitmq-queues rebalance', '3.8.1'),
   ...['import', 'export'].map((verb) =>
     command(`rabbitmqctl ${verb}_definitions`, CLI_SYNTAX.definitions.since, {
-      terms: new RegExp(`rabbitmqctl ${verb}_definitions`),
+      syntax: new RegExp(`rabbitmqctl ${verb}_definitions`),
       equivalent: `rabbitmqadmin ${verb}`,
     }),
   ),
@@ -260,7 +257,6 @@ const commands: readonly Addition[] = [
   command('rabbitmq-upgrade await_online_quorum_plus_one', '3.8.4'),
   command('rabbitmq-upgrade await_online_synchronized_mirror', '3.8.4', CHECK_MIRRORS),
   command('rabbitmq-upgrade drain', '3.8.8', {
-    terms: /rabbitmq-upgrade drain|maintenance mode/,
     rules: ['BRK-56'],
   }),
   ...Object.entries(PLAIN_COMMANDS).flatMap(([tool, byRelease]) =>
@@ -278,7 +274,7 @@ const settings = settingRows.flatMap(([key, { since, file }]): readonly Addition
           name: key,
           since,
           parts: [`${file === undefined ? 'config' : 'advanced_config'} ${key}`],
-          terms: new RegExp(`(?<!\\w)${key.replaceAll('.', '\\.')}\\b`),
+          syntax: new RegExp(`(?<!\\w)${key.replaceAll('.', '\\.')}\\b`),
         },
       ],
 );
@@ -286,6 +282,14 @@ const settings = settingRows.flatMap(([key, { since, file }]): readonly Addition
 export const ADDITIONS: readonly Addition[] = [...features, ...commands, ...settings];
 
 const byPart = new Map(ADDITIONS.flatMap((row) => (row.parts ?? []).map((part) => [part, row] as const)));
+
+const byName = new Map(ADDITIONS.map((row) => [row.name, row]));
+
+export function getAddition(name: string): Addition {
+  const row = byName.get(name);
+  if (row === undefined) throw new Error(`no addition to RabbitMQ is called "${name}"`);
+  return row;
+}
 
 export function lacks(release: string | undefined, { since }: Pick<Addition, 'since'>): boolean {
   return findArrival(since, release) !== undefined;

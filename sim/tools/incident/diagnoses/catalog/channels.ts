@@ -108,8 +108,8 @@ export const channelSignatures: readonly Signature[] = [
     cause:
       'Two instances use the same exclusive queue or consumer, or a client reconnected before its old connection timed out.',
     fix: 'Close the stale connection, or give each instance its own queue.',
-    prevention:
-      'Use server-named exclusive queues, and single active consumer instead of exclusive consumers.',
+    prevention: (f) =>
+      `Use server-named exclusive queues, and single active consumer instead of exclusive consumers${f.needs('single active consumer')}.`,
     followsOutage: true,
   },
   {
@@ -122,7 +122,7 @@ export const channelSignatures: readonly Signature[] = [
       `${f.node} rejected ${formatCounted(f.count, 'message')}${f.from} above the size limit${f.aside('amount', '', ' bytes')}`,
     meaning:
       'The broker drops messages above "max_message_size" and closes the channel. The default fell to 16 MiB in 4.0.',
-    fix: 'Publish smaller messages, or raise "max_message_size".',
+    fix: (f) => `Publish smaller messages, or raise "max_message_size"${f.needs('max_message_size')}.`,
     prevention: 'Put large payloads in object storage, and publish a reference.',
   },
   {

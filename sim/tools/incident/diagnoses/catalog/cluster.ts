@@ -13,7 +13,8 @@ const splitBrain: Signature = {
   meaning:
     'Each side saw the other as down, so their metadata may differ. Mnesia does not merge them until the partition handling or an operator restarts one side.',
   fix: `Check whether "rabbitmqctl cluster_status" still lists partitions: autoheal and pause_minority usually end them. ${REHEARSE_RESTART}`,
-  prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
+  prevention: (f) =>
+    `Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri${f.needs('quorum queues', 'Khepri as the default store')}.`,
   explains: ['queue_stuck', 'old_incarnation', 'queue_unavailable', 'queue_crashed', 'mirrors_stopped'],
   reconstructed: true,
   followsOutage: true,
@@ -138,7 +139,7 @@ export const clusterSignatures: readonly Signature[] = [
     meaning:
       'Nodes authenticate to each other with a shared secret, the Erlang cookie. A node without one generates its own.',
     fix: (f) =>
-      `Copy the cluster's ".erlang.cookie" to ${f.peer}, with mode 600, and restart it (not tested). Compare with "rabbitmq-diagnostics erlang_cookie_hash".`,
+      `Copy the cluster's ".erlang.cookie" to ${f.peer}, with mode 600, and restart it (not tested). Compare with "rabbitmq-diagnostics erlang_cookie_hash"${f.needs('rabbitmq-diagnostics')}.`,
     prevention:
       'Distribute one cookie from a secret store, and make sure that redeployments do not regenerate it.',
     explains: ['peer_discovery_failed', 'waiting_for_tables', 'waiting_for_khepri'],
@@ -230,7 +231,8 @@ export const clusterSignatures: readonly Signature[] = [
     meaning:
       'Autoheal gives up when a node disconnects while it runs. Until an attempt finishes, the cluster stays in split-brain.',
     fix: `Check on every node whether "rabbitmqctl cluster_status" still lists partitions. ${REHEARSE_RESTART}`,
-    prevention: 'Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri.',
+    prevention: (f) =>
+      `Use quorum queues with "cluster_partition_handling = pause_minority", or move to Khepri${f.needs('quorum queues', 'Khepri as the default store')}.`,
     endsWith: ['autoheal_finished', 'peer_up', 'startup'],
     endsOnPeer: true,
     onlyIfUnresolved: true,
@@ -301,7 +303,8 @@ export const clusterSignatures: readonly Signature[] = [
     summary: (f) => `RabbitMQ on ${f.node} was shutting down`,
     cause:
       'An operator, a service manager or Kubernetes stopped it, or it paused or failed just before these lines.',
-    fix: 'Check "rabbitmq-diagnostics check_running", and run this command again on the complete log.',
+    fix: (f) =>
+      `Check "${f.term('rabbitmq-diagnostics check_running')}", and run this command again on the complete log.`,
     refines: ['component_stopping'],
     endsWith: ['startup'],
     onlyIfUnresolved: true,
@@ -323,7 +326,8 @@ export const clusterSignatures: readonly Signature[] = [
     ],
     summary: (f) => `${f.node} stopped a vhost, a plugin or another application, as it does in a shutdown`,
     cause: 'The node was shutting down, or somebody deleted the vhost or disabled the plugin.',
-    fix: 'Check "rabbitmq-diagnostics check_running", and run this command again on the complete log.',
+    fix: (f) =>
+      `Check "${f.term('rabbitmq-diagnostics check_running')}", and run this command again on the complete log.`,
     endsWith: ['startup'],
     // Only in a log with little else do these lines tell anything.
     minCount: Infinity,
@@ -417,7 +421,8 @@ export const clusterSignatures: readonly Signature[] = [
     cause:
       'Mnesia was stopping or still starting, the only node with the table is down, or a plugin that needs Mnesia runs on a cluster that uses Khepri.',
     fix: 'If this lasts beyond a restart, check that all nodes are up, and that community plugins support this version and its metadata store.',
-    prevention: 'Check the compatibility of community plugins before you upgrade or enable Khepri.',
+    prevention: (f) =>
+      `Check the compatibility of community plugins before you upgrade or enable Khepri${f.needs('Khepri as the default store')}.`,
     followsOutage: true,
   },
   {
@@ -433,8 +438,9 @@ export const clusterSignatures: readonly Signature[] = [
     cause:
       'The cluster still refers to queue processes from before the restart. If this goes on, those queues accept nothing. Transient mirrored queues are prone to it.',
     fix: (f) =>
-      `A short burst after a restart is harmless. If it goes on, look for queues that do not answer with "rabbitmqctl list_unresponsive_queues ${f.vhostOption}".`,
-    prevention: 'Use quorum queues instead of mirrored classic queues, and do not mirror transient queues.',
+      `A short burst after a restart is harmless. If it goes on, look for queues that do not answer with "rabbitmqctl list_unresponsive_queues ${f.vhostOption}"${f.needs('rabbitmqctl list_unresponsive_queues')}.`,
+    prevention: (f) =>
+      `Use quorum queues instead of mirrored classic queues, and do not mirror transient queues${f.needs('quorum queues')}.`,
     explains: ['queue_stuck', 'mnesia_overloaded'],
     followsOutage: true,
   },
@@ -579,6 +585,7 @@ export const clusterSignatures: readonly Signature[] = [
     cause:
       'The node is still starting, is waiting for its peers, was paused by pause_minority, or was stopped with stop_app.',
     fix: 'Run this command again on the log of the node. After a stop_app, run "rabbitmqctl start_app".',
-    prevention: 'In scripts, run "rabbitmqctl await_startup" before other commands.',
+    prevention: (f) =>
+      `In scripts, run "rabbitmqctl await_startup" before other commands${f.needs('rabbitmqctl await_startup')}.`,
   },
 ];

@@ -63,7 +63,8 @@ export const components = {
   },
   federation: {
     label: 'Federation',
-    check: 'Check the state and the last error of the link with "rabbitmqctl federation_status".',
+    check: (f) =>
+      `Check the state and the last error of the link with "rabbitmqctl federation_status"${f.needs('rabbitmqctl federation_status')}.`,
     talksTo: 'remote',
     crash: {
       clue: /^rabbit_(?:exchange_|queue_)?federation/,
@@ -77,7 +78,8 @@ export const components = {
   },
   shovel: {
     label: 'Shovel',
-    check: 'Check the state and the last error of the shovel with "rabbitmqctl shovel_status".',
+    check: (f) =>
+      `Check the state and the last error of the shovel with "rabbitmqctl shovel_status"${f.needs('rabbitmqctl shovel_status')}.`,
     talksTo: 'remote',
     crash: {
       clue: /^rabbit_(?:\w+_)?shovel/,
@@ -90,8 +92,8 @@ export const components = {
   },
   internal_client: {
     label: 'Erlang client',
-    check:
-      'Shovels, federation and some plugins use this client. Check "rabbitmqctl shovel_status" and "rabbitmqctl federation_status".',
+    check: (f) =>
+      `Shovels, federation and some plugins use this client. Check "rabbitmqctl shovel_status" and "rabbitmqctl federation_status"${f.needs('rabbitmqctl shovel_status', 'rabbitmqctl federation_status')}.`,
     talksTo: 'remote',
     crash: {
       clue: /^amqp_(?:gen_|channel|connection|main_reader|network|direct|selective)|^amqp10_client/,
@@ -166,8 +168,8 @@ export const components = {
   },
   listener: {
     label: 'Listener',
-    check:
-      'Check with "rabbitmq-diagnostics listeners" and "check_port_connectivity" that the node accepts connections.',
+    check: (f) =>
+      `Check with "rabbitmq-diagnostics listeners" and "check_port_connectivity" that the node accepts connections${f.needs('rabbitmq-diagnostics check_port_connectivity', 'rabbitmq-diagnostics listeners')}.`,
     crash: {
       clue: /^ranch_(?:acceptor|listener)|^tcp_(?:listener|acceptor)|^rabbit_web_dispatch_(?:registry|sup)/,
       process: 'a listener',
@@ -215,8 +217,8 @@ export const components = {
   },
   message_store: {
     label: 'Message store',
-    check:
-      'Check "rabbitmq-diagnostics check_virtual_hosts", and the free space and health of the data volume.',
+    check: (f) =>
+      `Check "rabbitmq-diagnostics check_virtual_hosts", and the free space and health of the data volume${f.needs('rabbitmq-diagnostics check_virtual_hosts')}.`,
     crash: {
       clue: /^rabbit_(?:msg_store|recovery_terms|vhost_msg_store)|^msg_store_|^#msstate$/,
       process: 'the message store of a vhost',
@@ -227,8 +229,8 @@ export const components = {
   },
   vhost: {
     label: 'Vhost',
-    check:
-      'Check with "rabbitmq-diagnostics check_virtual_hosts" and "rabbitmqctl list_vhosts" that the vhost exists and runs.',
+    check: (f) =>
+      `Check with "rabbitmq-diagnostics check_virtual_hosts" and "rabbitmqctl list_vhosts" that the vhost exists and runs${f.needs('rabbitmq-diagnostics check_virtual_hosts')}.`,
     crash: {
       clue: /^rabbit_vhost_(?:process|sup)/,
       process: 'the main process of a vhost',
@@ -260,8 +262,8 @@ export const components = {
   },
   raft_storage: {
     label: 'Raft storage',
-    check:
-      'Check the free space, ownership and health of the data volume, and "rabbitmq-diagnostics check_running".',
+    check: (f) =>
+      `Check the free space, ownership and health of the data volume, and "${f.term('rabbitmq-diagnostics check_running')}".`,
     crash: {
       clue: /^ra_(?:coordination_)?(?:log_(?:wal|sup|ets|meta|segment_writer|pre_init)|segment_writer|system)/,
       process: 'a process of the Raft storage',
@@ -295,7 +297,7 @@ export const components = {
   },
   mnesia: {
     label: 'Mnesia',
-    check: 'Check "rabbitmq-diagnostics check_running" and "rabbitmqctl cluster_status".',
+    check: (f) => `Check "${f.term('rabbitmq-diagnostics check_running')}" and "rabbitmqctl cluster_status".`,
     crash: {
       clue: /^mnesia_(?:tm|monitor|recover|controller|locker|subscr|event|sup|kernel|late_loader|loader)/,
       process: 'a process of the metadata store (Mnesia)',
@@ -305,8 +307,8 @@ export const components = {
   },
   disk_monitor: {
     label: 'Disk monitor',
-    check:
-      'Check that "rabbitmq-diagnostics status" shows the free disk space, and that "df -kP" answers for the data directory.',
+    check: (f) =>
+      `Check that "rabbitmq-diagnostics status" shows the free disk space, and that "df -kP" answers for the data directory${f.needs('rabbitmq-diagnostics')}.`,
     crash: {
       clue: /^rabbit_disk_monitor/,
       process: 'the disk space monitor',
@@ -318,7 +320,8 @@ export const components = {
   },
   memory_monitor: {
     label: 'Memory monitor',
-    check: 'Check the memory use and the high watermark in "rabbitmq-diagnostics status".',
+    check: (f) =>
+      `Check the memory use and the high watermark in "rabbitmq-diagnostics status"${f.needs('rabbitmq-diagnostics')}.`,
     crash: {
       clue: /^vm_memory_monitor|^rabbit_memory_monitor/,
       process: 'the memory monitor',
@@ -378,11 +381,13 @@ export const components = {
   },
   definitions: {
     label: 'Definitions',
-    check: 'Compare the output of "rabbitmqctl export_definitions" with what you intended.',
+    check: (f) =>
+      `Compare the output of "${f.term('rabbitmqctl export_definitions')}" with what you intended.`,
   },
   feature_flags: {
     label: 'Feature flags',
-    check: 'Compare "rabbitmqctl list_feature_flags" on all nodes. Enabling a flag cannot be undone.',
+    check: (f) =>
+      `Compare "rabbitmqctl list_feature_flags" on all nodes${f.needs('rabbitmqctl list_feature_flags')}. Enabling a flag cannot be undone.`,
   },
   plugins: {
     label: 'Plugin',
@@ -391,12 +396,13 @@ export const components = {
   },
   configuration: {
     label: 'Configuration',
-    check:
-      'Read the setting in that line, and compare "rabbitmq-diagnostics environment" with what you intended.',
+    check: (f) =>
+      `Read the setting in that line, and compare "rabbitmq-diagnostics environment" with what you intended${f.needs('rabbitmq-diagnostics')}.`,
   },
   node: {
     label: 'Node',
-    check: 'Check "rabbitmq-diagnostics status", and read the entries just before that line.',
+    check: (f) =>
+      `Check "rabbitmq-diagnostics status", and read the entries just before that line${f.needs('rabbitmq-diagnostics')}.`,
     crash: {
       process: (f) => `an Erlang process${f.aside('process')}`,
       effect: 'Watership does not recognise this process, so the effect on messages is unknown.',

@@ -75,7 +75,8 @@ export const connectionSignatures: readonly Signature[] = [
     summary: (f) =>
       `${f.node} closed ${formatCounted(f.count, 'connection')}${f.from} on request, or because it was shutting down`,
     meaning: 'Their unacknowledged deliveries are requeued. The reply text at that line gives the reason.',
-    fix: 'Check "rabbitmq-diagnostics check_running", and that the clients have reconnected.',
+    fix: (f) =>
+      `Check "${f.term('rabbitmq-diagnostics check_running')}", and that the clients have reconnected.`,
     prevention: 'Let clients reconnect automatically, and give them the addresses of several nodes.',
   },
   {
@@ -314,7 +315,8 @@ export const connectionSignatures: readonly Signature[] = [
     cause:
       'One side has no certificate, an expired one, or one from a CA that the other does not trust, or they share no TLS version or cipher.',
     fix: 'Test with "openssl s_client -connect HOST:5671". Check the expiry and chain of both certificates, and "ssl_options.verify".',
-    prevention: 'Monitor "rabbitmq-diagnostics check_certificate_expiration", and serve the full chain.',
+    prevention: (f) =>
+      `Monitor "rabbitmq-diagnostics check_certificate_expiration", and serve the full chain${f.needs('rabbitmq-diagnostics check_certificate_expiration')}.`,
   },
   {
     kind: 'wrong_protocol',

@@ -1,6 +1,7 @@
 /** What an error that a message or a crash gives as its reason means, and where to look next. */
+import type { Prose } from '../signature.ts';
 
-type ErrorCodeExplanation = readonly [meaning: string, step?: string];
+type ErrorCodeExplanation = readonly [meaning: string, step?: Prose];
 
 const testRoute = 'Test the address and the port from this node.';
 const reportBug =
@@ -22,7 +23,7 @@ const explanations: Readonly<Record<string, ErrorCodeExplanation>> = {
   eaddrinuse: ['The port was already in use.', 'Find its owner with "ss -ltnp".'],
   incompatible_listeners: [
     'Two listeners with different options are configured on the same port.',
-    'Give each listener its own port in rabbitmq.conf and advanced.config.',
+    (f) => `Give each listener its own port in rabbitmq.conf and advanced.config${f.needs('rabbitmq.conf')}.`,
   ],
   no_epmd_port: ['The node was not registered with epmd.', 'Check that "epmd -names" answers on its host.'],
   eacces: ['The operating system denied access.', 'Check the owner and mode of the path in that line.'],

@@ -16,7 +16,7 @@ export const queueSignatures: readonly Signature[] = [
     cause:
       'A stored binding refers to an exchange or queue that no longer exists. The fault is in the metadata, not in the message files.',
     fix: (f) =>
-      `Back up the data directory and export the definitions. Look for a binding whose source or destination is missing from them, remove it, and run "rabbitmqctl restart_vhost ${f.vhostOption}". Deleting message files does not help.`,
+      `Back up the data directory and export the definitions. Look for a binding whose source or destination is missing from them, remove it, and run "rabbitmqctl restart_vhost ${f.vhostOption}"${f.needs('rabbitmqctl restart_vhost')}. Deleting message files does not help.`,
     prevention: 'Bind durable queues to durable exchanges only, and run a current patch release.',
     refines: ['vhost_down'],
     endsWith: ['vhost_started'],
@@ -36,8 +36,9 @@ export const queueSignatures: readonly Signature[] = [
     meaning:
       'A part of the vhost (its message store, queues or bindings) crashed or could not be recovered. The node keeps running without it.',
     fix: (f) =>
-      `Check disk space and the first error for this vhost, then run "rabbitmqctl restart_vhost ${f.vhostOption}". Deleting the vhost or its directory loses its messages.`,
-    prevention: 'Monitor "rabbitmq-diagnostics check_virtual_hosts": port checks do not notice this.',
+      `Check disk space and the first error for this vhost, then run "rabbitmqctl restart_vhost ${f.vhostOption}"${f.needs('rabbitmqctl restart_vhost')}. Deleting the vhost or its directory loses its messages.`,
+    prevention: (f) =>
+      `Monitor "rabbitmq-diagnostics check_virtual_hosts": port checks do not notice this${f.needs('rabbitmq-diagnostics check_virtual_hosts')}.`,
     endsWith: ['vhost_started'],
     followsOutage: true,
   },
@@ -61,7 +62,8 @@ export const queueSignatures: readonly Signature[] = [
       'A quorum queue answers only while it has a leader, and a majority of its replicas is connected and keeps up.',
     fix: (f) =>
       `See which replicas are missing or behind with "rabbitmq-queues quorum_status ${f.queueOperands}", and check their nodes.`,
-    prevention: 'Run "rabbitmq-queues check_if_node_is_quorum_critical" before you stop a node.',
+    prevention: (f) =>
+      `Run "rabbitmq-queues check_if_node_is_quorum_critical" before you stop a node${f.needs('rabbitmq-queues check_if_node_is_quorum_critical')}.`,
     endsWith: ['leader_elected'],
     followsOutage: true,
   },
@@ -128,7 +130,8 @@ export const queueSignatures: readonly Signature[] = [
       'A classic queue lives on one node. While that node or the queue process is down, the queue can be neither used nor redeclared.',
     fix: (f) =>
       `Check "rabbitmqctl cluster_status" and "rabbitmqctl list_queues ${f.vhostOption} name state". If the node of the queue is down, start it. Deleting the queue frees its name, but loses its messages.`,
-    prevention: 'Use quorum queues with three replicas for queues that must survive a node failure.',
+    prevention: (f) =>
+      `Use quorum queues with three replicas for queues that must survive a node failure${f.needs('quorum queues')}.`,
     followsOutage: true,
   },
   {
@@ -142,8 +145,9 @@ export const queueSignatures: readonly Signature[] = [
     cause:
       'The queue is registered, but its process does not answer. Its node is down, or the queue is stuck, as mirrored and transient classic queues can be after a partition or a rolling restart.',
     fix: (f) =>
-      `Check "rabbitmqctl cluster_status" and "rabbitmqctl list_unresponsive_queues ${f.vhostOption}". If a node is down, start it. Only if all nodes run and the queue stays stuck, delete and redeclare it, which loses its messages.`,
-    prevention: 'Use quorum queues instead of mirrored classic queues, and do not mirror transient queues.',
+      `Check "rabbitmqctl cluster_status" and "rabbitmqctl list_unresponsive_queues ${f.vhostOption}"${f.needs('rabbitmqctl list_unresponsive_queues')}. If a node is down, start it. Only if all nodes run and the queue stays stuck, delete and redeclare it, which loses its messages.`,
+    prevention: (f) =>
+      `Use quorum queues instead of mirrored classic queues, and do not mirror transient queues${f.needs('quorum queues')}.`,
     followsOutage: true,
   },
   {
@@ -169,8 +173,8 @@ export const queueSignatures: readonly Signature[] = [
     meaning:
       'By default, a graceful shutdown does not promote an unsynchronised mirror, because that would lose messages.',
     fix: 'Start the node that led the queue, if it is not back yet.',
-    prevention:
-      'Move to quorum queues. Until then, set "ha-sync-mode" to automatic, and wait for synchronisation between restarts.',
+    prevention: (f) =>
+      `Move to quorum queues${f.needs('quorum queues')}. Until then, set "ha-sync-mode" to automatic, and wait for synchronisation between restarts.`,
     explains: ['queue_unavailable', 'queue_stuck', 'old_incarnation'],
     reconstructed: true,
     followsOutage: true,

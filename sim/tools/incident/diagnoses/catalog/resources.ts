@@ -34,9 +34,9 @@ export const resourceSignatures: readonly Signature[] = [
     fix: (f) =>
       isWatermarkLow(f)
         ? 'Raise "vm_memory_high_watermark", or give the node more memory.'
-        : 'See what uses the memory with "rabbitmq-diagnostics memory_breakdown". Let consumers drain the longest queues, or add memory.',
-    prevention:
-      'Limit queue lengths and prefetch. In a container, set "vm_memory_high_watermark.absolute" to about 60% of its memory limit.',
+        : `See what uses the memory with "rabbitmq-diagnostics memory_breakdown"${f.needs('rabbitmq-diagnostics')}. Let consumers drain the longest queues, or add memory.`,
+    prevention: (f) =>
+      `Limit queue lengths and prefetch. In a container, set "vm_memory_high_watermark.absolute" to about 60% of its memory limit${f.needs('rabbitmq.conf', 'vm_memory_high_watermark.absolute')}.`,
     explains: ['oom_kill', 'allocation_failed', 'process_killed', ...blockedClients],
     endsWith: ['memory_alarm_cleared', 'restart'],
     supersedes: ['blocked'],
@@ -55,8 +55,8 @@ export const resourceSignatures: readonly Signature[] = [
       `Free space on the data volume${formatSizeAside(f.numbers('free_bytes')[0])} was below "disk_free_limit"${formatSizeAside(f.numbers('limit_bytes').at(-1))}.${hasSpaceLeft(f) ? ' The disk is not full, so the limit may be too high for this volume.' : ''}`,
     fix: (f) =>
       `${hasSpaceLeft(f) ? 'Compare the limit with the size of the volume ("df -h"). If they are close, lower "disk_free_limit". Otherwise grow' : 'Grow'} the volume, remove old logs, or let consumers drain the longest queues. Do not delete files from the data directory: they hold messages.`,
-    prevention:
-      'Alert on free space well above the limit, and set length limits on queues and retention on streams.',
+    prevention: (f) =>
+      `Alert on free space well above the limit, and set length limits on queues and retention on streams${f.needs('streams')}.`,
     explains: ['disk_full', ...blockedClients],
     endsWith: ['disk_alarm_cleared', 'restart'],
     supersedes: ['blocked'],
@@ -77,8 +77,8 @@ export const resourceSignatures: readonly Signature[] = [
     cause:
       'The host or container reached its memory limit. A memory alarm only blocks publishers, so memory can keep growing, and no alarm fires if the watermark is above the limit.',
     fix: 'Give the node more memory, and drain its longest queues. Transient messages and unconfirmed publishes on this node may be lost.',
-    prevention:
-      'Set "vm_memory_high_watermark.absolute" to about 60% of the memory limit, and limit queue lengths.',
+    prevention: (f) =>
+      `Set "vm_memory_high_watermark.absolute" to about 60% of the memory limit, and limit queue lengths${f.needs('rabbitmq.conf', 'vm_memory_high_watermark.absolute')}.`,
     explains: afterKill,
     refines: ['process_killed'],
     endsWith: ['restart'],
@@ -162,7 +162,8 @@ export const resourceSignatures: readonly Signature[] = [
     cause:
       'Clients leak channels, connections or queues. Each takes Erlang processes, and each quorum queue name takes an atom for good.',
     fix: 'Find the leak with "rabbitmqctl list_connections name channels", and close those connections. Raise RABBITMQ_MAX_NUMBER_OF_PROCESSES only if the load is real.',
-    prevention: 'Set "channel_max" and per-vhost limits, and do not use quorum queues as temporary queues.',
+    prevention: (f) =>
+      `Set "channel_max" and per-vhost limits, and do not use quorum queues as temporary queues${f.needs('quorum queues')}.`,
     explains: ['queue_crashed', 'node_terminated', 'internal_error'],
     isLimitOfHost: true,
   },
@@ -187,7 +188,8 @@ export const resourceSignatures: readonly Signature[] = [
     minCount: 3,
     summary: (f) => `processes on ${f.node} stalled${f.times}${f.aside('reason')}`,
     cause: 'The node is short of CPU, is being throttled or swapped, or has processes with very large heaps.',
-    fix: 'Check CPU throttling, steal time and swap on the host, and find busy processes with "rabbitmq-diagnostics observer".',
+    fix: (f) =>
+      `Check CPU throttling, steal time and swap on the host, and find busy processes with "rabbitmq-diagnostics observer"${f.needs('rabbitmq-diagnostics observer')}.`,
     prevention: 'Give the node dedicated cores, and keep queues short.',
     explains: ['peer_unresponsive', 'missed_heartbeats', 'handshake_timeout'],
   },

@@ -78,7 +78,8 @@ export const startupSignatures: readonly Signature[] = [
     bootFailure: 'a node with the same name is already running on this host',
     cause:
       'RabbitMQ was started twice, such as once as a service and once by hand, or an old Erlang VM has not exited.',
-    fix: 'Check with "rabbitmqctl status". Use the running node, or stop it with "rabbitmqctl shutdown" and start again.',
+    fix: (f) =>
+      `Check with "rabbitmqctl status". Use the running node, or stop it with "${f.term('rabbitmqctl shutdown')}" and start again.`,
     prevention: 'Start RabbitMQ only through its service manager.',
   },
   {
@@ -242,7 +243,8 @@ export const startupSignatures: readonly Signature[] = [
     cause:
       'The file is not a valid Erlang term, or is unreadable. A stray comma or a missing final period is enough.',
     fix: 'Correct the line that the log names. The file must contain one list that ends with a period.',
-    prevention: 'Keep as much as you can in rabbitmq.conf, and try changes on a throwaway node first.',
+    prevention: (f) =>
+      `Keep as much as you can in rabbitmq.conf, and try changes on a throwaway node first${f.needs('rabbitmq.conf')}.`,
   },
   {
     kind: 'deprecated_environment',
@@ -269,7 +271,8 @@ export const startupSignatures: readonly Signature[] = [
     bootFailure: (f) => `a feature flag that this version requires is not enabled${f.aside('setting')}`,
     cause:
       'The node was upgraded before all feature flags were enabled, or the upgrade skipped a release series. An unpinned image tag does this unnoticed.',
-    fix: 'Start the previous version on the same data, and enable each required flag by name with "rabbitmqctl enable_feature_flag". Then upgrade again, one supported step at a time. Enabling a flag cannot be undone, and "all" can also enable Khepri.',
+    fix: (f) =>
+      `Start the previous version on the same data, and enable each required flag by name with "rabbitmqctl enable_feature_flag"${f.needs('rabbitmqctl enable_feature_flag')}. Then upgrade again, one supported step at a time. Enabling a flag cannot be undone, and "all" can also enable Khepri.`,
     prevention: 'Enable all stable feature flags after every upgrade, and pin the version.',
     step: 'loading the feature flags',
   },
@@ -285,7 +288,8 @@ export const startupSignatures: readonly Signature[] = [
     bootFailure: 'its feature flags are incompatible with those of the cluster',
     cause:
       'One node has enabled a flag that the other does not support, because their versions or plugins differ. A peer that is unreachable during the check has the same effect.',
-    fix: 'Compare "rabbitmqctl list_feature_flags" on both nodes, and run the same version and plugins as the rest of the cluster. An enabled flag cannot be disabled.',
+    fix: (f) =>
+      `Compare "rabbitmqctl list_feature_flags" on both nodes, and run the same version and plugins as the rest of the cluster${f.needs('rabbitmqctl list_feature_flags')}. An enabled flag cannot be disabled.`,
     prevention: 'Enable new feature flags only after every node is upgraded.',
     explains: ['peer_discovery_failed'],
   },
@@ -387,9 +391,10 @@ export const startupSignatures: readonly Signature[] = [
         : 'The file is unreadable or not valid JSON, or refers to a vhost, user, queue or exchange that is missing or unavailable.',
     fix: (f) =>
       isAbsent(f)
-        ? 'Start the other nodes, if any are down. Otherwise remove "load_definitions" to start this one, and import with "rabbitmqctl import_definitions" once the queue is running.'
-        : 'Correct the file, or remove "load_definitions" to start the node, and import with "rabbitmqctl import_definitions" to see the error.',
-    prevention: 'Generate the file with "rabbitmqctl export_definitions", and test it on a blank node.',
+        ? `Start the other nodes, if any are down. Otherwise remove "${f.term('load_definitions')}" to start this one, and import with "${f.term('rabbitmqctl import_definitions')}" once the queue is running.`
+        : `Correct the file, or remove "${f.term('load_definitions')}" to start the node, and import with "${f.term('rabbitmqctl import_definitions')}" to see the error.`,
+    prevention: (f) =>
+      `Generate the file with "${f.term('rabbitmqctl export_definitions')}", and test it on a blank node.`,
     refines: ['access_denied'],
   },
   {
@@ -440,7 +445,8 @@ export const startupSignatures: readonly Signature[] = [
     summary: (f) => `the log of ${f.node} ends before its startup is complete`,
     cause:
       'The node was still recovering its data or was killed, its error went to the console only, or the log was cut short.',
-    fix: 'Check "rabbitmq-diagnostics check_running". If the node is down, run this command again on its console output (journalctl, or "kubectl logs --previous").',
+    fix: (f) =>
+      `Check "${f.term('rabbitmq-diagnostics check_running')}". If the node is down, run this command again on its console output (journalctl, or "kubectl logs --previous").`,
     prevention: 'Allow for the longest recovery in startup probes and service timeouts.',
     endsWith: ['startup'],
     reconstructed: true,

@@ -48,8 +48,8 @@ export const storageSignatures: readonly Signature[] = [
     cause:
       'The volume filled up before the disk alarm could stop publishers, or something else writes to it.',
     fix: 'Grow the volume or remove old logs and crash dumps, then restart the node (not tested). Do not delete files from the data directory: they hold messages.',
-    prevention:
-      'Set "disk_free_limit.absolute" to several gigabytes (the default is 50 MB), and limit queue lengths.',
+    prevention: (f) =>
+      `Set "disk_free_limit.absolute" to several gigabytes (the default is 50 MB), and limit queue lengths${f.needs('rabbitmq.conf')}.`,
     explains: [...storageEffects, ...damages, 'mnesia_damaged'],
     endsWith: ['restart'],
     isLimitOfHost: true,
@@ -323,7 +323,8 @@ export const storageSignatures: readonly Signature[] = [
     bootFailure: 'it cannot read the stored messages of its classic queues',
     cause: 'A message store or queue index file is damaged, usually after a power loss or a full disk.',
     fix: "Stop the node and back up the data directory. Move the affected queue's directory under msg_stores/vhosts aside, and start again. The messages in that queue are lost.",
-    prevention: `${durableStorage} Use quorum queues for messages that matter.`,
+    prevention: (f) =>
+      `${durableStorage} Use quorum queues for messages that matter${f.needs('quorum queues')}.`,
     explains: ['vhost_down', 'queue_crashed', 'queue_unavailable'],
     step: 'opening or reading the stored messages of classic queues',
   },

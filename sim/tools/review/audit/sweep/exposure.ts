@@ -8,6 +8,7 @@ import {
   knows,
   type Risk,
   type TrialFailure,
+  findOldRelease,
 } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
 
@@ -67,6 +68,6 @@ export function noteExposure(
   for (const name of new Set(failures.flatMap((failure) => listHazards(audit.cluster, failure))))
     audit.skip(
       'unavoidable_hazard',
-      `A few runs cannot rule out the known hazard ${name}. ${adviseOnHazard(name, audit.cluster.version.name)}`,
+      `A few runs cannot rule out the known hazard ${name}. ${adviseOnHazard(name, findOldRelease(audit.cluster) ?? audit.cluster.version.name)}`,
     );
 }

@@ -67,6 +67,8 @@ export interface RiskRule {
   readonly label?: string;
   /** Absent if the fix always depends on the case, so that the detector words it. */
   readonly fix?: string;
+  /** What `fix` needs and an old release may lack, by the names in `additions.ts`. */
+  readonly fixNeeds?: readonly string[];
   /**
    * How `audit` writes the fix as a diff, if it is complete and safe on a running broker. A new node name or volume is
    * not, and neither is a changed declaration, or anything that clients must be ready for.

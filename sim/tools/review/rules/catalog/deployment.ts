@@ -55,6 +55,7 @@ export const containerRules = defineRules(OF_CONTAINERS, {
     impact: 'disruption',
     severity: 'warning',
     fix: 'Pin the tag to the series that runs now, which "rabbitmq-diagnostics server_version" prints.',
+    fixNeeds: ['rabbitmq-diagnostics'],
   },
 });
 
@@ -252,6 +253,7 @@ export const settingRules = {
       // The nodes of a scenario have started with it, so it is left over from an upgrade.
       severityIn: { scenario: 'warning' },
       fix: 'Remove the ha-* keys, and use quorum queues for replication.',
+      fixNeeds: ['quorum queues'],
       detectors: [
         {
           ...detectInFiles('settings', [], checkClassicMirroring),

@@ -168,6 +168,7 @@ export const messagingRules = defineRules(FIRST_SET, {
     needsPeers: true,
     severity: 'critical',
     fix: 'Add a third node, and give every quorum queue and stream a replica on it.',
+    fixNeeds: ['quorum queues', 'streams'],
     label: 'only two nodes',
     detectors: [
       {
@@ -196,6 +197,7 @@ export const messagingRules = defineRules(FIRST_SET, {
     severity: 'critical',
     patch: 'policy',
     fix: 'Synchronise mirrors automatically, or migrate to quorum queues.',
+    fixNeeds: ['quorum queues'],
     label: 'mirrors need a manual sync',
     detectors: [detect('replication', ['nodes'], checkManualSynchronisation)],
     bearsOn: NODE_FAULTS,
@@ -281,6 +283,7 @@ export const messagingRules = defineRules(FIRST_SET, {
     impact: 'outage',
     severity: 'info',
     fix: 'For high availability, run three nodes and use quorum queues.',
+    fixNeeds: ['quorum queues'],
     label: 'on a single node',
     detectors: [
       {

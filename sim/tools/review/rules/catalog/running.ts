@@ -46,6 +46,7 @@ export const nodeStateRules = defineRules(OF_NODES, {
     impact: 'malfunction',
     severity: 'critical',
     fix: "Find the cause in the node's log, then run rabbitmqctl restart_vhost.",
+    fixNeeds: ['rabbitmqctl restart_vhost'],
   },
   node_in_maintenance: {
     impact: 'disruption',
@@ -155,6 +156,7 @@ export const trafficRules = defineRules(OF_TRAFFIC, {
     impact: 'discard',
     severity: 'info',
     fix: 'Use a durable queue or a stream if the client must see every message.',
+    fixNeeds: ['streams'],
   },
   connection_churn: {
     impact: 'disruption',

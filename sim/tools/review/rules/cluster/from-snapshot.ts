@@ -4,7 +4,12 @@ import { toScenarioData } from '../../../../core/public/fixes.ts';
 import { toResourceName } from '../../../../core/public/rabbitmq.ts';
 import type { Scenario } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { getVersion, parseMinorVersion, type Version } from '../../../../core/public/versions.ts';
+import {
+  getVersion,
+  parseMinorVersion,
+  type Version,
+  noteLacking,
+} from '../../../../core/public/versions.ts';
 import type { ClientGroup, QueueFacts } from '../../readers/management/facts.ts';
 import { areAlike } from '../../readers/management/targets.ts';
 import type { DerivedScenario } from '../../readers/management/derived-data.ts';
@@ -36,8 +41,8 @@ import {
 } from './cluster.ts';
 
 const DEFAULT_TICKTIME_S = 60;
-const HIDDEN_STRATEGY =
-  "The management API does not show cluster_partition_handling. Add the cluster's rabbitmq.conf to the command line.";
+const describeHiddenStrategy = (release: string): string =>
+  `The management API does not show cluster_partition_handling. Add the cluster's rabbitmq.conf to the command line${noteLacking(release, 'rabbitmq.conf')}.`;
 const NO_FILES = 'The files that deploy this cluster were not read. Add their folder to the command line.';
 
 /** `files` are those that were combined with the cluster. `loaded` is its derived scenario, if that has been loaded. */
@@ -73,7 +78,7 @@ export function describeRunning(
       nodes: reported,
       metadataStore: facts.metadataStore === null ? createDefaultOrigin(null) : reported,
       partitionHandling: hidesStrategy
-        ? createUnknownOrigin(HIDDEN_STRATEGY)
+        ? createUnknownOrigin(describeHiddenStrategy(facts.version))
         : readAt(files && locateStrategy(files)),
       queues: reported,
       policies: reported,

@@ -18,6 +18,7 @@ const checkNeverJoin: StaticCheck = ({ strangers, location, platform, runtime, u
         platform === 'kubernetes'
           ? 'Run a StatefulSet with peer discovery and a shared Erlang cookie, or run one replica.'
           : 'Give all nodes the same Erlang cookie, and list them in rabbitmq.conf.',
+      needs: platform === 'kubernetes' ? [] : ['rabbitmq.conf'],
       lines: (platform === 'kubernetes'
         ? ['cluster_formation.peer_discovery_backend = k8s']
         : [

@@ -12,7 +12,7 @@ import {
 import type { Broker, ProjectCluster } from '../../readers/project/project.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 import { STARTS_EMPTY } from './pod-fix.ts';
-import { adviseLargerLimit } from './small-limit.ts';
+import { adviseLargerLimit, MEMORY_OVERRIDE_NEEDS } from './small-limit.ts';
 import { formatVersion } from '../../readers/cluster/broker-version.ts';
 
 interface AffectedBrokers {
@@ -181,6 +181,7 @@ const checkVariables: StaticCheck = (cluster) =>
         location: first.variables.get(refused[0]!)!,
         nodes,
         fix: `Remove ${chooseVerb(refused, 'the variable', 'the variables')}, and use rabbitmq.conf instead.`,
+        needs: ['rabbitmq.conf'],
       });
     },
   );
@@ -188,18 +189,18 @@ const checkVariables: StaticCheck = (cluster) =>
 /**
  * Variables that look official, with the setting that they were meant for. Neither RabbitMQ nor its image reads them.
  */
-const imaginedVariables = new Map([
+const imaginedVariables: readonly (readonly [variable: string, key: string, ...needs: string[]])[] = [
   ['RABBITMQ_DISK_FREE_LIMIT', 'disk_free_limit.absolute'],
   ['RABBITMQ_CLUSTER_PARTITION_HANDLING', 'cluster_partition_handling'],
-  ['RABBITMQ_CONSUMER_TIMEOUT', 'consumer_timeout'],
-  ['RABBITMQ_LOAD_DEFINITIONS', 'load_definitions'],
+  ['RABBITMQ_CONSUMER_TIMEOUT', 'consumer_timeout', 'consumer_timeout'],
+  ['RABBITMQ_LOAD_DEFINITIONS', 'load_definitions', 'load_definitions'],
   ['RABBITMQ_DEFAULT_PASSWORD', 'default_pass'],
-]);
+];
 
 /** `rabbitmq.conf` can refer to any variable, and so can a start script. */
 export const checkIgnoredVariables: StaticCheck = (cluster) => {
   if (cluster.settings.some(({ value }) => value.startsWith('$('))) return [];
-  return [...imaginedVariables].flatMap(([variable, key]) => {
+  return imaginedVariables.flatMap(([variable, key, ...needs]) => {
     const isIgnored = ({ image, variables: set, hasOwnStart }: Broker): boolean =>
       image?.flavour === 'official' &&
       !hasOwnStart &&
@@ -216,6 +217,7 @@ export const checkIgnoredVariables: StaticCheck = (cluster) => {
           location: first.variables.get(variable)!,
           nodes,
           fix: `Set ${key} in rabbitmq.conf.`,
+          needs: ['rabbitmq.conf', ...needs],
         }),
     );
   });
@@ -267,6 +269,7 @@ export const checkMemoryLimit: StaticCheck = (cluster) => {
       nodes,
       hazard: 'KB-HAZ-23',
       fix: larger ?? `In rabbitmq.conf, set ${line} (80% of the limit).`,
+      needs: MEMORY_OVERRIDE_NEEDS,
       lines: larger !== null ? [] : [{ place: 'rabbitmq.conf', text: line }],
     });
   });

@@ -16,7 +16,7 @@ import {
 } from './check-pods.ts';
 import { toPodFinding } from './pod-finding.ts';
 import { reportUnknown, type CheckedCluster, createProblem, type StaticCheck } from './problem.ts';
-import { adviseLargerLimit } from './small-limit.ts';
+import { adviseLargerLimit, MEMORY_OVERRIDE_NEEDS } from './small-limit.ts';
 import { canBeSet } from '../../readers/cluster/set-rows.ts';
 import { createRisk, type Detection } from '../rule.ts';
 
@@ -101,15 +101,17 @@ function judgePods(
     return createRisk({
       ...finding,
       message: finding.message + assumption,
-      ...(peers !== undefined &&
-        found.remedy === 'host-names' &&
-        finding.fix !== null && {
-          fix: {
-            ...finding.fix,
-            summary: `${finding.fix.summary} Give each workload a different hostname.`,
-          },
-        }),
-      ...(found.remedy === 'memory' && larger !== null && { fix: { summary: larger, lines: [] } }),
+      fix: finding.fix && {
+        summary:
+          finding.fix.summary +
+          (peers !== undefined && found.remedy === 'host-names'
+            ? ' Give each workload a different hostname.'
+            : ''),
+        lines: finding.fix.lines,
+        needs: finding.fix.lines.some(({ place }) => place === 'rabbitmq.conf') ? ['rabbitmq.conf'] : [],
+      },
+      ...(found.remedy === 'memory' &&
+        larger !== null && { fix: { summary: larger, needs: MEMORY_OVERRIDE_NEEDS } }),
       ...(found.lacksBudget && unlisted && adviseListing(unlisted)),
       title:
         ((found.hazard && titles[found.hazard]) ?? titles[found.remedy])?.replace('%', () => `"${name}"`) ??

@@ -22,6 +22,7 @@ interface DeploymentProblem extends Pick<
   'kind' | 'severity' | 'title' | 'message' | 'location' | 'locations' | 'key' | 'detail'
 > {
   readonly fix?: string;
+  readonly needs?: readonly string[];
   readonly lines?: readonly AdviceLine[];
   readonly hazard?: HazardId;
   readonly nodes?: readonly string[];
@@ -30,6 +31,7 @@ interface DeploymentProblem extends Pick<
 
 export function createProblem({
   fix,
+  needs = [],
   lines = [],
   hazard,
   nodes = [],
@@ -39,7 +41,7 @@ export function createProblem({
   return createRisk({
     ...said,
     hazard: hazard ?? null,
-    fix: { ...(fix && { summary: fix }), lines },
+    fix: { ...(fix && { summary: fix, needs }), lines },
     vhost: queues[0]?.vhost ?? null,
     queues: queues.map(({ name }) => name),
     nodes,

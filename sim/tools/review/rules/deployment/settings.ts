@@ -150,6 +150,7 @@ export const checkDefinitionsImport: StaticCheck = (cluster) => {
         message: 'RabbitMQ only imports a definitions file on boot if its configuration names the file.',
         location: { file: first.location.file, line: 1 },
         fix: `Set load_definitions in rabbitmq.conf to the file's path in the container, and list your users in the file.${conflicts.length === 0 ? '' : ` First make the definitions agree with the application's declaration of ${formatNounWithNames('queue', conflicts)}, or that will fail with PRECONDITION_FAILED.`}`,
+        needs: ['rabbitmq.conf', 'load_definitions'],
       }),
     ];
   const user = brokers.map(({ variables }) => variables.get('RABBITMQ_DEFAULT_USER')).find(Boolean);

@@ -5,6 +5,8 @@ import { formatBytes, formatConfiguredBytes } from '../../../../core/public/word
 import type { ProjectCluster } from '../../readers/project/project.ts';
 import { findFeaturesInUse } from '../cluster/version-in-use.ts';
 
+export const MEMORY_OVERRIDE_NEEDS = ['rabbitmq.conf', 'total_memory_available_override_value'];
+
 /** Null if an idle node stays below the watermark that follows from the limit. Otherwise, the fix in words. */
 export function adviseLargerLimit(cluster: ProjectCluster, limitBytes: number): string | null {
   const { defaults, footprint } = findFeaturesInUse(cluster) ?? getVersion(knownVersions.at(-1));

@@ -39,6 +39,7 @@ export function buildDeadLetterFix(
 ): NonNullable<DetectedRisk['fix']> {
   return {
     summary: `Declare a quorum queue such as "${PARKING_QUEUE}", and dead-letter ${which} messages to it.`,
+    needs: ['quorum queues'],
     lines: buildSettingLines(cluster, queues, buildDeadLetterKeys(PARKING_QUEUE), 'dead-lettering'),
   };
 }

@@ -298,6 +298,7 @@ function observeRedeliveries(
         summary: own.every(isLimited)
           ? 'Find out why consumers requeue. The delivery limit ends each loop, and drops the message unless a dead-letter exchange keeps it.'
           : 'Reject without requeueing, or set a delivery limit, and add a dead-letter exchange.',
+        needs: ['delivery-limit'],
       },
       queues: names,
       clients: consumersOf(own),

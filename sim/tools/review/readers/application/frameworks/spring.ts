@@ -223,7 +223,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
             ? [describeOwnPublisher(location, codebase)]
             : describeSender(location);
           return senders.map((each) => ({
-            ...fitToRelease(each, codebase),
+            ...applySpringRelease(each, codebase),
             ...readSendAddress(source, call, names),
           }));
         }),
@@ -316,7 +316,7 @@ function findInXml({ files }: Codebase, pattern: RegExp): readonly FindingLocati
     .map(({ file, text }) => ({ file, line: text.slice(0, text.search(pattern)).split('\n').length }));
 }
 
-function fitToRelease(publisher: AppPublisher, codebase: Codebase): AppPublisher {
+function applySpringRelease(publisher: AppPublisher, codebase: Codebase): AppPublisher {
   const { confirms, location } = publisher;
   const isAbove = (file: string): boolean => isInside(path.resolve(location.file), path.resolve(file, '..'));
   if (!confirms || !codebase.mentions(BEFORE_CONFIRM_TYPE, isAbove)) return publisher;
