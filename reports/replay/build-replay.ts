@@ -15,7 +15,6 @@ import { buildProxies } from './proxies.ts';
 import { traceRoles } from './roles.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
 import { cutBursts, isInstant } from '../../sim/core/analysis/result/bursts.ts';
-import { stripCodes } from '../../sim/core/output/words/without-codes.ts';
 
 /** The picture adds up the messages of at most this many queues: the affected ones, and then the longest. */
 const QUEUES_MAX = 60;
@@ -75,9 +74,9 @@ function listCaptions({ story: events, faults }: RunReport): Replay['captions'] 
       ({ timeUs, because }, nth) =>
         because !== undefined || (timeUs !== events[nth - 1]?.timeUs && !hidesStep(timeUs)),
     )
-    .map(({ timeUs, sentence, because }) => {
+    .map(({ timeUs, sentence, plainSentence = sentence, because }) => {
       const steps = faults.filter(({ fromUs }) => fromUs === timeUs && !because).map(({ now }) => now);
-      const words = steps.join('. ') || stripCodes(sentence);
+      const words = steps.join('. ') || plainSentence;
       return [timeUs, `Key event at ${formatMoment(timeUs / 1_000_000)}: ${words}`] as const;
     });
   return [[0, 'No key event yet'], ...captions];

@@ -17,6 +17,7 @@ export function sampleGallery(text = ''): GalleryReport {
     messagesMax: 100,
     rules: ['MIR-18'],
     sentence: `${text}rabbit2 was promoted: 100 messages lost, confirmed (HAZ-3, MIR-18, at 10.1 s).`,
+    plainSentence: `${text}rabbit2 was promoted: 100 messages lost, confirmed.`,
     held: true,
     failures: [],
     replayCommand: `npx watership run ${text}HAZ-03.yaml`,
@@ -30,6 +31,7 @@ export function sampleGallery(text = ''): GalleryReport {
     messagesMax: 0,
     rules: [],
     sentence: '',
+    plainSentence: '',
   });
   const demo = (id: string, change: Partial<HazardDemo>): HazardDemo => ({
     hazard: getHazard(id),
@@ -54,7 +56,10 @@ export function sampleGallery(text = ''): GalleryReport {
       demo('HAZ-8', { cells: [cell({}), leaking], prevented: false, held: false }),
       demo('HAZ-41', { cells: [cell({ values: {} })], prevented: null }),
       demo('HAZ-52', {
-        cells: [cell({ messagesMin: 0, messagesMax: 0, sentence: '', rules: ['PAR-8'] }), clear],
+        cells: [
+          cell({ messagesMin: 0, messagesMax: 0, sentence: '', plainSentence: '', rules: ['PAR-8'] }),
+          clear,
+        ],
       }),
       demo('HAZ-70', { cells: [cell({ byChance: true, shown: 3, messagesMin: 0 }), clear] }),
     ],

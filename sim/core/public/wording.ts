@@ -15,9 +15,9 @@ export {
   list,
   listFew,
   NAMES_MAX,
+  omitFullStop,
   quote,
   quoteFew,
-  splitAtNames,
 } from '../output/words/phrases.ts';
 
 // Sentences about runs and versions

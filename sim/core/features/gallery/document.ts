@@ -3,7 +3,6 @@ import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/index.
 import { nameConfigurations } from '../../output/words/configuration-names.ts';
 import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
 import { toExcerpt } from '../../output/words/printable.ts';
-import { stripCodes } from '../../output/words/without-codes.ts';
 import type { Hazard } from '../../../model/catalog/rules/registry.ts';
 import { versions } from '../../../model/catalog/versions/versions.ts';
 import {
@@ -113,7 +112,7 @@ function stateEffect({ hazard, cells, prevented }: HazardDemo): string {
   const seeds = bad.reduce((sum, cell) => sum + cell.seeds, 0);
   const range = formatMessageRange(bad);
   const messages = range === null ? '' : `, affecting ${range} ${range === '1' ? 'message' : 'messages'}`;
-  const ways = stripCodes(hazard.preventedBy.replaceAll('`', ''));
+  const ways = hazard.preventedBy.replaceAll('`', '');
   const prevention =
     prevented === null
       ? 'No setting prevents it.'
@@ -130,12 +129,12 @@ export function formatMessageRange(cells: readonly ExhibitCell[]): string | null
 }
 
 function describeCell(cell: ExhibitCell, name: string): Blocks {
-  const { wanted, byChance, held, shown, seeds, sentence, failures, replayCommand } = cell;
+  const { wanted, byChance, held, shown, seeds, plainSentence, failures, replayCommand } = cell;
   const occurs = byChance ? 'intermittent' : 'occurs';
   const label = tint(held ? 'fault' : 'unsure', wanted ? occurs : 'prevented');
   const columns = [{ ...column('text'), characters: 'intermittent'.length }, column('prose')];
   const notes = [
-    ...(sentence === '' ? [] : [toExcerpt(stripCodes(sentence), 200)]),
+    ...(plainSentence === '' ? [] : [toExcerpt(plainSentence, 200)]),
     ...failures.map(
       ({ line, expected, observed }) =>
         `line ${line}: expected ${toExcerpt(expected, 120)}, observed ${toExcerpt(String(observed), 120)}`,

@@ -50,7 +50,8 @@ function buildCell(file: string, scenario: HazardScenario, runs: readonly Scenar
   const { expect, matrix, seed } = scenario;
   const { id, here, sometimes, rules } = expect.hazard;
   const name = toCauseHazardId(id);
-  const described = runs.flatMap((run) => run.causes);
+  // In a cell without the hazard, the sentence may describe any other problem.
+  const stated = runs.flatMap((run) => run.causes).find(({ hazard }) => !here || hazard === name);
   const causes = runs.map(({ result }) => result.causes.filter(({ hazard: each }) => each === name));
   const messages = causes.map((own) => own.reduce((sum, cause) => sum + cause.messages, 0));
   const used = new Set(causes.flat().map(({ rule }) => rule));
@@ -68,8 +69,8 @@ function buildCell(file: string, scenario: HazardScenario, runs: readonly Scenar
     messagesMin: Math.min(...messages),
     messagesMax: Math.max(...messages),
     rules: here && used.size === 0 ? rules : [...used],
-    // In a cell without the hazard, the sentence may describe any other impact.
-    sentence: described.find(({ hazard }) => !here || hazard === name)?.sentence ?? '',
+    sentence: stated?.sentence ?? '',
+    plainSentence: stated?.plainSentence ?? '',
     held: bad.length === 0 && ofTheSet.length === 0,
     failures: [...ofTheSet.map(({ line, expected, observed }) => ({ line, expected, observed })), ...ofSeeds],
     replayCommand: formatReplayCommand(rerun),

@@ -46,11 +46,14 @@ export function listGapFailures(gaps: readonly CoverageGap[], line: number): rea
   }));
 }
 
-/** One for each column or limit of a workload that failed, with the worst cell that shows it. `told` is what the reader has been told. */
+/**
+ * One for each column or limit of a workload that failed, with the worst cell that shows it. `explained` is the cause
+ * that the reader finds under "Why".
+ */
 export function listCellFailures(
   scenario: Scenario,
   cells: readonly GridCell[],
-  told: string,
+  explained: string | undefined,
 ): readonly SurvivalFailure[] {
   const all = cells
     .flatMap((cell) =>
@@ -75,7 +78,7 @@ export function listCellFailures(
     ];
     const isNewCause =
       cause !== undefined &&
-      !told.includes(cause) &&
+      cause !== explained &&
       groups.findIndex(([first]) => first!.failure.cause === cause) === nth;
     const sentence = [
       describeCellDamage(added, failure),

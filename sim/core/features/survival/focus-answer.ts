@@ -20,26 +20,27 @@ export function focusAnswer(
 ): Answer {
   // The run itself leads with the damage that has broken the limit of a workload.
   if (!failure?.column || failure.service) return result.answer;
-  const { column, isBeyondExpect, cause = '' } = failure;
+  const { column, isBeyondExpect, cause } = failure;
   const problem = findColumnProblem(result.answer, column);
   const answer = explainColumn(result.answer, column, problem);
-  const { statements = [], why } = answer;
+  const { statements = [] } = answer;
   if (problem !== undefined && problem.key === statements[0]?.problem && !isBeyondExpect) return answer;
   // The run's own sentence about a wait also covers the clients that went down with their zone.
   const effect = isBeyondExpect ? undefined : problem?.headline;
   const stated = statements.filter((each) => effect !== undefined && each.problem === problem?.key);
   const opening =
     stated.length > 0 ? stated : [{ text: effect?.sentence ?? `${describeCellDamage(added, failure)}.` }];
+  // The check has found this cause itself, so the run's own answer lacks it.
+  const hasOwnCause = isBeyondExpect === true && cause !== undefined;
   const { chain: _chain, ...withoutChain } = answer;
   return {
     ...(isBeyondExpect && takesClientsDown(added) ? withoutChain : answer),
-    ...(isBeyondExpect &&
+    ...(hasOwnCause &&
       takesClientsDown(added) &&
-      !why.includes(cause) &&
       answer.problems && { problems: markExplained(answer.problems) }),
     ...stateAll([...opening, ...statements.filter((each) => !stated.includes(each))]),
     label: column === 'ends' && effect ? getHeadlineLabel(effect.kind) : capitalise(column.replace('_', ' ')),
-    ...(isBeyondExpect && !why.includes(cause) && { why: cause }),
+    ...(hasOwnCause && { why: cause }),
   };
 }
 

@@ -146,8 +146,8 @@ export class SurvivalCheck {
     return !isInherited || shown.cell.outcome.failedColumns.includes('lost');
   }
 
-  /** Causes that are part of `told` are not repeated in the sentences. */
-  listFailures(told = ''): readonly SurvivalFailure[] {
+  /** The sentences do not repeat `explained`, which is the cause under "Why". */
+  listFailures(explained?: string): readonly SurvivalFailure[] {
     const { scenario } = this.plan;
     const { line } = scenario.expect!.survival!;
     if (this.obstacle !== null) {
@@ -164,7 +164,7 @@ export class SurvivalCheck {
       ];
     }
     return [
-      ...listCellFailures(scenario, this.cells, told),
+      ...listCellFailures(scenario, this.cells, explained),
       ...listGapFailures(listForbiddenGaps(this.coverage), line),
     ];
   }

@@ -7,6 +7,7 @@ import {
   measureScorecard,
   type ScorecardColumn,
 } from '../../analysis/verdict/index.ts';
+import { findLeadCause } from '../../output/words/main-cause.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
@@ -271,7 +272,11 @@ export class CaseTally {
     );
     return {
       ...(survival && { survival: this.reportGrid(survival) }),
-      findings: this.findings.list(survival?.listFailures(summary?.answer?.why)),
+      findings: this.findings.list(
+        survival?.listFailures(
+          shown ? shown.failure.cause : failed?.run && findLeadCause(failed.run.result.answer),
+        ),
+      ),
       story: summary,
       ...(this.worst === 'failed' && risks.length > 0 && { leading_risks: risks }),
       ...(guesses.length > 0 && { leading_guesses: guesses }),

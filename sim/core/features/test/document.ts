@@ -13,7 +13,6 @@ import {
   paragraph,
   prose,
   section,
-  strong,
   table,
   tint,
   topic,
@@ -256,16 +255,9 @@ export function describeProblem(
   ];
 }
 
-export function describeFix({ answer }: RunSummary, { stressesChange = false } = {}): Blocks {
+export function describeFix({ answer }: RunSummary): Blocks {
   if (answer.advice) return describeSteps(answer.advice);
-  const advice = formatReportedAdvice(answer);
-  return topic('Do this', prose(stressesChange ? stressFirstSentence(advice) : advice));
-}
-
-/** The change to make stands out from the evidence that follows it. */
-function stressFirstSentence(advice: string): Inline {
-  const first = /^(?:"[^"]*"|[^"])*?\.(?= [A-Z\d]|$)/.exec(advice)?.[0];
-  return first === undefined ? advice : [strong(first), advice.slice(first.length)];
+  return topic('Do this', prose(formatReportedAdvice(answer)));
 }
 
 function nameFailure({ status, findings, runs, survival }: CaseReport): string {

@@ -2,7 +2,6 @@
 import { formatMermaidTimeline } from '../../../../reports/sections/mermaid-timeline.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { toExcerpt } from '../../output/words/printable.ts';
-import { stripCodes } from '../../output/words/without-codes.ts';
 import {
   type Blocks,
   code,
@@ -122,10 +121,9 @@ function listRows(file: string, report: CaseReport, details: boolean): readonly 
 }
 
 function describeCaseSummary(report: CaseReport, summary: RunSummary): Blocks {
-  // Nobody can look up the code of a rule in the summary of a job.
   const events = summary.lines.map(({ time, sentence }) => ({
     timeUs: time * 1_000_000,
-    sentence: toExcerpt(stripCodes(sentence), LABEL_CHARACTERS_MAX),
+    sentence: toExcerpt(sentence, LABEL_CHARACTERS_MAX),
   }));
   return section(
     `${formatCaseTitle(report)}, seed ${summary.seed}`,

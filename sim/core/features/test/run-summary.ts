@@ -58,10 +58,12 @@ export function summariseRun({ result, judgement, story: keyEvents }: ScenarioRu
     problems: [...writeProblems(result.answer)],
     remarks: notes.map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),
     ...(inWhy >= 0 && { why_remark: inWhy }),
-    lines: keyEvents.slice(0, KEY_EVENTS_MAX).map(({ timeUs, sentence, because }) => ({
-      time: timeUs / 1_000_000,
-      sentence,
-      rule: because?.rule ?? null,
-    })),
+    lines: keyEvents
+      .slice(0, KEY_EVENTS_MAX)
+      .map(({ timeUs, sentence, plainSentence = sentence, because }) => ({
+        time: timeUs / 1_000_000,
+        sentence: plainSentence,
+        rule: because?.rule ?? null,
+      })),
   };
 }

@@ -328,7 +328,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
 function describeWorstRun({ report, id }: SuiteEntry): Blocks {
   const summary = report.story;
   if (summary === null) return null;
-  const fix = describeFix(summary, { stressesChange: true });
+  const fix = describeFix(summary);
   if (summary.fault === undefined)
     return [!hasOnlyGaps(report) && describeProblem(summary, { asFields: true }), fix];
   // The page hides this section while it shows the run of a cell, which has its own `Why`.

@@ -203,7 +203,7 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     frameworkKey: setting.frameworkKey,
     changes: [{ path, value }, ...needed.map(([key, each]) => ({ path: parent + key, value: each }))],
     entryName,
-    instruction: instruction + formatReplacedDefault(site, value, instruction),
+    instruction: instruction + formatReplacedDefault(site, value),
     companions: needed.flatMap(([key, each]) =>
       each === UNSET ? [] : formatSetting(key.replace(SETTINGS_PREFIX, ''), each),
     ),
@@ -237,14 +237,16 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
 }
 
 /** Names the default that the value replaces. Empty for a default of zero, which mostly means off. */
-function formatReplacedDefault(
-  { context, setting: { unit }, table, defaultValue }: SettingSite,
-  value: Data,
-  instruction: string,
-): string {
+function formatReplacedDefault(site: SettingSite, value: Data): string {
+  const {
+    context,
+    setting: { unit },
+    table,
+    defaultValue,
+  } = site;
   // Only defaults from the tables of brokers and frameworks are named. Others depend on the client library.
   const present = context.value === undefined && table !== undefined ? defaultValue : undefined;
-  if (present === undefined || !(measure(present) > 0) || !instruction.endsWith(formatProse(value, unit)))
+  if (present === undefined || !(measure(present) > 0) || !chooseTemplate(site, value).endsWith('{value}'))
     return '';
   return ` instead of the default ${typeof present === 'number' && unit ? formatInUnit(present, unit) : formatProse(present, unit)}`;
 }
@@ -261,17 +263,20 @@ function formatSetting(key: string, value: Data): string {
   return text.length > LABEL_CHARACTERS_MAX ? `another ${key}` : text;
 }
 
-function formatAdvice(
-  { setting: { advice, place, unit }, context, entryName }: SettingSite,
-  value: Data,
-): string {
-  const own = pickText(advice, value, context);
+function chooseTemplate({ setting: { advice, place }, context }: SettingSite, value: Data): string {
   const isRemoval = value === UNSET && (typeof advice !== 'object' || !(UNSET in advice));
+  if (!isRemoval) return pickText(advice, value, context) ?? 'set {key} of {name} to {value}';
   // The broker has a default for each of its keys, so "remove heartbeat" would wrongly suggest turning heartbeats off.
-  const removal =
-    place === 'rabbitmq.conf' ? 'reset {key} of {name} to its default' : 'remove {key} from {name}';
-  const usual = isRemoval ? removal : 'set {key} of {name} to {value}';
-  const template = isRemoval ? usual : (own ?? usual);
+  return place === 'rabbitmq.conf' ? 'reset {key} of {name} to its default' : 'remove {key} from {name}';
+}
+
+function formatAdvice(site: SettingSite, value: Data): string {
+  const {
+    setting: { unit },
+    context,
+    entryName,
+  } = site;
+  const template = chooseTemplate(site, value);
   // For a list, the instruction names only the entries that are new.
   const added = Array.isArray(value)
     ? toList(value).filter((each) => !toList(context.value).includes(each))

@@ -7,7 +7,7 @@ import { type FaultVariation, describeOwnRun } from '../../experiments/fault-len
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
-import { nameFailure, specifyFault } from '../trials/fault-names.ts';
+import { nameFailure, nameOwnFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
 
@@ -54,7 +54,7 @@ export function createCase(
 
 export function createOwnCase(trials: Trials): FixCase {
   const variation = describeOwnRun(trials.scenario, trials.own.seed);
-  const subject = specifyFault('the same fault', trials.scenario);
+  const subject = nameOwnFault(trials.scenario);
   const about = { subject, traffic: 'own', check: 'same_fault', variation } as const;
   return { ...createCase(trials, about, () => trials.own), run: (edits) => trials.test(edits) };
 }

@@ -10,7 +10,7 @@ import type { Change } from '../edits/change.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
 import { isSmallRun } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
-import { nameVariedFault, specifyFault } from '../trials/fault-names.ts';
+import { nameVariedFault, nameOwnFault } from '../trials/fault-names.ts';
 import {
   CASE_SEED,
   type Steps,
@@ -125,7 +125,7 @@ function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
 }
 
 function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {
-  const subject = specifyFault(nameVariedFault(variation), trials.scenario);
+  const subject = nameVariedFault(variation, trials.scenario);
   const each = isLight ? trials.lighten(variation) : variation;
   const written = markMoreTraffic(variation).hasMoreTraffic ? 'extended' : 'own';
   const traffic = 'isLight' in each && each.isLight ? 'light' : written;
@@ -145,10 +145,10 @@ function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
 
 function listOtherNodes(trials: Trials, isLight: boolean): readonly FixCase[] {
   const { scenario, baseline } = trials;
-  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ fault, kind, place }) =>
+  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ where, kind, place }) =>
     createCase(
       trials,
-      { subject: specifyFault(fault, scenario), traffic: isLight ? 'light' : 'own', check: kind },
+      { subject: `${nameOwnFault(scenario)} ${where}`, traffic: isLight ? 'light' : 'own', check: kind },
       (fixed) => placeVariation(trials, place(fixed), isLight),
     ),
   );

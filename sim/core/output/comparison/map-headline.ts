@@ -45,6 +45,7 @@ export function describeMapLead(
   cells: readonly SweepCell[],
   winner: number,
   loser: number,
+  preposition: 'In' | 'in' = 'In',
 ): string {
   const [own, rival] = [contenders[winner]!, contenders[loser]!];
   const isUnfinished = countUnfinishedRuns(rival) > 0;
@@ -56,9 +57,9 @@ export function describeMapLead(
     return describeMapRow(worst, worst.rows[nth]!);
   });
   if (findExposureGap(own, rival) !== null && ours !== theirs)
-    return `In ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
+    return `${preposition} ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
   const where = ranksByPlacement ? ', in the placements that decide' : '';
-  return `In ${describeLongest(map, ranksByLightTraffic)}${where}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
+  return `${preposition} ${describeLongest(map, ranksByLightTraffic)}${where}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
 }
 
 /** Why the map leads to another recommendation than the runs as written. Empty if it does not. */
@@ -74,8 +75,8 @@ export function explainChangedChoice(report: SweepReport): string {
   if (after && written.recommendations[0]!.cell === after.cell && hasWinner(written.recommendations[0]!))
     return `${intro} confirm its lead: the cluster notices the longer ones.`;
   if (after && (!before || after.losers.includes(before.cell))) {
-    const lead = describeMapLead(mapped, cells, after.cell, before?.cell ?? after.losers[0]!);
-    return `${intro} ${before ? 'change the choice' : 'decide'}: ${lead.replace(/^In /, 'in ')}`;
+    const lead = describeMapLead(mapped, cells, after.cell, before?.cell ?? after.losers[0]!, 'in');
+    return `${intro} ${before ? 'change the choice' : 'decide'}: ${lead}`;
   }
   const worst = findWorstMap(map, before!.cell);
   const row = worst.rows[before!.cell]!;

@@ -27,6 +27,8 @@ export interface ExhibitCell {
    * sentence about any cause. May be empty.
    */
   readonly sentence: string;
+  /** The same without the codes of its hazard and rule. */
+  readonly plainSentence: string;
   readonly held: boolean;
   /** Failed expectations of the first runs. */
   readonly failures: readonly Failure[];

@@ -110,11 +110,11 @@ export function describeFaultLengths(fault: string, seconds: readonly number[]):
 }
 
 /** From the shortest to the longest: `7.5 to 68 s`, `20 s to 15 min`. */
-export function formatLengths(seconds: readonly number[]): string {
+export function formatLengths(seconds: readonly number[], separator = ' to '): string {
   const [least, most] = [Math.min(...seconds), Math.max(...seconds)];
   const [from, to] = [formatLength(least), formatLength(most)];
   if (from === to) return to;
-  return `${isInSeconds(least) && isInSeconds(most) ? roundLength(least) : from} to ${to}`;
+  return `${isInSeconds(least) && isInSeconds(most) ? roundLength(least) : from}${separator}${to}`;
 }
 
 /** A name for each run with this impact, in the words of the table: `lost`, `queue down`. The worst comes first. */

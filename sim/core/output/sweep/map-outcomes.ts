@@ -13,6 +13,8 @@ interface OutcomeEntry {
   readonly ranksAs: ProblemKind | null;
   readonly word: string;
   readonly meaning: string;
+  /** What follows a number of such messages, if that is not `meaning`. */
+  readonly counted?: string;
   /** Follows "A partition of 60 s can". */
   readonly effect: string;
   /** Returns the number of such messages, or whether the outcome applies if it counts none. */
@@ -25,6 +27,7 @@ export const MAP_OUTCOMES = {
     ranksAs: 'lost',
     word: 'lost',
     meaning: 'messages lost',
+    counted: 'lost',
     effect: 'lose messages',
     read: ({ lost, atStake = 0 }) => lost >= atStake && lost,
   },
@@ -39,6 +42,7 @@ export const MAP_OUTCOMES = {
     ranksAs: 'dropped',
     word: 'drop',
     meaning: 'messages dropped',
+    counted: 'dropped',
     effect: 'get messages dropped',
     read: ({ dropped }) => dropped,
   },
@@ -60,6 +64,7 @@ export const MAP_OUTCOMES = {
     ranksAs: 'stuck',
     word: 'stuck',
     meaning: 'messages stuck',
+    counted: 'stuck',
     effect: 'leave messages stuck',
     read: ({ stuck }) => stuck,
   },
@@ -74,6 +79,7 @@ export const MAP_OUTCOMES = {
     ranksAs: 'unconfirmed',
     word: 'unconfirmed',
     meaning: 'messages unconfirmed',
+    counted: 'unconfirmed',
     effect: 'leave messages unconfirmed',
     read: ({ unconfirmed }) => unconfirmed,
   },
@@ -88,6 +94,7 @@ export const MAP_OUTCOMES = {
     ranksAs: 'parked',
     word: 'parked',
     meaning: 'messages parked',
+    counted: 'parked',
     effect: 'park messages',
     read: ({ parked }) => parked,
   },
@@ -121,9 +128,7 @@ export function rankMapOutcome(outcome: MapOutcome): number {
 export function formatMapCell(cell: ScoredCell, form: 'word' | 'meaning' = 'word'): string {
   const entry: OutcomeEntry = MAP_OUTCOMES[classifyMapCell(cell)];
   const count = form === 'meaning' && cell && entry.read(cell.scorecard);
-  return typeof count === 'number'
-    ? `${formatNumber(count)} ${entry.meaning.replace(/^messages /, '')}`
-    : entry[form];
+  return typeof count === 'number' ? `${formatNumber(count)} ${entry.counted ?? entry.meaning}` : entry[form];
 }
 
 export function classifyMapCell(cell: ScoredCell): MapOutcome {
@@ -234,7 +239,7 @@ function listStretches({ columns }: LengthMap, { cells }: LengthRow, outcome: Ma
   for (const [nth, cell] of cells.entries())
     if (classifyMapCell(cell) === outcome) stretches.at(-1)!.push(columns[nth]!.seconds!);
     else stretches.push([]);
-  return stretches.filter(({ length }) => length > 0).map(formatLengths);
+  return stretches.filter(({ length }) => length > 0).map((seconds) => formatLengths(seconds));
 }
 
 /** `partitions of 22 to 150 s`. */

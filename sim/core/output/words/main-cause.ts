@@ -33,6 +33,12 @@ export function findMainCause(answer: ExplainedAnswer, column: ScorecardColumn):
   return ofChain ? { ...ofChain, hazard, rule: rule || ofChain.rule, in_chain: true } : cause;
 }
 
+/** The text of the cause that "Why" explains. */
+export function findLeadCause(answer: ExplainedAnswer): string | undefined {
+  const column = answer.chain?.column ?? answer.lead?.column;
+  return column && findMainCause(answer, column)?.text;
+}
+
 /** The link with which a chain reaches the damage. */
 export function summariseChain({ links }: Chain): ProblemCause | undefined {
   const link = findStatedLink(links);

@@ -94,6 +94,11 @@ export function joinClauses(first: string, second: string): string {
   return `${first.slice(0, -1)}, and ${toClause(second)}`;
 }
 
+/** A sentence for a place that has its own punctuation, such as a title. */
+export function omitFullStop(sentence: string): string {
+  return sentence.endsWith('.') ? sentence.slice(0, -1) : sentence;
+}
+
 /** A sentence as the second part of another. It must not begin with the name of a node. */
 export function toClause(sentence: string): string {
   return sentence.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase());

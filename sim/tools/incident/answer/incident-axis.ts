@@ -16,9 +16,6 @@ const tones: Readonly<Record<DiagnosisReport['severity'], Tone>> = {
   info: 'fault',
 };
 
-/** What follows a colon is detail, which the timeline has. */
-const dropDetail = (text: string): string => text.split(': ')[0]!.replaceAll('"', '');
-
 /** Null for logs without dates, and if there is nothing to show. */
 export function renderIncidentAxis({ faults, diagnoses, leading, timeline }: IncidentReport): Html | null {
   const lanes = diagnoses.filter(({ role }) => role === 'problem' || role === 'impact').slice(0, lanesMax);
@@ -44,9 +41,7 @@ export function renderIncidentAxis({ faults, diagnoses, leading, timeline }: Inc
     label: 'Assumed faults, logged events and diagnoses over time',
     endUs: Math.round((lastMs + marginMs - zeroMs) * 1_000),
     clockS: (zeroMs % DAY_MS) / 1_000,
-    faults: faults
-      .filter(isNear)
-      .map((fault) => ({ ...range(fault), label: `assumed: ${dropDetail(fault.text)}` })),
+    faults: faults.filter(isNear).map((fault) => ({ ...range(fault), label: `assumed: ${fault.name}` })),
     lanes: [
       ...(events.length === 0
         ? []
@@ -55,7 +50,7 @@ export function renderIncidentAxis({ faults, diagnoses, leading, timeline }: Inc
               name: 'Events',
               spans: events.map((each) => ({
                 ...range(each),
-                label: dropDetail(each.text),
+                label: each.text,
                 tone: 'fault' as const,
               })),
             },

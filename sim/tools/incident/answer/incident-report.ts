@@ -8,7 +8,7 @@ import type { Reconstruction } from '../reconstruction.ts';
 import { indexByKey, type ComparableEvent } from '../replay/event-match.ts';
 import type { LogExamination } from '../examination.ts';
 import type { ExplainedIncident } from '../replay/explanations.ts';
-import { describeFault } from '../faults/fault-words.ts';
+import { describeFault, nameFault } from '../faults/fault-words.ts';
 import { createProseNamer } from '../node-names.ts';
 import { describeLikeness, describeLoss, describeInterpretations, describeRemedy } from './replay-words.ts';
 import type { IncidentReplay } from '../replay/replay.ts';
@@ -68,6 +68,7 @@ function buildFaultReports(
   const offsetMs = offsetMinutes * MINUTE_MS;
   return incident.faults.map((fault) => ({
     text: toPrintable(describeFault(fault, createProseNamer(logs))),
+    name: toPrintable(nameFault(fault, createProseNamer(logs))),
     because: fault.because,
     or: fault.or,
     fromMs: fault.atMs + offsetMs,

@@ -103,6 +103,8 @@ export interface WorstMoment {
 }
 
 export interface FaultReport extends ReportedPeriod {
+  /** `text` without its detail. */
+  readonly name: string;
   readonly text: string;
   /** The evidence for it, and what else would have left the same lines. */
   readonly because: string;

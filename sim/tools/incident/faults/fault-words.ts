@@ -6,13 +6,24 @@ import { formatSides } from '../node-names.ts';
 export type NameShortener = (name: string) => string;
 
 /** A fault as a row of the timeline, without its time: `mq2 was killed`. */
-export function describeFault(
-  { kind, node, what, groups, links, death }: InferredFault,
-  short: NameShortener,
-): string {
+export function describeFault(fault: InferredFault, short: NameShortener): string {
+  const detail = describeDetail(fault, short);
+  return nameFault(fault, short) + (detail && `: ${detail}`);
+}
+
+function describeDetail({ kind, groups, links }: InferredFault, short: NameShortener): string {
+  if (kind === 'partition') return formatSides(groups.map((group) => group.map(short)));
+  if (kind === 'cut_one_way') return `packets are lost from ${listPairs(links, 'to', short)}`;
+  return kind === 'fill_memory' || kind === 'fill_disk' ? 'publishers are blocked' : '';
+}
+
+function listPairs(links: InferredFault['links'], word: string, short: NameShortener): string {
+  return list(links.map(({ pair: [a, b] }) => `${short(a)} ${word} ${short(b)}`));
+}
+
+/** The same without its detail, as a label. */
+export function nameFault({ kind, node, what, links, death }: InferredFault, short: NameShortener): string {
   const name = short(node);
-  const pairs = (word: string): string =>
-    list(links.map(({ pair: [a, b] }) => `${short(a)} ${word} ${short(b)}`));
   switch (kind) {
     case 'stop':
       return `${name} shuts down gracefully`;
@@ -30,17 +41,17 @@ export function describeFault(
     case 'freeze':
       return `${name} freezes`;
     case 'partition':
-      return `network partition: ${formatSides(groups.map((group) => group.map(short)))}`;
+      return 'network partition';
     case 'cut':
-      return `partial partition between ${pairs('and')}`;
+      return `partial partition between ${listPairs(links, 'and', short)}`;
     case 'cut_one_way':
-      return `asymmetric partition: packets are lost from ${pairs('to')}`;
+      return 'asymmetric partition';
     case 'reset':
-      return `the connection between ${pairs('and')} is reset`;
+      return `the connection between ${listPairs(links, 'and', short)} is reset`;
     case 'fill_memory':
-      return `${name} raises a memory alarm: publishers are blocked`;
+      return `${name} raises a memory alarm`;
     case 'fill_disk':
-      return `${name} raises a disk alarm: publishers are blocked`;
+      return `${name} raises a disk alarm`;
     case 'forget':
       return `${name} removes ${short(what)} from the cluster`;
     case 'crash_queue':

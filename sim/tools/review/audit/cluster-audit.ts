@@ -75,8 +75,9 @@ export class ClusterAudit {
   }
 
   observe(risk: Risk): void {
-    if (risk.doubt === undefined) this.add(this.toFinding(risk, null));
-    else this.skipped.push({ cluster: this.name, ...describeDoubted(risk) });
+    if (risk.doubt === undefined) return this.add(this.toFinding(risk, null));
+    const { kind, message, location } = describeDoubted(risk);
+    this.skip(kind, message, { location });
   }
 
   prove(risk: Risk, proof: Proof, cut: ProofRun): void {

@@ -12,6 +12,7 @@ import {
   list,
   quote,
   quoteFew,
+  formatNumber,
 } from '../../../core/public/wording.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import { findGreedyConsumers } from './classic-backlog.ts';
@@ -63,7 +64,7 @@ function listGuessedValues({ scenario, publishers, guesses: all }: Setup): reado
     .map((node) => computeNodeSizes(scenario, node))
     .find(({ assumed }) => assumed.includes('memory'));
   const values: Readonly<Record<Exclude<CapacityGuess, 'host'>, string>> = {
-    rate: `${formatRate(perSecond).replace('/s', '')} messages per second`,
+    rate: `${formatNumber(Number(perSecond.toPrecision(3)))} messages per second`,
     body: `bodies of ${formatBytes(Math.min(...publishers.map(({ bodyBytes }) => bodyBytes)))}`,
     memory: `${formatConfiguredBytes(memoryBytes?.memory_bytes ?? 0)} of memory`,
     disk: 'a disk that never fills',

@@ -403,11 +403,13 @@ function proposeLengthLimits({ plan, troubles: reachedLimits }: OutageTrial): Ca
     });
   if (limits.length === 0 || atS < 1) return null;
   const names = limits.map(({ inflow }) => inflow.queue);
-  const amount = limits.length === 1 ? ` to ${formatBytes(limits[0]!.value)}` : '';
+  const amount = limits.length === 1 ? formatBytes(limits[0]!.value) : '';
   return {
     kind: 'max_length_bytes',
-    names: [`max-length-bytes${amount.replace(' to', '')} with reject-publish`],
-    clauses: [`set max-length-bytes on ${quoteFew(names, 'queues')}${amount} with overflow reject-publish`],
+    names: [`max-length-bytes${amount && ` ${amount}`} with reject-publish`],
+    clauses: [
+      `set max-length-bytes on ${quoteFew(names, 'queues')}${amount && ` to ${amount}`} with overflow reject-publish`,
+    ],
     lines: limits.slice(0, POLICY_LINES_MAX).map(({ inflow, value }) => ({
       place: 'policy',
       text: `${limits.length === 1 ? '' : `${inflow.queue}: `}"max-length-bytes": ${value}, "overflow": "reject-publish"`,

@@ -5,6 +5,7 @@ import {
   type FindingLocation,
   SEVERITY_RANK,
 } from '../../../core/public/results.ts';
+import { omitFullStop } from '../../../core/public/wording.ts';
 import type { ProjectCluster } from '../readers/project/project.ts';
 import {
   applyRules,
@@ -52,8 +53,8 @@ export function listStaticFindings(files: ProjectCluster, whole?: Cluster): read
   // `check` is about these files, so it does not list what only other sources could show.
   const skipped = unchecked
     .filter(({ location }) => location !== null)
-    .map(({ kind, message, location }) =>
-      reportSkipped(kind, message.split(/\.(?: |$)/)[0]!, message, location),
+    .map(({ kind, message, title = omitFullStop(message), location }) =>
+      reportSkipped(kind, title, message, location),
     );
   return rankByDamage([...failed, ...skipped]);
 }

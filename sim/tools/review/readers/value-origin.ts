@@ -2,6 +2,8 @@
 import type { FindingLocation } from '../../../core/public/results.ts';
 
 export interface MissingEvidence {
+  /** What is unknown, without a full stop. Present if `reason` has more than this sentence. */
+  readonly title?: string;
   /** What is unknown and why, in full sentences. */
   readonly reason: string;
   /** Null if this kind of source never shows the value. */
@@ -26,6 +28,15 @@ export function createDefaultOrigin(location: FindingLocation | null): ValueOrig
 
 export function createUnknownOrigin(reason: string, location: FindingLocation | null = null): ValueOrigin {
   return { kind: 'unknown', missing: [{ reason, location }] };
+}
+
+/** The same for a reason of several sentences. `title` is the first, without its full stop. */
+export function explainUnknownOrigin(
+  title: string,
+  more: string,
+  location: FindingLocation | null,
+): ValueOrigin {
+  return { kind: 'unknown', missing: [{ title, reason: `${title}. ${more}`, location }] };
 }
 
 export function locate(origin: ValueOrigin): FindingLocation | null {

@@ -1,7 +1,7 @@
 /** Applies the rules of the catalog. Commands may differ in what fails them, never in which risks they know. */
 import type { AdviceLine, Fix } from '../../../core/public/results.ts';
 import { groupBy } from '../../../core/public/utilities.ts';
-import { chooseVerb, list } from '../../../core/public/wording.ts';
+import { chooseVerb, list, omitFullStop } from '../../../core/public/wording.ts';
 import { canSimulate, type Cluster, hasModel, isRunning, knows, type ValueName } from './cluster/cluster.ts';
 import { listUndecidedValues, listUnreadVariables, noteUnknownFlows } from './messaging/undecided.ts';
 import type { DetectedRisk, Unchecked } from './rule.ts';
@@ -79,7 +79,7 @@ export function applyRules(cluster: Cluster): RuleResults {
       .map(({ obstacle }) => obstacle);
     for (const obstacle of own) mentioned.add(obstacle);
     return {
-      risks: mentionBlockers(cluster, risks, own).map((risk) =>
+      risks: mentionBlockers(risks, own).map((risk) =>
         completeRisk(cluster, each, addDocumentedPolicy(cluster, risk), release),
       ),
       unchecked: found.filter((result) => !('trials' in result)),
@@ -198,11 +198,12 @@ function listSkipped(cluster: Cluster, rules: readonly RuleNeeds[]): readonly Sk
       : [];
   });
   return [...groupBy(skipped, ({ reason }) => reason).values()].map((same) => {
-    const { value, reason, location } = same[0]!;
+    const { value, reason, title = omitFullStop(reason), location } = same[0]!;
     const topics = list([...new Set(same.flatMap(({ topic }) => topic.split(', ')))]);
     return {
       value,
       kind: UNCHECKED_KINDS[value] ?? value,
+      title,
       message: `${reason} Not checked: ${topics}.`,
       location,
     };

@@ -91,6 +91,8 @@ export interface DetectedRisk extends Omit<Finding, 'feature' | 'status' | 'seve
 /** Something that a rule could not decide. */
 export interface Unchecked {
   readonly kind: string;
+  /** What is unknown, without a full stop. Present if `message` has more than this sentence. */
+  readonly title?: string;
   /** What is unknown and why, in full sentences. */
   readonly message: string;
   readonly location: FindingLocation | null;

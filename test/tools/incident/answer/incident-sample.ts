@@ -56,6 +56,7 @@ export const sampleIncident: IncidentReport = {
   remarks: ['The clocks differ by 2 s.'],
   faults: [
     {
+      name: 'mq1 is partitioned',
       text: 'mq1 is partitioned',
       because: 'mq2 lost it',
       or: 'mq1 was frozen',

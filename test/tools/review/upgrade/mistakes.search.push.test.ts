@@ -46,7 +46,7 @@ const mistakes: readonly Mistake[] = [
     above: 'vhosts: [{ name: shop }]',
     line: 'policies: [{ name: ha, vhost: shop, pattern: "^a", definition: { ha-mode: exactly, ha-params: 2 } }]',
     fixed: 'policies: []',
-    named: ['refused', 'policy "shop/ha"', 'remove_classic_queue_mirroring_from_policies'],
+    named: ['refused', 'policy "ha" in vhost "shop"', 'remove_classic_queue_mirroring_from_policies'],
   },
   {
     name: 'an operator policy with mirrors',

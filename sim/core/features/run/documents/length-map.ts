@@ -85,7 +85,12 @@ type LengthSpan = readonly number[];
 function formatSpan({ columns }: LengthMap, span: LengthSpan): string {
   if (span.length === 1) return formatColumnHeading(columns[span[0]!]!);
   const mark = span.some((nth) => columns[nth]!.isWritten) ? '*' : '';
-  return formatLengths(span.map((nth) => columns[nth]!.seconds!)).replace(' to ', '-') + mark;
+  return (
+    formatLengths(
+      span.map((nth) => columns[nth]!.seconds!),
+      '-',
+    ) + mark
+  );
 }
 
 function mergeCells({ cells }: LengthRow, span: LengthSpan) {

@@ -40,7 +40,7 @@ export interface CausedCells extends CountedMessages {
   readonly count: number;
 }
 
-export interface FateEvent extends Pick<TimelineStep, 'timeUs' | 'sentence' | 'because'> {
+export interface FateEvent extends Pick<TimelineStep, 'timeUs' | 'sentence' | 'plainSentence' | 'because'> {
   readonly counts: CountedMessages;
 }
 
@@ -102,10 +102,12 @@ export function describeFates(table: DamageCells, words: Vocabulary): readonly F
         const { example } = burst.cells[0]!;
         const { hazard, rule, sentence } = joinCauses(burst.cells, table.causes);
         const name = hazard || rule;
+        const what = describeBurst(burst, table, words);
         const place = bursts.length === 1 ? '' : `: burst ${nth + 1} of ${bursts.length}, ${total}`;
         return {
           timeUs: burst.fromUs,
-          sentence: `${describeBurst(burst, table, words)}${name && ` (${name})`}${place}`,
+          sentence: `${what}${name && ` (${name})`}${place}`,
+          plainSentence: what + place,
           because: { hazard, rule, sentence, message: example },
           counts: { kind, causes, ...(bursts.length > 1 && spanCells(burst.cells)) },
         };

@@ -446,6 +446,8 @@ export interface CountedMessages extends Partial<ReportSpan> {
 
 /** A line of the timeline, with the cause of any outcome that it reports. */
 export interface TimelineStep extends TimelineLine {
+  /** The sentence without the code of a hazard or rule. Absent if it has none. */
+  readonly plainSentence?: string;
   /** The cause of the fate that the sentence reports, and the id of the first message. */
   readonly because?: {
     readonly hazard: string;

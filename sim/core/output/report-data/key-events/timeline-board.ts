@@ -179,7 +179,12 @@ export class TimelineBoard {
     const shown = new Set(sortByWeight(all).slice(0, linesMax));
     return all
       .filter((line) => shown.has(line))
-      .map(({ timeUs, sentence, because }) => ({ timeUs, sentence, ...(because && { because }) }));
+      .map(({ timeUs, sentence, plainSentence, because }) => ({
+        timeUs,
+        sentence,
+        ...(plainSentence !== undefined && { plainSentence }),
+        ...(because && { because }),
+      }));
   }
 }
 

@@ -11,9 +11,10 @@ import {
   readAt,
   createUnknownOrigin,
   type ValueOrigin,
+  explainUnknownOrigin,
 } from '../../readers/value-origin.ts';
 import { findFeaturesInUse } from './version-in-use.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster } from './cluster.ts';
 
 type Described<Keys extends keyof Cluster> = Pick<Cluster, Keys> & { readonly origin: ValueOrigin };
 
@@ -57,10 +58,7 @@ export function countNodes(files: ProjectCluster): Described<'nodes' | 'isCluste
     return { nodes: named, isClustered: counted.count > 1, origin: readAt(counted.location) };
   }
   if (nodes.length === 1 && clusterHint !== undefined) {
-    const origin = createUnknownOrigin(
-      `Cannot tell how many nodes the cluster has. ${clusterHint}`,
-      location,
-    );
+    const origin = explainUnknownOrigin('Cannot tell how many nodes the cluster has', clusterHint, location);
     return { nodes, isClustered: false, origin };
   }
   if (nodes.length === 0) {
@@ -115,8 +113,9 @@ export function findPartitionHandling(
   const partitionHandling = setting?.value ?? stated?.strategy ?? 'ignore';
   const unknown = (reason: string): Described<'partitionHandling'> => ({
     partitionHandling,
-    origin: createUnknownOrigin(
-      `Cannot tell how cluster "${ownName}" handles a network partition. ${reason}`,
+    origin: explainUnknownOrigin(
+      `Cannot tell how cluster "${ownName}" handles a network partition`,
+      reason,
       location,
     ),
   });

@@ -55,7 +55,7 @@ export function reportUnknown(
   reason: string,
   location: Unchecked['location'],
 ): Unchecked {
-  return { kind, message: `${title}. ${reason}`.trim(), location };
+  return { kind, title, message: `${title}. ${reason}`.trim(), location };
 }
 
 /** The subject of a sentence: `RabbitMQ 4.1`. */

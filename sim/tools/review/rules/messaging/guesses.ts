@@ -17,8 +17,9 @@ export function addGuesses<const Found extends DetectedRisk>(
 }
 
 export function describeDoubted({ kind, title, doubt, location }: DetectedRisk): Unchecked {
-  const message = `Cannot tell the type of the queues, because ${doubt}. If they are classic queues, ${kind} applies: ${title}.`;
-  return { kind, message, location };
+  const unknown = `Cannot tell the type of the queues, because ${doubt}`;
+  const message = `${unknown}. If they are classic queues, ${kind} applies: ${title}.`;
+  return { kind, title: unknown, message, location };
 }
 
 /** For a finding about a policy that only a README sets. */

@@ -39,8 +39,9 @@ function judgeInFiles(cluster: Cluster, note: ModelNote): Detection | null {
           ...risk,
           message: `Its pattern ${note.pattern} matches no queue in the files. Did you mean ${quote(meant)}?`,
         };
-      const message = `Cannot tell whether policy ${quote(note.policy)} applies to any queue. It matches none in the files, but clients may declare more.`;
-      return names.size === 0 ? null : { kind: risk.kind, message, location: risk.location };
+      const title = `Cannot tell whether policy ${quote(note.policy)} applies to any queue`;
+      const message = `${title}. It matches none in the files, but clients may declare more.`;
+      return names.size === 0 ? null : { kind: risk.kind, title, message, location: risk.location };
     }
     case 'setting_without_effect': {
       const place = cluster.definitions.settings.findLast(({ key }) => key === note.key)?.place;

@@ -1,7 +1,6 @@
 /** The obstacles that block an upgrade, as risks of the cluster. */
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { quote, splitAtNames } from '../../../../core/public/wording.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listNames, type DetectedRisk } from '../rule.ts';
 import { toObstacleFinding, type UpgradeObstacle, type ObstacleKind, formatObstacle } from './obstacle.ts';
@@ -12,7 +11,6 @@ const MIRRORING: readonly ObstacleKind[] = ['mirrored_queue', 'mirroring_policy'
 /** One risk for each root cause. It is only a warning, because nothing breaks until somebody upgrades. */
 export function reportBlockers(cluster: Cluster, blockers: readonly UpgradeObstacle[]) {
   const queueNamed = new Map(cluster.definitions.queues.map((queue) => [queue.shownName, queue]));
-  const spelledOut = createVhostSpeller(cluster);
   const sorted = blockers.toSorted((a, b) => MIRRORING.indexOf(a.kind) - MIRRORING.indexOf(b.kind));
   return [...groupBy(sorted, ({ kind }) => (MIRRORING.includes(kind) ? 'mirroring' : kind))].map(
     ([cause, same]) => {
@@ -21,10 +19,10 @@ export function reportBlockers(cluster: Cluster, blockers: readonly UpgradeObsta
       const queues = same.flatMap((each) => each.queues ?? []).flatMap((name) => queueNamed.get(name) ?? []);
       const vhosts = new Set(queues.map(({ vhost }) => vhost));
       const locations = same.flatMap(({ place, places }) => places ?? place ?? []);
-      const sentences = findings.map(({ message }) => spelledOut(message));
-      const summaries = new Set(findings.map(({ fix }) => spelledOut(fix!.summary)));
+      const sentences = findings.map(({ message }) => message);
+      const summaries = new Set(findings.map(({ fix }) => fix!.summary));
       const lines = new Map(findings.flatMap(({ fix }) => fix!.lines).map((line) => [line.text, line]));
-      const what = spelledOut(subject) + (same.length > 1 ? ` and ${same.length - 1} more` : '');
+      const what = subject + (same.length > 1 ? ` and ${same.length - 1} more` : '');
       return {
         feature: 'upgrade',
         kind: `upgrade_${cause}`,
@@ -53,12 +51,10 @@ const MENTIONED_MAX = 5;
 
 /** For a mistake that is a risk already: each blocker becomes evidence of the risk that is about the same names. */
 export function mentionBlockers(
-  cluster: Cluster,
   risks: readonly DetectedRisk[],
   blockers: readonly UpgradeObstacle[],
 ): readonly DetectedRisk[] {
   if (blockers.length === 0) return risks;
-  const spelledOut = createVhostSpeller(cluster);
   const findRisk = ({ queues = [], client }: UpgradeObstacle): DetectedRisk | undefined => {
     const names = new Set(queues);
     const isConcerned = (risk: DetectedRisk): boolean =>
@@ -71,23 +67,7 @@ export function mentionBlockers(
   return risks.map((risk) => {
     const sentences = (byRisk.get(risk) ?? [])
       .slice(0, MENTIONED_MAX)
-      .map(
-        (blocker) =>
-          `This also blocks the upgrade to ${blocker.since}. ${spelledOut(formatObstacle(blocker))}`,
-      );
+      .map((blocker) => `This also blocks the upgrade to ${blocker.since}. ${formatObstacle(blocker)}`);
     return { ...risk, evidence: [...risk.evidence, ...sentences] };
   });
-}
-
-/** Rewrites `"shop/orders"`, which is ambiguous if either name has a slash, as `"orders" in vhost "shop"`. */
-function createVhostSpeller({ definitions: { queues, policies } }: Cluster): (text: string) => string {
-  const spelled = new Map(
-    [...queues, ...policies]
-      .filter(({ vhost }) => vhost !== '/')
-      .map(({ name, vhost }) => [formatDisplayName(vhost, name), `${quote(name)} in vhost ${quote(vhost)}`]),
-  );
-  return (text) =>
-    splitAtNames(text)
-      .map(({ isName, text: part }) => (isName ? (spelled.get(part) ?? quote(part)) : part))
-      .join('');
 }

@@ -5,9 +5,9 @@ import { type AdviceLine, buildAdviceLines } from '../../../../core/public/resul
 import { getVersion } from '../../../../core/public/versions.ts';
 import { type Scenario, getWorkloadClients } from '../../../../core/public/scenario.ts';
 import { getOrInsert } from '../../../../core/public/utilities.ts';
-import { chooseVerb, formatNounWithNames } from '../../../../core/public/wording.ts';
+import { chooseVerb } from '../../../../core/public/wording.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
-import { type HopObstacle, toQueuePath } from './obstacle.ts';
+import { type HopObstacle, toQueuePath, nameQueues } from './obstacle.ts';
 import { planQuorumPolicies } from './quorum-policies.ts';
 
 const NEW_POLICY = 'policies.+';
@@ -40,7 +40,7 @@ export function planMigration(
   const withPolicy =
     policies.length === 0 ? '' : ', with a copy of the policy that leaves out the keys of classic queues';
   return {
-    remedy: `migrate ${formatNounWithNames('queue', names)} to ${chooseVerb(names, 'a quorum queue', 'quorum queues')}${without}${withPolicy}`,
+    remedy: `migrate ${nameQueues(queues)} to ${chooseVerb(names, 'a quorum queue', 'quorum queues')}${without}${withPolicy}`,
     copy: { place: 'queue', text: 'x-queue-type: quorum' },
     changes: [...queues.flatMap((queue) => asQuorumQueue(queue, scenario)), ...policies],
     migrates: names,

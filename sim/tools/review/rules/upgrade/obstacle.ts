@@ -2,7 +2,14 @@
 import type { Change } from '../../../../core/public/fixes.ts';
 import type { AdviceLine, Finding, FindingLocation, HazardId } from '../../../../core/public/results.ts';
 import type { DeprecatedFeature } from '../../../../core/public/versions.ts';
-import { capitalise, formatNounWithNames, quoteShellWord } from '../../../../core/public/wording.ts';
+import {
+  capitalise,
+  quoteShellWord,
+  chooseVerb,
+  listFew,
+  NAMES_MAX,
+  quote,
+} from '../../../../core/public/wording.ts';
 import type { Hop } from '../cluster/hop.ts';
 import type { Cluster, ModelledCluster } from '../cluster/cluster.ts';
 import { findSetting, type QueueDefinition, setsKey } from '../cluster/definitions.ts';
@@ -211,7 +218,7 @@ export function groupQueueObstacles(
       ...obstacle,
       place: places[0] ?? null,
       places,
-      subject: formatNounWithNames('queue', names),
+      subject: nameQueues(queues),
       queues: names,
       effect: inNumber(effect),
       remedy: inNumber(remedy),
@@ -264,4 +271,16 @@ function toPermitKey(feature: DeprecatedFeature): string {
 /** The line of `rabbitmq.conf` that permits a feature. */
 export function permitLine(feature: DeprecatedFeature): string {
   return `${toPermitKey(feature)} = true`;
+}
+
+/** `"orders" in vhost "shop"`. The short form `"shop/orders"` is ambiguous if either name has a slash. */
+export function quoteInVhost({ name, vhost }: { readonly name: string; readonly vhost: string }): string {
+  return vhost === '/' ? quote(name) : `${quote(name)} in vhost ${quote(vhost)}`;
+}
+
+/** `queue "orders"`, `queues "orders" and "mails"`, or `5 queues`. */
+export function nameQueues(queues: readonly QueueDefinition[]): string {
+  const names = [...new Set(queues.map(quoteInVhost))];
+  const shown = listFew(names, 'queues');
+  return names.length > NAMES_MAX ? shown : `${chooseVerb(names, 'queue', 'queues')} ${shown}`;
 }

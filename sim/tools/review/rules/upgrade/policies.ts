@@ -1,6 +1,5 @@
 /** Obstacles in policies and operator policies. */
 import { toMap } from '../../../../core/public/parsing.ts';
-import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
 import type { Policy } from '../../../../core/public/scenario.ts';
 import { brings } from '../../../../core/public/versions.ts';
 import {
@@ -10,6 +9,7 @@ import {
   groupQueueObstacles,
   type HopObstacle,
   type CheckOutcome,
+  quoteInVhost,
 } from './obstacle.ts';
 import { listManuallySynchronised } from './queues.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -20,7 +20,7 @@ export function describePolicy({
   vhost,
   isOperatorPolicy,
 }: Pick<DefinitionEntry, 'name' | 'vhost' | 'isOperatorPolicy'>): string {
-  return `${isOperatorPolicy ? 'operator policy' : 'policy'} "${formatDisplayName(vhost, name)}"`;
+  return `${isOperatorPolicy ? 'operator policy' : 'policy'} ${quoteInVhost({ name, vhost })}`;
 }
 
 /** Makes an obstacle for each policy with this key. */

@@ -5,7 +5,7 @@ import type { FindingLocation } from '../../../../core/public/results.ts';
 import type { ModelledCluster } from '../cluster/cluster.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
 import type { Hop } from '../cluster/hop.ts';
-import type { HopObstacle } from './obstacle.ts';
+import { type HopObstacle, nameQueues } from './obstacle.ts';
 import { describePolicy } from './policies.ts';
 
 type Culprit = Pick<HopObstacle, 'subject' | 'place'>;
@@ -20,7 +20,13 @@ export function findRefusedLines(
   const refused = known.filter(({ weight }) => weight === 'refused');
   const places = [...known.map(({ place }) => place), ...refused.flatMap((each) => each.places ?? [])];
   const lines = new Set(places.map(toLine));
-  const subjects = new Set(refused.flatMap(({ queues, subject }) => queues?.map(describeQueue) ?? subject));
+  const refusedQueues = new Set(refused.flatMap(({ queues = [] }) => queues));
+  const subjects = new Set([
+    ...refused.flatMap(({ queues, subject }) => (queues === undefined ? subject : [])),
+    ...cluster.definitions.queues.flatMap((queue) =>
+      refusedQueues.has(queue.shownName) ? nameQueues([queue]) : [],
+    ),
+  ]);
   return hop.problems
     .filter(({ kind }) => kind !== 'unmodelled')
     .flatMap((problem) => {
@@ -47,10 +53,6 @@ export function findRefusedLines(
     });
 }
 
-function describeQueue(shownName: string): string {
-  return `queue "${shownName}"`;
-}
-
 /** A generated scenario has one line for each queue, policy, client and setting of the real cluster. */
 function traceLine(
   { scenario: { topology, workloads } }: Hop,
@@ -68,7 +70,7 @@ function traceLine(
   return [
     ...definitions.queues
       .filter(isDeclaredHere)
-      .map(({ shownName, location }) => ({ subject: describeQueue(shownName), place: location })),
+      .map((queue) => ({ subject: nameQueues([queue]), place: queue.location })),
     ...definitions.policies
       .filter((policy) => !isQueueRow && isRow(policy))
       .map((policy) => ({ subject: describePolicy(policy), place: policy.locate() })),

@@ -48,6 +48,8 @@ export interface SettingQuery<Value> {
   readonly safe: Data;
   /** Converts a value that the framework's table has parsed. */
   readonly interpret: (value: unknown) => Value;
+  /** How the application at this place has to write the key, if not as `key`. */
+  readonly spell?: (location: FindingLocation) => string;
   /** Where the default takes effect; null if something that was not read may override it. */
   readonly defaultAt: FindingLocation | null;
 }
@@ -56,7 +58,7 @@ export interface SettingQuery<Value> {
 export function stateSetting<Value>(
   framework: FrameworkSettings,
   lines: readonly SettingLine[],
-  { key, safe, interpret, defaultAt }: SettingQuery<Value>,
+  { key, safe, interpret, defaultAt, spell = () => key }: SettingQuery<Value>,
 ): readonly Stated<Value>[] {
   const usual = framework.getDefault(key);
   const state = (value: Data | undefined, location: FindingLocation, evidence: string) => {
@@ -69,7 +71,7 @@ export function stateSetting<Value>(
             value: interpret(parsed.value),
             location,
             evidence,
-            advice: framework.write(key, safe),
+            advice: framework.write(spell(location), safe),
             settings,
           },
         ];
@@ -79,6 +81,7 @@ export function stateSetting<Value>(
     return own.flatMap(({ name, value, location }) =>
       state(value, location, `The setting ${name} is ${JSON.stringify(value)}.`),
     );
-  const evidence = `Nothing that was read sets ${key}, which is ${JSON.stringify(usual)} by default in ${framework.title}.`;
-  return defaultAt === null ? [] : state(usual, defaultAt, evidence);
+  if (defaultAt === null) return [];
+  const evidence = `Nothing that was read sets ${spell(defaultAt)}, which is ${JSON.stringify(usual)} by default in ${framework.title}.`;
+  return state(usual, defaultAt, evidence);
 }

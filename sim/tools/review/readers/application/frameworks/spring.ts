@@ -113,11 +113,6 @@ function readSpring(codebase: Codebase): readonly Application[] {
     ({ name, location }) =>
       !/listener\.(?:simple|direct)\./.test(name) || name.includes(findContainer(location)),
   );
-  const fitToContainer = <Value>(stated: Stated<Value>): Stated<Value> => ({
-    ...stated,
-    evidence: stated.evidence.replace('listener.simple.', findContainer(stated.location)),
-    advice: stated.advice.replace('listener.simple.', findContainer(stated.location)),
-  });
   const bindings = codebase.mentions(STREAM_BINDER)
     ? all.filter((line) => isConsumerGroup(line, all, codebase))
     : [];
@@ -163,10 +158,10 @@ function readSpring(codebase: Codebase): readonly Application[] {
     factories.some((factory) => codebase.sharesModule(factory.file, file) || isInLibrary(factory));
   const keepApplied = (factories: readonly FindingLocation[]): readonly SettingLine[] =>
     lines.filter(({ location }) => !isBeside(factories, location));
-  const configured = describePublishers(keepApplied(connectionFactories), null);
+  const configured = stateConfirms(keepApplied(connectionFactories), null).map(toPublisher);
   // A mention of confirms somewhere else does not show that this call has them.
   const describeSender = (location: FindingLocation): readonly AppPublisher[] => {
-    if (lacksConfirms) return describePublishers([], location);
+    if (lacksConfirms) return describeDefaultPublisher(location, codebase);
     const isConfigured = configured.some((each) => codebase.sharesModule(each.location.file, location.file));
     return isConfigured ? [] : [{ ...describeClient({ location }), confirms: null }];
   };
@@ -177,8 +172,9 @@ function readSpring(codebase: Codebase): readonly Application[] {
     key: 'listener.simple.acknowledge-mode',
     safe: 'auto',
     interpret: (mode) => mode === 'none',
+    spell: (location) => `${findContainer(location)}acknowledge-mode`,
     defaultAt: null,
-  }).map(fitToContainer);
+  });
   const findSettings = (role: 'listener' | 'template', { file }: FindingLocation): DataMap => {
     const isOfListeners = ({ name }: SettingLine): boolean => name.includes('.listener.');
     const applied = [
@@ -223,7 +219,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
             ? [describeOwnPublisher(location, codebase)]
             : describeSender(location);
           return senders.map((each) => ({
-            ...applySpringRelease(each, codebase),
+            ...each,
             ...readSendAddress(source, call, names),
           }));
         }),
@@ -257,6 +253,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
               key: 'listener.simple.default-requeue-rejected',
               safe: false,
               interpret: Boolean,
+              spell: () => `${findContainer(location)}default-requeue-rejected`,
             };
             const [requeuesFailures = null] = stateSetting(boot, [], {
               ...query,
@@ -266,7 +263,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
               ...describeClient({ location }),
               configuredQueue: readListenerQueue(source, call, names),
               settings: findSettings('listener', location),
-              requeuesFailures: requeuesFailures && fitToContainer(requeuesFailures),
+              requeuesFailures,
             };
           },
         ),
@@ -316,14 +313,10 @@ function findInXml({ files }: Codebase, pattern: RegExp): readonly FindingLocati
     .map(({ file, text }) => ({ file, line: text.slice(0, text.search(pattern)).split('\n').length }));
 }
 
-function applySpringRelease(publisher: AppPublisher, codebase: Codebase): AppPublisher {
-  const { confirms, location } = publisher;
+/** True if the module's Spring Boot has only a switch for confirms. */
+function lacksConfirmType(location: FindingLocation, codebase: Codebase): boolean {
   const isAbove = (file: string): boolean => isInside(path.resolve(location.file), path.resolve(file, '..'));
-  if (!confirms || !codebase.mentions(BEFORE_CONFIRM_TYPE, isAbove)) return publisher;
-  const advice = confirms.advice
-    .replace('publisher-confirm-type=correlated', 'publisher-confirms=true')
-    .replace('setPublisherConfirmType(ConfirmType.CORRELATED)', 'setPublisherConfirms(true)');
-  return { ...publisher, confirms: { ...confirms, advice } };
+  return codebase.mentions(BEFORE_CONFIRM_TYPE, isAbove);
 }
 
 function describeClient({ location }: { readonly location: FindingLocation }) {
@@ -333,28 +326,39 @@ function describeClient({ location }: { readonly location: FindingLocation }) {
 /** A publisher whose module creates its own connection factory, so that only code can enable confirms. */
 function describeOwnPublisher(location: FindingLocation, codebase: Codebase): AppPublisher {
   const mayConfirm = codebase.mentions(ENABLES_CONFIRMS, isCode) || codebase.mentions(APPLIES_PROPERTIES);
+  const setter = lacksConfirmType(location, codebase)
+    ? 'setPublisherConfirms(true)'
+    : 'setPublisherConfirmType(ConfirmType.CORRELATED)';
   const confirms: Stated<boolean> = {
     value: false,
     location,
     evidence:
       'The application creates its own connection factory, which ignores spring.rabbitmq.publisher-confirm-type, and no code enables confirms.',
-    advice:
-      'call setPublisherConfirmType(ConfirmType.CORRELATED) on a CachingConnectionFactory, and handle each confirm',
+    advice: `call ${setter} on a CachingConnectionFactory, and handle each confirm`,
   };
   return { ...describeClient({ location }), confirms: mayConfirm ? null : confirms };
 }
 
-function describePublishers(
+function describeDefaultPublisher(location: FindingLocation, codebase: Codebase): readonly AppPublisher[] {
+  const former = lacksConfirmType(location, codebase) && { advice: boot.write('publisher-confirms', true) };
+  return stateConfirms([], location).map((confirms) => toPublisher({ ...confirms, ...former }));
+}
+
+function toPublisher(confirms: Stated<boolean>): AppPublisher {
+  return { ...describeClient(confirms), confirms };
+}
+
+function stateConfirms(
   lines: readonly SettingLine[],
   defaultAt: FindingLocation | null,
-): readonly AppPublisher[] {
+): readonly Stated<boolean>[] {
   const query = {
     key: 'publisher-confirm-type',
     safe: 'correlated',
     interpret: (type: unknown) => type !== 'none',
     defaultAt,
   };
-  return stateSetting(boot, lines, query).map((confirms) => ({ ...describeClient(confirms), confirms }));
+  return stateSetting(boot, lines, query);
 }
 
 /** The templates for JMS, Redis and WebSockets have methods of the same names. */
