@@ -6,7 +6,7 @@
  * step that makes no difference with this seed gets other seeds before it is reported.
  */
 import {
-  type Stall,
+  type WaitCause,
   listStalls,
   listStalledWorkloads,
   getPeriod,
@@ -194,7 +194,7 @@ const WAIT_READINGS: readonly WaitReading[] = [
   (span) => measureSpan(span).max,
 ];
 
-function blameStall(stall: Stall, line: number, recording: RunRecording): Blame {
+function blameStall(stall: WaitCause, line: number, recording: RunRecording): Blame {
   const { kind } = stall;
   const { until } = getPeriod(stall);
   const clients = listStalledWorkloads(stall);
@@ -224,7 +224,7 @@ function blameStall(stall: Stall, line: number, recording: RunRecording): Blame 
   return blameWait(stall, line, recording);
 }
 
-function blameWait(stall: Stall, line: number, recording: RunRecording): Blame {
+function blameWait(stall: WaitCause, line: number, recording: RunRecording): Blame {
   const reading =
     WAIT_READINGS.find((each) => measureStall(stall, recording, recording, each) >= 1) ??
     WAIT_READINGS.at(-1)!;
@@ -233,7 +233,7 @@ function blameWait(stall: Stall, line: number, recording: RunRecording): Blame {
 }
 
 function measureStall(
-  stall: Stall,
+  stall: WaitCause,
   recording: RunRecording,
   original: RunRecording,
   measureWaitUs: WaitReading,

@@ -1,6 +1,6 @@
 /** The bars of the stall row: the waits of clients, and the stalls of queues and nodes. */
 import {
-  type Stall,
+  type WaitCause,
   type StallPeriod,
   isStandstill,
   listStalls,
@@ -68,7 +68,7 @@ export function chartStalls({
     ({ name }) => name,
   );
   /** A stall explains the longest wait of each of its clients. Their other waits may have other causes. */
-  const findStall = (wait: (typeof waits)[number]): Stall | undefined =>
+  const findStall = (wait: (typeof waits)[number]): WaitCause | undefined =>
     stallsOf.get(wait.name)?.find(({ stall }) => {
       const span = toSpan(getPeriod(stall));
       const measureUs = ({ fromUs, toUs }: TimeRange): number =>

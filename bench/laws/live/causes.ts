@@ -1,7 +1,7 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import {
-  type Stall,
+  type WaitCause,
   listStalls,
   listStalledWorkloads,
   getPeriod,
@@ -83,7 +83,7 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
   });
   const dateEnd = ({ ended_at: ended }: { readonly ended_at?: number }) =>
     ended === undefined ? atEnd : before(ended);
-  const isEndState = (stall: Stall): boolean =>
+  const isEndState = (stall: WaitCause): boolean =>
     lastsToEnd(stall) &&
     (listStalledWorkloads(stall).length === 0 ||
       Object.entries(clients).some(

@@ -7,7 +7,7 @@ import {
 } from '../../../sim/core/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
 import { type CountColumn, countColumns } from '../../../sim/core/analysis/result/scorecard-columns.ts';
-import { type Stall, listStalls, listStalledWorkloads } from '../../../sim/core/analysis/result/stall.ts';
+import { type WaitCause, listStalls, listStalledWorkloads } from '../../../sim/core/analysis/result/stall.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
 
@@ -91,7 +91,7 @@ function listHeadlineMetrics(result: RunResult, rows: readonly OutcomeRow[]): re
 }
 
 /** Leaves out the stuck rows of each queue whose stall has a sentence with exactly their number. */
-function omitStalledQueues(rows: readonly OutcomeRow[], stalls: readonly Stall[]): readonly OutcomeRow[] {
+function omitStalledQueues(rows: readonly OutcomeRow[], stalls: readonly WaitCause[]): readonly OutcomeRow[] {
   const stated = new Set(
     stalls.flatMap(({ kind, queues, messages }) => {
       const own = rows.filter(({ queue, outcome }) => queues.includes(queue) && outcome === 'stuck');

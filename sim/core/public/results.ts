@@ -48,7 +48,7 @@ export {
   omitQueueWaits,
   toLaneWait,
 } from '../analysis/result/waits.ts';
-export { getPeriod, lastsToEnd, listStalls, type Stall } from '../analysis/result/stall.ts';
+export { getPeriod, lastsToEnd, listStalls, type WaitCause } from '../analysis/result/stall.ts';
 
 // Answers
 export { buildAdviceLines } from '../output/index.ts';

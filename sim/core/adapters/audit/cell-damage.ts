@@ -1,7 +1,7 @@
 /** Puts the columns in which a cell failed under the names that `audit` reports. */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import {
-  type Stall,
+  type WaitCause,
   listStalls,
   listStalledWorkloads,
   lastsToEnd,
@@ -108,7 +108,7 @@ function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readon
     }));
 }
 
-function nameStall(stall: Stall, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
+function nameStall(stall: WaitCause, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
   if (!lastsToEnd(stall)) return [];
   const { hazard, queues, cause } = stall;
   const clients = listStalledWorkloads(stall);

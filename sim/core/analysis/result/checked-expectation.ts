@@ -35,8 +35,8 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly brokenMetrics?: readonly string[];
   /** The columns of the scorecard that count the messages which broke a guarantee. */
   readonly brokenColumns?: readonly ColumnExpectation['column'][];
-  /** The impact on messages that the expectation is about; absent if there is none. */
-  readonly harm?: readonly ImpactExpected[];
+  /** The problems of messages that the expectation is about; absent if there are none. */
+  readonly problems?: readonly ExpectedProblem[];
 }
 
 export interface MeasuredService extends Pick<ServiceExpectation, 'workload' | 'measure'> {
@@ -62,12 +62,12 @@ export function listFailedServices(
   return checked.flatMap(({ held, service }) => (held ? [] : (service ?? [])));
 }
 
-/** Impact on messages, as an expectation describes it. Null stands for any value. */
-export interface ImpactExpected {
+/** A problem of messages, as an expectation describes it. Null stands for any value. */
+export interface ExpectedProblem {
   readonly outcomes: readonly (MessageOutcome | 'dropped')[];
   readonly confirmed: boolean | null;
   readonly hazard: string | null;
   readonly queue: string | null;
-  /** The expectation holds only if there is such an impact. If false, the expectation limits the impact. */
+  /** The expectation holds only if there is such a problem. If false, the expectation limits it. */
   readonly wanted: boolean;
 }

@@ -1,7 +1,7 @@
 /** Classifies how jobs and stalls ended. */
 import { compareLevels, type DamageLevel } from './damage-levels.ts';
 import type { StallKind } from './result.ts';
-import { type MeasuredStall, lastsToEnd } from './stall.ts';
+import { type MeasuredWaitCause, lastsToEnd } from './stall.ts';
 import type { JobGroup } from './work.ts';
 
 export function isUnfinished({ state, reason }: JobGroup): boolean {
@@ -44,7 +44,7 @@ const STALL_LEVELS: Readonly<Record<StallKind, DamageLevel>> = {
   long_wait: 'delayed',
 };
 
-export function rateStall(stall: MeasuredStall): DamageLevel {
+export function rateStall(stall: MeasuredWaitCause): DamageLevel {
   return stall.kind === 'not_published' && lastsToEnd(stall) ? 'unfinished' : STALL_LEVELS[stall.kind];
 }
 

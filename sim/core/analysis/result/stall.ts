@@ -1,6 +1,6 @@
 /**
- * The two things that a stall can be: a standstill of the cluster, or the cause that some waits share. Who waited,
- * when, and how it ended is only in the waits, from which the functions here read it.
+ * The two causes that a wait can have: a standstill of the cluster, or a reason that only some waits share. Neither is
+ * a wait. Who waited, when, and how it ended is only in `ClientWait`, from which the functions here read it.
  */
 import type { CitedHazard } from '../../../model/catalog/rules/hazard-id.ts';
 import { SECOND_US } from '../../../model/time.ts';
@@ -36,11 +36,11 @@ export interface MeasuredStandstill extends TracedStall, StallPeriod {
 }
 
 /** The reason that one or more waits share. */
-export interface MeasuredWaitCause extends TracedStall {
+export interface MeasuredSharedCause extends TracedStall {
   readonly kind: Extract<StallKind, 'not_consumed' | 'not_published' | 'long_wait'>;
 }
 
-export type MeasuredStall = MeasuredStandstill | MeasuredWaitCause;
+export type MeasuredWaitCause = MeasuredStandstill | MeasuredSharedCause;
 
 interface StallSentences {
   /** What is stalled, and for whom. */
@@ -52,36 +52,38 @@ interface StallSentences {
 }
 
 export type Standstill = MeasuredStandstill & StallSentences;
-export type WaitCause = MeasuredWaitCause & StallSentences;
-export type Stall = Standstill | WaitCause;
+export type SharedCause = MeasuredSharedCause & StallSentences;
+export type WaitCause = Standstill | SharedCause;
 
 export interface RunStalls {
   /** What is wrong with the cluster, its nodes and its queues, the worst first. */
   readonly standstills: readonly Standstill[];
   /** Why clients waited for long, the worst first. */
-  readonly wait_causes: readonly WaitCause[];
+  readonly wait_causes: readonly SharedCause[];
 }
 
 type WithWaits = Pick<TracedStall, 'waits'>;
 
-export function isStandstill<Each extends MeasuredStall>(stall: Each): stall is Each & MeasuredStandstill {
+export function isStandstill<Each extends MeasuredWaitCause>(
+  stall: Each,
+): stall is Each & MeasuredStandstill {
   return 'from' in stall;
 }
 
 /** The worse stall comes first. */
-export function compareStalls(a: MeasuredStall, b: MeasuredStall): number {
+export function compareStalls(a: MeasuredWaitCause, b: MeasuredWaitCause): number {
   return compareKinds(a.kind, b.kind) || b.messages - a.messages;
 }
 
 /** The standstills and the causes of waits in one order, the worst first. */
-export function listStalls({ standstills, wait_causes: causes }: RunStalls): readonly Stall[] {
+export function listStalls({ standstills, wait_causes: causes }: RunStalls): readonly WaitCause[] {
   return [...causes, ...standstills].toSorted(compareStalls);
 }
 
-export function divideStalls(stalls: readonly Stall[]): RunStalls {
+export function divideStalls(stalls: readonly WaitCause[]): RunStalls {
   return {
     standstills: stalls.filter(isStandstill),
-    wait_causes: stalls.filter((stall): stall is WaitCause => !isStandstill(stall)),
+    wait_causes: stalls.filter((stall): stall is SharedCause => !isStandstill(stall)),
   };
 }
 
@@ -107,14 +109,14 @@ export function spanWaits({ waits }: WithWaits): {
   };
 }
 
-export function getPeriod(stall: MeasuredStall): StallPeriod {
+export function getPeriod(stall: MeasuredWaitCause): StallPeriod {
   if (isStandstill(stall)) return { from: stall.from, until: stall.until };
   const { fromUs, untilUs } = spanWaits(stall);
   return { from: fromUs / SECOND_US, until: untilUs === null ? null : untilUs / SECOND_US };
 }
 
 /** True if it is not over when the run ends or its clients stop. */
-export function lastsToEnd(stall: MeasuredStall): boolean {
+export function lastsToEnd(stall: MeasuredWaitCause): boolean {
   return isStandstill(stall) ? stall.until === null : hasLastingWait(stall);
 }
 
@@ -133,6 +135,6 @@ export function isOutlived(stall: WithWaits & { readonly kind: StallKind }): boo
 }
 
 /** The names of the workloads, queues and nodes that it concerns. */
-export function listConcerned(stall: MeasuredStall): readonly string[] {
+export function listConcerned(stall: MeasuredWaitCause): readonly string[] {
   return [...listStalledWorkloads(stall), ...stall.queues, ...stall.nodes];
 }

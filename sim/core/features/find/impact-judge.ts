@@ -5,7 +5,7 @@
  */
 import { findColumnTier, rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import {
-  type Stall,
+  type WaitCause,
   listStalls,
   listStalledWorkloads,
   lastsToEnd,
@@ -335,14 +335,14 @@ export class ImpactJudge {
   }
 
   /** True if the fault-free run has the same stall. */
-  private isUsual(stall: Stall): boolean {
+  private isUsual(stall: WaitCause): boolean {
     const names = listConcerned(stall);
     return (this.usual ? listStalls(this.usual) : []).some(
       (usual) => usual.kind === stall.kind && listConcerned(usual).some((name) => names.includes(name)),
     );
   }
 
-  private judgeStall(stall: Stall, result: RunResult): JudgedImpact {
+  private judgeStall(stall: WaitCause, result: RunResult): JudgedImpact {
     const { sentence, cause, hazard, queues, messages } = stall;
     const clients = listStalledWorkloads(stall);
     const isConsumer = this.scenario.workloads.some((each) => each.name === clients[0] && isSubscriber(each));
@@ -465,7 +465,7 @@ const kindsOfStalls: { readonly [kind in StallKind]: WeaknessKind } = {
 };
 
 /** An `expect` block that detects this stall. */
-function draftExpectation(stall: Stall, result: RunResult): Draft {
+function draftExpectation(stall: WaitCause, result: RunResult): Draft {
   const { kind, nodes, queues } = stall;
   const clients = listStalledWorkloads(stall);
   const states = (names: readonly string[], getState: (name: string) => Data): Data =>

@@ -44,7 +44,7 @@ export class CaseChecks {
       tally.values.set(observed, scorecard.outage.seconds);
       // A run that a limit stopped may have ended before the check could hold, or fail.
       if (verdict === 'unknown') tally.isUndecided = true;
-      else if (held) tally.isAccepted ||= acceptsDamage(check, scorecard);
+      else if (held) tally.isAccepted ||= acceptsProblem(check, scorecard);
       else {
         tally.failedSeeds += 1;
         tally.failedValues.set(observed, scorecard.outage.seconds);
@@ -69,9 +69,12 @@ export class CaseChecks {
 }
 
 /** True if the check, which has held, is about damage that the run has. */
-function acceptsDamage({ column, harm = [], observed }: CheckedExpectation, scorecard: Scorecard): boolean {
+function acceptsProblem(
+  { column, problems = [], observed }: CheckedExpectation,
+  scorecard: Scorecard,
+): boolean {
   if (column !== undefined) return listDamageColumns([scorecard]).includes(column);
-  return harm.some(
+  return problems.some(
     ({ outcomes, wanted }) =>
       outcomes.some((outcome) => outcome !== 'duplicated') &&
       (wanted || (typeof observed === 'number' && observed > 0)),

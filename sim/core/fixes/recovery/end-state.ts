@@ -1,6 +1,6 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../../model/world/records/inventory.ts';
-import { type Stall, listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
+import { type WaitCause, listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
 import { formatNounWithNames } from '../../output/words/phrases.ts';
 import type { NodeState, RunResult, StallKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
@@ -63,7 +63,7 @@ export function listNodesApart(state: EndState): readonly string[] {
   );
 }
 
-export function listLastingStalls({ result }: EndState, ...kinds: StallKind[]): readonly Stall[] {
+export function listLastingStalls({ result }: EndState, ...kinds: StallKind[]): readonly WaitCause[] {
   return listStalls(result).filter((stall) => lastsToEnd(stall) && kinds.includes(stall.kind));
 }
 

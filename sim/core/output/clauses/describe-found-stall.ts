@@ -1,10 +1,10 @@
 /** Words a stall for the result, which has its reason as a sentence only. */
-import type { Stall } from '../../analysis/result/stall.ts';
+import type { WaitCause } from '../../analysis/result/stall.ts';
 import type { FoundStall } from '../../analysis/why/stalls/stalls.ts';
 import { describeStall } from './stall-texts.ts';
 import { describeReason } from './describe-reason.ts';
 
-export function describeFoundStall(found: FoundStall): Stall {
+export function describeFoundStall(found: FoundStall): WaitCause {
   const {
     statement,
     reason: _reason,

@@ -1,6 +1,6 @@
 /** Sentences that describe stalls. */
 import { getOrInsert, groupBy } from '../../../model/kernel/get-or-insert.ts';
-import type { Stall } from '../../analysis/result/stall.ts';
+import type { WaitCause } from '../../analysis/result/stall.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
@@ -396,7 +396,7 @@ export function listPartitionedPairs(
 
 /** Short texts, such as `split-brain, 1,240 at risk`. Long waits are left out: their length is shown instead. */
 export function summariseStalls(
-  stalls: readonly (Pick<Stall, 'kind' | 'queues' | 'messages'> & Partial<Pick<Stall, 'hazard'>>)[],
+  stalls: readonly (Pick<WaitCause, 'kind' | 'queues' | 'messages'> & Partial<Pick<WaitCause, 'hazard'>>)[],
 ): readonly string[] {
   const texts = stalls.flatMap(({ kind, queues, messages, hazard = '' }) => {
     switch (kind) {

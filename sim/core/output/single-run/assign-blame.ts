@@ -2,7 +2,7 @@
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import type { CauseSummary, RunResult } from '../../analysis/result/result.ts';
-import type { Stall } from '../../analysis/result/stall.ts';
+import type { WaitCause } from '../../analysis/result/stall.ts';
 import { formatWhy } from '../words/why-lines.ts';
 import { attribute } from './attribution.ts';
 import { findImpactLink, listCauseLinks } from '../../analysis/why/chain/shorten.ts';
@@ -27,7 +27,7 @@ export function assignBlame(
   needed: ReadonlyMap<BlameClaim, readonly number[]>,
   { confirmed, needsFault, finding, findChainWithout, otherCauses }: RerunEvidence,
 ): RunResult {
-  const blame = <Entry extends CauseSummary | Stall>(entry: Entry): Entry => {
+  const blame = <Entry extends CauseSummary | WaitCause>(entry: Entry): Entry => {
     const lines = [...needed].find(([claim]) => claim.entry === entry)?.[1];
     if (lines === undefined || lines.includes(entry.fault?.line ?? 0)) return entry;
     const { fault: _cleared, ...rest } = entry;

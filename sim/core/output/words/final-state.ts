@@ -4,7 +4,7 @@ import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import {
-  type Stall,
+  type WaitCause,
   type RunStalls,
   listStalls,
   listStalledWorkloads,
@@ -12,7 +12,7 @@ import {
 } from '../../analysis/result/stall.ts';
 
 /** The conditions that the sentence of a lasting stall states for its own subjects. */
-const STATED_BY: Readonly<Partial<Record<Stall['kind'], FinalCondition['kind']>>> = {
+const STATED_BY: Readonly<Partial<Record<WaitCause['kind'], FinalCondition['kind']>>> = {
   cluster_down: 'node',
   node_down: 'node',
   queue_down: 'queue',

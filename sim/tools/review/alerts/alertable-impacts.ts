@@ -6,7 +6,7 @@ import {
   type JobReason,
   listLongestWaits,
   toLaneWait,
-  type Stall,
+  type WaitCause,
   listStalls,
   getPeriod,
 } from '../../../core/public/results.ts';
@@ -169,7 +169,7 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
     : { fromS: Math.min(...times), untilS: Math.max(...times) };
 }
 
-function findStallPeriod(stall: Stall): Period {
+function findStallPeriod(stall: WaitCause): Period {
   const { from, until } = getPeriod(stall);
   // The first client notices the fault only with its next message.
   const faultS = stall.fault?.time ?? from;

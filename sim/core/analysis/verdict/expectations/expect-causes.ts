@@ -23,7 +23,7 @@ export function checkCause(row: CauseExpectation, causes: readonly CauseSummary[
     expected: row.text,
     observed: messages,
     held: holds(row, { messages, confirmed }),
-    harm: [
+    problems: [
       {
         outcomes: row.outcome === null ? messageOutcomes : [row.outcome],
         confirmed: null,

@@ -5,10 +5,10 @@ import type { ServiceNode } from '../../result/services.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { isNoticeable } from '../../result/key-metrics.ts';
 import { satisfies } from './expect-metrics.ts';
-import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import type { ExpectedProblem } from '../../result/checked-expectation.ts';
 import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
-const IMPACTS: Partial<Record<ScorecardColumn, Pick<ImpactExpected, 'outcomes' | 'confirmed'>>> = {
+const IMPACTS: Partial<Record<ScorecardColumn, Pick<ExpectedProblem, 'outcomes' | 'confirmed'>>> = {
   lost: { outcomes: ['lost', 'missed'], confirmed: null },
   unconfirmed: { outcomes: ['lost'], confirmed: false },
   dropped: { outcomes: ['dropped'], confirmed: null },
@@ -29,7 +29,7 @@ export function checkColumns(
       path: [column],
       column,
       ...checkColumn(each, scorecard, nodes),
-      ...(impact && { harm: [{ ...impact, hazard: null, queue: null, wanted: !isUpperLimit(each) }] }),
+      ...(impact && { problems: [{ ...impact, hazard: null, queue: null, wanted: !isUpperLimit(each) }] }),
     };
   });
 }

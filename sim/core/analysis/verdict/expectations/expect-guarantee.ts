@@ -44,7 +44,7 @@ export function checkGuarantee(
       held: broken.length === 0,
       ...(broken.length > 0 && { brokenMetrics: broken.map(([metric]) => metric), brokenColumns: columns }),
       ...(waitingTwice > 0 && { remarks: [stateRemark('waitingTwice')] }),
-      harm: [
+      problems: [
         { outcomes: ['lost', 'stuck', 'dropped'], confirmed: null, hazard: null, queue: null, wanted: false },
       ],
     },

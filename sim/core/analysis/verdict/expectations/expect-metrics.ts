@@ -1,6 +1,6 @@
 /** Checks metrics against their bounds, such as `confirmed_lost = 0` or `delivered >= published`. */
 import type { Bound, MetricExpectation } from '../../../scenario/model.ts';
-import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import type { ExpectedProblem } from '../../result/checked-expectation.ts';
 import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
 /** Metrics by name; null if a metric could not be measured. */
@@ -14,7 +14,7 @@ export type MetricScope =
 const lost = ['lost', 'stuck'] as const;
 
 const impactByMetric: {
-  readonly [metric: string]: Pick<ImpactExpected, 'outcomes' | 'confirmed'> | undefined;
+  readonly [metric: string]: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> | undefined;
 } = {
   gone: { outcomes: ['lost', 'dropped', 'missed'], confirmed: null },
   processed_repeatedly: { outcomes: ['duplicated'], confirmed: null },
@@ -60,7 +60,7 @@ export function checkMetrics(
         observed !== null &&
         bounds.every((bound) => satisfies(0, bound)) && { exceededWith: observed }),
       ...(scope.of === 'run' && { figure: metric }),
-      ...(impact !== null && { harm: [impact] }),
+      ...(impact !== null && { problems: [impact] }),
     };
   });
 }
@@ -70,7 +70,7 @@ function findExpectedImpact(
   { figure: metric, bounds }: MetricExpectation,
   metrics: MetricSet,
   scope: MetricScope,
-): ImpactExpected | null {
+): ExpectedProblem | null {
   const impact = impactByMetric[metric];
   if (impact === undefined) return null;
   return {

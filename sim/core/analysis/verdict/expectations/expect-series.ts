@@ -5,7 +5,7 @@ import { SECOND_US } from '../../../../model/time.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { SeriesPoint } from '../../result/result.ts';
 import { satisfies } from './expect-metrics.ts';
-import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import type { ExpectedProblem } from '../../result/checked-expectation.ts';
 import { type JudgedCheck, stateSighting } from './judged-check.ts';
 
 /** The bounds of all windows. The ledger starts a new bin at each, so that counts within a window are exact. */
@@ -36,7 +36,7 @@ export function listWindowSeries({
   return { ...series, lost, duplicates: outcomeSeries.duplicates ?? [] };
 }
 
-const impacts: { readonly [kind in WindowMetric]?: Pick<ImpactExpected, 'outcomes' | 'confirmed'> } = {
+const impacts: { readonly [kind in WindowMetric]?: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> } = {
   lost: { outcomes: ['lost', 'stuck'], confirmed: true },
   unconfirmed: { outcomes: ['lost', 'stuck'], confirmed: false },
   duplicates: { outcomes: ['duplicated'], confirmed: null },
@@ -65,7 +65,7 @@ export function checkSeries(row: SeriesExpectation, series: WindowSeries, durati
       ...about,
       observed,
       held,
-      ...(impact && { harm: [{ ...impact, hazard: null, queue: null, wanted }] }),
+      ...(impact && { problems: [{ ...impact, hazard: null, queue: null, wanted }] }),
     };
   });
 }

@@ -6,7 +6,7 @@ import type { KeptEvent } from './timeline.ts';
 import { maskPasswords } from '../../../scenario/redaction/passwords.ts';
 import { matchesField } from '../../../scenario/watch-event.ts';
 import type { JudgedCheck } from './judged-check.ts';
-import type { ImpactExpected } from '../../result/checked-expectation.ts';
+import type { ExpectedProblem } from '../../result/checked-expectation.ts';
 
 /** Checks one row against the events of the run. */
 export function checkTimeline(row: TimelineExpectation, events: readonly KeptEvent[]): JudgedCheck {
@@ -22,14 +22,14 @@ export function checkTimeline(row: TimelineExpectation, events: readonly KeptEve
       count += 1;
   }
   const held = row.count === null ? count > 0 : row.count.every((bound) => satisfies(count, bound));
-  const impact = listExpectedImpacts(row);
+  const impact = listExpectedProblems(row);
   return {
     line: row.line,
     path: [],
     expected: maskPasswords(row.text),
     observed: count,
     held,
-    ...(impact.length > 0 && { harm: impact }),
+    ...(impact.length > 0 && { problems: impact }),
   };
 }
 
@@ -46,7 +46,7 @@ function formatEvent({ fields }: KeptEvent): string {
  * The impact that a row is about: lost or duplicated messages. A row about a single message says nothing about the
  * others.
  */
-function listExpectedImpacts({ event, fields, count }: TimelineExpectation): readonly ImpactExpected[] {
+function listExpectedProblems({ event, fields, count }: TimelineExpectation): readonly ExpectedProblem[] {
   if ((event !== 'message_lost' && event !== 'message_duplicated') || fields['id'] !== undefined) return [];
   const outcomes = [event === 'message_lost' ? 'lost' : 'duplicated'] as const;
   const wanted = count === null || !count.every((bound) => satisfies(0, bound));

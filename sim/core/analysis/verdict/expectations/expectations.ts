@@ -22,7 +22,7 @@ import { checkUnwritten, foldUnwritten } from './passing-rule.ts';
 import { checkServices } from './expect-services.ts';
 import type { ExpectationCounts, Failure, Verdict } from '../../result/result.ts';
 import { type JudgedCheck, prefixPaths, stateDemand, stateSighting } from './judged-check.ts';
-import type { CheckedExpectation, ImpactExpected } from '../../result/checked-expectation.ts';
+import type { CheckedExpectation, ExpectedProblem } from '../../result/checked-expectation.ts';
 
 export interface JudgedRun {
   /** Every expectation that holds for each seed, in the order of the file. */
@@ -156,7 +156,7 @@ function checkAlternatives(
       ...about,
       observed: stateSighting('block', satisfied),
       held: true,
-      harm: listExpectedImpacts(checks[satisfied]!),
+      problems: listExpectedProblems(checks[satisfied]!),
     };
   // The block with the fewest failed expectations explains best what is wrong.
   let nearest = 0;
@@ -165,11 +165,11 @@ function checkAlternatives(
   });
   const missed = checks[nearest]!.filter(({ held }) => !held);
   const observed = stateSighting('nearestBlock', nearest, missed);
-  return { ...about, observed, held: false, harm: listExpectedImpacts(missed) };
+  return { ...about, observed, held: false, problems: listExpectedProblems(missed) };
 }
 
-function listExpectedImpacts(checks: readonly JudgedCheck[]): readonly ImpactExpected[] {
-  return checks.flatMap(({ harm: impact = [] }) => impact);
+function listExpectedProblems(checks: readonly JudgedCheck[]): readonly ExpectedProblem[] {
+  return checks.flatMap(({ problems = [] }) => problems);
 }
 
 function countMisses(checks: readonly JudgedCheck[]): number {

@@ -130,8 +130,8 @@ export function findFailingCause(
   causes: readonly TracedCause[],
 ): TracedCause | undefined {
   const failed = checked.filter(({ held, service }) => !held && service === undefined);
-  const outcomes: readonly string[] = failed.flatMap(({ harm = [] }) =>
-    harm.flatMap((each) => (each.wanted ? [] : each.outcomes)),
+  const outcomes: readonly string[] = failed.flatMap(({ problems = [] }) =>
+    problems.flatMap((each) => (each.wanted ? [] : each.outcomes)),
   );
   return causes.find(({ outcome }) => outcomes.includes(outcome));
 }

@@ -6,7 +6,7 @@ import type { DamageFault } from '../../result/damage-shares.ts';
 import type { Scorecard } from '../../result/measured-run.ts';
 import type { MeasuredProblem } from '../../result/problems.ts';
 import type { ScorecardColumn } from '../../result/scorecard-columns.ts';
-import type { Stall } from '../../result/stall.ts';
+import type { WaitCause } from '../../result/stall.ts';
 import type { WaitDivision } from '../../result/wait-parts.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { DescribedCause, TracedCause } from '../../why/chain/cause-list.ts';
@@ -30,7 +30,7 @@ export interface Evidence {
    */
   readonly weight: 'adverse' | 'contained' | 'slight';
   readonly groups: readonly JobGroup[];
-  readonly stalls: readonly (Stall & { readonly reasonKind?: string | undefined })[];
+  readonly stalls: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
   /** The queue of a backlog that has drained by the end, but late. */
   readonly laggingQueue?: string;
   /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */

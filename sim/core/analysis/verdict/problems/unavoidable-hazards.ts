@@ -1,6 +1,6 @@
 /** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
 import type { CitedHazard } from '../../../../model/catalog/rules/hazard-id.ts';
-import type { Stall } from '../../result/stall.ts';
+import type { WaitCause } from '../../result/stall.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { RunResult } from '../../result/result.ts';
@@ -14,7 +14,7 @@ interface RunWithProblems {
 
 /** A stall, or the messages of a problem, with the kinds of their recorded causes. */
 interface LastingDamage {
-  readonly stall?: Stall;
+  readonly stall?: WaitCause;
   readonly causeKinds: readonly string[];
   readonly isStuck?: boolean;
 }

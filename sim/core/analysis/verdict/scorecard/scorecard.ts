@@ -11,7 +11,7 @@ import {
 import { problemKinds } from '../../result/problem-order.ts';
 import { isBadEnding } from '../../result/problems.ts';
 import type { RunResult, StallKind } from '../../result/result.ts';
-import { type MeasuredStall, type MeasuredStandstill, isStandstill } from '../../result/stall.ts';
+import { type MeasuredWaitCause, type MeasuredStandstill, isStandstill } from '../../result/stall.ts';
 import {
   type CountColumn,
   countColumns,
@@ -49,7 +49,7 @@ export function findGroupColumn(group: JobGroup, messages: RoutingCounts): Count
 }
 
 /** Undefined unless the stall lasts to the end, and is one of the cluster. */
-export function findEnding(stall: MeasuredStall): BadEnding | undefined {
+export function findEnding(stall: MeasuredWaitCause): BadEnding | undefined {
   return isStandstill(stall) && stall.until === null ? ENDINGS[stall.kind] : undefined;
 }
 

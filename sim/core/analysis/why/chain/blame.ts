@@ -3,7 +3,7 @@ import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
 import type { CauseSummary, RunResult } from '../../result/result.ts';
 import {
-  type Stall,
+  type WaitCause,
   type StallPeriod,
   listStalls,
   listStalledWorkloads,
@@ -20,7 +20,7 @@ import { findWorkloadName } from '../../result/client-names.ts';
 /** An impact that a result attributes to steps of `chaos`. */
 export interface BlameClaim {
   /** The entry of the result; null for an impact that only the headline has. */
-  readonly entry: CauseSummary | Stall | null;
+  readonly entry: CauseSummary | WaitCause | null;
   readonly isOfHeadline: boolean;
   /** The lines of the steps that the records lead to. */
   readonly lines: readonly number[];
@@ -110,7 +110,7 @@ function chooseMeasures(
 }
 
 /** When the clients of a stall stop, if they do during it. A wait that goes on afterwards holds up no further work. */
-function findStop(stall: Stall, workloads: readonly Workload[]): number | null {
+function findStop(stall: WaitCause, workloads: readonly Workload[]): number | null {
   const clients = listStalledWorkloads(stall);
   const stopsUs = workloads
     .filter(({ name }) => clients.includes(name))
@@ -147,12 +147,12 @@ export function countMessages(
     .reduce((sum, { confirmed, messages }) => sum + (isOfConfirmed ? confirmed : messages), 0);
 }
 
-const WAITS: ReadonlySet<Stall['kind']> = new Set(['not_consumed', 'not_published', 'long_wait']);
-const SPLITS: ReadonlySet<Stall['kind']> = new Set(['cluster_split', 'partitioned']);
-const PARTS_OF_CLUSTER: ReadonlySet<Stall['kind']> = new Set(['queue_down', 'node_down']);
+const WAITS: ReadonlySet<WaitCause['kind']> = new Set(['not_consumed', 'not_published', 'long_wait']);
+const SPLITS: ReadonlySet<WaitCause['kind']> = new Set(['cluster_split', 'partitioned']);
+const PARTS_OF_CLUSTER: ReadonlySet<WaitCause['kind']> = new Set(['queue_down', 'node_down']);
 
 /** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
-function measureStall(result: RunResult, like: Stall, period: StallPeriod): number {
+function measureStall(result: RunResult, like: WaitCause, period: StallPeriod): number {
   const { waits, duration } = result;
   const stalls = listStalls(result);
   const names = new Set(listConcerned(like));
@@ -160,7 +160,7 @@ function measureStall(result: RunResult, like: Stall, period: StallPeriod): numb
   if (!WAITS.has(like.kind)) {
     // The outage of a whole cluster is reported instead of those of its queues and nodes.
     const isIncluded = PARTS_OF_CLUSTER.has(like.kind) && stalls.some(({ kind }) => kind === 'cluster_down');
-    const isAlike = ({ kind }: Stall): boolean =>
+    const isAlike = ({ kind }: WaitCause): boolean =>
       kind === like.kind || (SPLITS.has(kind) && SPLITS.has(like.kind));
     return Number(isIncluded || related.some(isAlike));
   }

@@ -3,7 +3,7 @@ import type { Observation } from '../../../../model/world/records/observation.ts
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';
 import type { MessageMetrics, UnroutableSummary } from '../../result/result.ts';
-import type { MeasuredStall, MeasuredStandstill, MeasuredWaitCause } from '../../result/stall.ts';
+import type { MeasuredWaitCause, MeasuredStandstill, MeasuredSharedCause } from '../../result/stall.ts';
 import type { StallScenario } from '../evidence/stall-scenario.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { Reason } from '../evidence/explanation.ts';
@@ -46,7 +46,7 @@ export interface StallFacts {
   readonly isDeserted: (cluster: string) => boolean;
 }
 
-interface StatedStall extends Partial<Pick<MeasuredStall, 'nodes' | 'queues' | 'messages'>> {
+interface StatedStall extends Partial<Pick<MeasuredWaitCause, 'nodes' | 'queues' | 'messages'>> {
   readonly statement: StallStatement;
   readonly reason: WaitReason | null;
   readonly waits: readonly ClientWait[];
@@ -58,7 +58,7 @@ export interface StandstillDraft extends StatedStall, Pick<MeasuredStandstill, '
   readonly statesCrash?: boolean;
 }
 
-export interface WaitCauseDraft extends StatedStall, Pick<MeasuredWaitCause, 'kind'> {
+export interface WaitCauseDraft extends StatedStall, Pick<MeasuredSharedCause, 'kind'> {
   readonly isAfterStop?: boolean;
   readonly isLoop?: boolean;
   readonly withoutBroker?: readonly string[];

@@ -2,7 +2,7 @@
  * Finds stalls of a run: clusters, queues, consumers or publishers that stalled, even if no message was lost.
  * Stalls are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
  */
-import type { MeasuredStall } from '../../result/stall.ts';
+import type { MeasuredWaitCause } from '../../result/stall.ts';
 import type { StallDraft, StallFacts, StandstillDraft } from './facts.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import {
@@ -28,7 +28,7 @@ import {
 import { addDeliveryWaits } from './overdue.ts';
 import type { StallStatement } from './stall-statement.ts';
 
-export type FoundStall = MeasuredStall & StallFindings;
+export type FoundStall = MeasuredWaitCause & StallFindings;
 
 /** What a stall is about, and its reason; null if no record shows the reason. */
 export interface StallFindings {
