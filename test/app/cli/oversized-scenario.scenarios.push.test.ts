@@ -104,7 +104,7 @@ test('a drill refuses queues that cannot fit, before it starts the application',
 });
 
 test('a suite runs its other files', async () => {
-  const small = fileWith('small.yaml', `${scenarioText}rabbitmq: "4.2"\nexpect: { lost: 0 }\n`);
+  const small = fileWith('small.yaml', `${scenarioText}rabbitmq: "4.2"\nexpect: { ends: healthy }\n`);
   const { passed, files } = await library.test({ files: [crowd, small] }, { jobs: 1 });
   expect([passed, files]).toMatchObject([
     false,
