@@ -191,3 +191,8 @@ function findRestartRows(row: ChaosRow, node: string, chaos: readonly ChaosRow[]
     .toSorted((a, b) => getTimeUs(a) - getTimeUs(b))
     .slice(0, 1);
 }
+
+/** True if the main fault does not last equally long in all these scenarios. */
+export function variesFaultLength(scenarios: readonly Scenario[]): boolean {
+  return new Set(scenarios.map((each) => findMainFault(each)?.lastsUs)).size > 1;
+}

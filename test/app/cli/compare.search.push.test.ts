@@ -45,7 +45,7 @@ describe('two scenarios', () => {
     expect(code).toBe(1);
     expect(out).toContain('DIFFERENT  seed 1');
     expect(out).toMatch(/^Changed settings +A +B$/m);
-    expect(out).toMatch(/^chaos\.0\S* +5 s +6 s$/m);
+    expect(out).toMatch(/^chaos\.0\.at +5s +6s$/m);
     expect(out).toMatch(/^messages\.\w+ +\d+ +\d+ +[+-]\d+$/m);
     expect(out).toMatch(/^The timelines diverge at event \d+\nA +5\.000 s .*\nB /m);
     expect(out).toMatch(
@@ -69,10 +69,20 @@ describe('two scenarios', () => {
     expect(changed.split('\n').every((line) => line.startsWith('queues.first.'))).toBe(true);
   });
 
-  test('`compare` of two versions shows each changed setting once, not for each node', async () => {
-    const { out } = await perform(['compare', '--details', file, file, '--set-b', 'rabbitmq=4.3']);
-    expect(out.match(/max_message_size_bytes/g)).toHaveLength(1);
-    expect(out).toMatch(/^nodes\.\*\.config\.max_message_size_bytes /m);
+  test('`compare` lists only settings that a file can have, with the default of one that it omits', async () => {
+    const changes = [
+      '--set-b',
+      'rabbitmq=4.3',
+      '--set-b',
+      'net_ticktime=!unset',
+      '--set-b',
+      'chaos.0.at=5000ms',
+    ];
+    const { out } = await perform(['compare', file, file, '--json', ...changes]);
+    expect((JSON.parse(out) as Printed).scenario).toEqual([
+      { path: 'net_ticktime', a: '8s', b: '1m' },
+      { path: 'rabbitmq', a: null, b: expect.anything() },
+    ]);
   });
 
   test('`compare` names the first record in which the journals differ', async () => {

@@ -192,12 +192,11 @@ export class RunPrinter {
     if (this.options.json || this.isSummaryPrinted || started.length === 0) return;
     for (const set of started) if (set.ended < set.size) this.printSet(set);
     const { buildSweepReport } = await import('../../../core/features/run/sweep-report.ts');
-    await this.printSummary(
-      started,
-      this.hasOneAnswer
-        ? buildSweepReport(started, new WorstRuns(0), rerun, await rulesHook.loadRules!())
-        : null,
-    );
+    const { markInterrupted } = await import('../../../core/features/run/withhold-choice.ts');
+    const sweep = this.hasOneAnswer
+      ? buildSweepReport(started, new WorstRuns(0), rerun, await rulesHook.loadRules!())
+      : null;
+    await this.printSummary(started, sweep && markInterrupted(sweep, sets));
   }
 
   private printError(error: ScenarioError): void {
@@ -256,7 +255,6 @@ export class RunPrinter {
       setFailures: set.setFailures(),
       notJudged: set.notJudged(),
       writesFiles: (report ?? patch ?? picture ?? trace) !== null,
-      nextCommand: set.verdict() === 'passed' ? '' : this.plan.rerun(set, seed),
       omitsHead: this.isHeadPrinted,
       omitsRecovery: this.isRecoveryPrinted,
       acceptance: isOnlyRun && describeAcceptingLines([set]),

@@ -1,11 +1,12 @@
 /** Differences between two results, and between two scenarios, by path. */
 import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
+import { listSites, toWrittenForm } from '../../fixes/edits/sites.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
+import { parseQuantity, time } from '../../scenario/units.ts';
 import type { Parting } from './parting.ts';
 import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
-import { maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
-import { quoteShellWord, splitWords } from '../../scenario/text/shell-words.ts';
+import { maskSetting } from '../../scenario/redaction/passwords.ts';
 import type { SavedResult } from './saved-result.ts';
 
 /** Value that differs; null if that side does not have it. Lists are given as JSON. */
@@ -114,36 +115,42 @@ export function findTimelineParting(a: SavedResult, b: SavedResult): TimelinePar
   return null;
 }
 
-const noSettings = new Set([
-  'source',
-  'line',
-  'text',
-  'seed',
-  'seeds',
-  'matrix',
-  'description',
-  'assumed',
-  'bootCaveats',
-  'lacking',
-  'warnings',
-]);
+/** The keys of a scenario file that describe or repeat its runs, and change none of them. */
+const NO_SETTINGS = new Set(['seed', 'seeds', 'matrix', 'description', 'assumed']);
 
-/** Lists settings that differ, defaults included, by their path in the normalised scenario. */
+/**
+ * Lists the settings that differ, by their paths for `--set`. A setting that a file leaves out has its default, if
+ * that is known.
+ */
 export function diffScenarios(a: Scenario, b: Scenario): readonly ValueDifference[] {
   const [before, after] = [flattenSettings(a), flattenSettings(b)];
-  return diffValues(before.values, after.values).map(({ path }) => ({
-    path,
-    a: before.shown.get(path) ?? null,
-    b: after.shown.get(path) ?? null,
-  }));
+  const isWritten = (path: string): boolean => before.shown.has(path) || after.shown.has(path);
+  const show = ({ shown, values }: typeof before, path: string): Scalar =>
+    shown.get(path) ?? values.get(path) ?? null;
+  return diffValues(before.values, after.values)
+    .filter((difference) => !isSameDuration(difference))
+    .filter(({ path }) => isWritten(path) || (before.values.has(path) && after.values.has(path)))
+    .map(({ path }) => ({ path, a: show(before, path), b: show(after, path) }));
 }
 
-/** `shown` has the same settings without their secrets. */
+function isSameDuration({ a, b }: ValueDifference): boolean {
+  const [first, second] = [a, b].map((each) =>
+    typeof each === 'string' ? parseQuantity(time, each) : undefined,
+  );
+  return first !== undefined && first === second;
+}
+
+/** `values` includes the defaults. `shown` has the written settings without their secrets. */
 function flattenSettings(scenario: Scenario) {
   const [values, shown] = [new Map<string, Scalar>(), new Map<string, Scalar>()];
   const { isSecret } = new ReadHeaders(scenario.source);
-  flatten('', scenario, values);
-  flatten('', scenario, shown, (path, leaf) => maskSetting(path, leaf, isSecret));
+  for (const [key, value] of Object.entries(toWrittenForm(scenario))) {
+    if (NO_SETTINGS.has(key) || (Array.isArray(value) && value.length === 0)) continue;
+    flatten(key, value, values);
+    flatten(key, value, shown, (path, leaf) => maskSetting(path, leaf, isSecret));
+  }
+  for (const { path, context, defaultValue } of listSites(scenario, []))
+    if (context.value === undefined && isScalar(defaultValue)) values.set(path, defaultValue);
   return { values, shown };
 }
 
@@ -158,16 +165,10 @@ function flatten(
     into.set(path, isScalar(value) ? mask(path, value) : null);
     return;
   }
-  if (Array.isArray(value) && value.every(isScalar))
-    into.set(path, JSON.stringify(mask(path, path.endsWith('.words') ? maskWords(value) : value)));
+  if (Array.isArray(value) && value.every(isScalar)) into.set(path, JSON.stringify(mask(path, value)));
   else
     for (const [key, each] of Array.isArray(value) ? keyRowsByName(value) : Object.entries(value))
-      if (!noSettings.has(key)) flatten(path === '' ? key : `${path}.${key}`, each, into, mask);
-}
-
-function maskWords(words: readonly Scalar[]): readonly string[] {
-  const split = splitWords(maskPasswords(words.map((word) => quoteShellWord(String(word))).join(' ')));
-  return 'words' in split ? split.words : [];
+      flatten(`${path}.${key}`, each, into, mask);
 }
 
 /** Keys rows by their names, as `--set` does, or by their places if names are missing or not unique. */

@@ -34,8 +34,6 @@ import {
 } from '../../document/stacked-runs.ts';
 import { markOutcome } from '../../document/tone.ts';
 import { readPackageVersion } from '../../engine/package.ts';
-import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
-import { asInFile } from './as-written.ts';
 import { buildComparisonAnswer } from './compare-pair.ts';
 import type { Comparison, ValueDifference } from './differences.ts';
 import type { SeedsVerdict } from './over-seeds.ts';
@@ -65,12 +63,12 @@ export function describeComparison(
   comparison: Comparison,
   { files, rerun, sides = [], all = [], verdict }: ComparisonDocumentOptions,
 ): Document {
-  const { same, only: side, scenario, figures: differences } = comparison;
+  const { same, only: side, scenario: settings, figures: differences } = comparison;
   const answer = buildComparisonAnswer(comparison, files);
   const name = namePair(comparison);
   const different = all.filter((each) => !each.same).length;
   const scope = `This page draws ${name}. ${formatNumber(different)} of ${formatCounted(all.length, 'pair')} of runs ${different === 1 ? 'differs' : 'differ'}.`;
-  const settings = mergeNodes(scenario).map(asInFile);
+
   const caveats = all.length > 1 ? [scope, ...answer.caveats] : answer.caveats;
   const tried = describeTried(answer.table);
   return {
@@ -175,7 +173,7 @@ export function describeSeedsVerdict(verdict: SeedsVerdict, files: readonly [a: 
     ),
     only(
       'brief',
-      group(tabulateDifferences('Changed settings', mergeNodes(first.scenario).map(asInFile), ROWS_MAX)),
+      group(tabulateDifferences('Changed settings', first.scenario, ROWS_MAX)),
       pointToDetails(undefined, 'each pair of runs'),
     ),
   ];
@@ -247,16 +245,6 @@ function tabulatePairs(all: readonly Comparison[], files: readonly [string, stri
     return [namePair(pair), label, outcome];
   });
   return table([column('text', 'Runs'), column('text', 'Verdict'), column('prose', 'Outcome')], rows);
-}
-
-/** Merges settings that differ in the same way on several nodes into one row. */
-function mergeNodes(rows: readonly ValueDifference[]): readonly ValueDifference[] {
-  const alike = new Map<string, { readonly path: string; readonly rows: ValueDifference[] }>();
-  for (const row of rows) {
-    const path = row.path.replace(/^nodes\.[^]*?\.config\./, 'nodes.*.config.');
-    getOrInsert(alike, JSON.stringify([path, row.a, row.b]), () => ({ path, rows: [] })).rows.push(row);
-  }
-  return [...alike.values()].map(({ path, rows: [first, other] }) => (other ? { ...first!, path } : first!));
 }
 
 function formatValue(value: Scalar): string {

@@ -5,7 +5,6 @@ import { toTimelineKind } from '../../output/index.ts';
 import { rankSavedPair, readSavedAnswer, type SavedResult } from './saved-result.ts';
 import type { FeatureOptions } from '../../experiments/runner.ts';
 import { sketchRuns } from '../../experiments/sketch-runs.ts';
-import { asInFile } from './as-written.ts';
 import type { Comparison } from './differences.ts';
 import type { RunPair } from './sides.ts';
 import { SECOND_US } from '../../../model/time.ts';
@@ -68,7 +67,7 @@ const SETTINGS_NAMED_MAX = 3;
 /** The file of a side, and the settings that distinguish it if there are only a few. */
 function describeSide(files: readonly string[], { scenario }: Comparison, nth: number): string {
   const settings = scenario
-    .map(asInFile)
+
     .map(({ path, a, b }) => `${path}: ${String([a, b][nth] ?? 'unset')}`);
   return [files[nth], ...(settings.length <= SETTINGS_NAMED_MAX ? settings : [])].join(', ');
 }

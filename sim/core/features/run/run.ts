@@ -89,7 +89,7 @@ export function seeds(request: SweepRequest, options?: FeatureOptions): Promise<
   return runScenarios('seeds', request, options);
 }
 
-/** Like `run`, with at least 20 seeds of each matrix cell by default. The answer recommends a configuration. */
+/** Like `run`, with at least 20 seeds of each matrix cell by default. It only runs the faults as written. */
 export function matrix(request: SweepRequest, options?: FeatureOptions): Promise<InternalRunsResult> {
   return runScenarios('matrix', request, options);
 }
@@ -138,6 +138,10 @@ export function runScenarios(
       brokenInMap = session.brokenRuns.slice(known);
       // Further runs of the map would mostly repeat the same error.
       if (brokenInMap.length > 0) listener.onBroken?.(brokenInMap[0]!);
+    }
+    if (sweep !== null && plan.sets.length > 1) {
+      const { requireOtherLengths } = await import('./withhold-choice.ts');
+      sweep = requireOtherLengths(sweep, plan.sets, isRead && plan.isComparison);
     }
     if (plan.sets.some((set) => set.plan.scenario.expect?.survival))
       yield* checkSurvival(plan.sets, session, plan.rerun);

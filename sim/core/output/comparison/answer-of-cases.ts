@@ -41,6 +41,7 @@ export function judgeCases(report: SweepReport): JudgedCases | undefined {
     judged.length * judged[0]!.cells.length === cells.length &&
     new Set(judged.map((each) => JSON.stringify(each.cells.map(({ name }) => name)))).size === 1;
   if (!isGrid) return undefined;
+  if (report.isWithheld) return { cases: judged, answer };
   // A configuration must win each case that has a winner, and be among the losers of no other.
   const isNeverBeaten = (name: string): boolean =>
     judged.every(({ choice, cells: own, winners }) =>

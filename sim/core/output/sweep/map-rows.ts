@@ -103,9 +103,18 @@ export function hasWinner({ losers, evaders }: Recommendation): boolean {
   return losers.length > 0 && evaders.length === 0;
 }
 
-/** There is a winner, but the runs do not show that it is better. */
-export function isInconclusive({ recommendations: [choice], answer, isOverruled }: SweepReport): boolean {
-  return choice !== undefined && hasWinner(choice) && answer.do_this === null && !isOverruled;
+/** True if the runs are too few for any choice, or do not show that their winner is better. */
+export function isInconclusive(sweep: SweepReport): boolean {
+  const {
+    recommendations: [choice],
+    answer,
+    isOverruled,
+    isWithheld,
+  } = sweep;
+  return (
+    isWithheld === true ||
+    (choice !== undefined && hasWinner(choice) && answer.do_this === null && !isOverruled)
+  );
 }
 
 /** A draw has no best row, but may have one to prefer. */

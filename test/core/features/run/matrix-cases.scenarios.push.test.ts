@@ -38,7 +38,7 @@ test('the first case with a winner is drawn, and a table has a row for each case
 test('cases with different winners recommend nothing', async () => {
   // The last node pauses needlessly if its peers are dead.
   const out = await print(
-    `chaos.0: [${LONG}, { at: 5s, kill: [elm, oak], for: 25s }], cluster_partition_handling: [ignore, pause_minority]`,
+    `chaos.0: [${LONG}, { at: 5s, kill: [elm, oak], for: 30s }], cluster_partition_handling: [ignore, pause_minority]`,
   );
   expect(out).toMatch(/^NO CLEAR WINNER +No configuration is the best in every case/m);
   expect(out).not.toMatch(/\bUse /);

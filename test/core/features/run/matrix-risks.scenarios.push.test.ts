@@ -24,7 +24,7 @@ test('on two nodes, a matrix and check both call pause_minority critical', async
   const file = fileWith('pair.yaml', STRATEGIES);
   const out = await print('run', file, '--no-remedies', '--seeds', '1');
   expect(out).toMatch(/Critical risk with pause_minority \(two_nodes\): .*pause/);
-  expect(out).toContain('LEAST BAD');
+
   expect(await print('check', file)).toContain('critical: The cluster has only two nodes');
 });
 

@@ -219,7 +219,9 @@ export interface SweepReport {
   readonly cells: readonly SweepCell[];
   /** The recommended configurations; empty if there is nothing to choose. */
   readonly recommendations: readonly Recommendation[];
-  /** The answer and the choices before a map changed them. Absent without a map. */
+  /** Present if runs that a choice depends on were not made. The answer then recommends nothing. */
+  readonly isWithheld?: true | undefined;
+  /** The answer and the choices before a map changed them, or before they were withheld. */
   readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;
   /** `cells` with the figures by which a map has ranked them. Absent without a map. */
   readonly contenders?: readonly SweepCell[];

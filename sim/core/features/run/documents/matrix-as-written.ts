@@ -41,13 +41,15 @@ import { describeStackedRuns, explainStackedRuns } from '../../../document/stack
 const FIGURES_MAX = 4;
 const IMPACTS_MAX = 3;
 
-/** True if there is a choice, and another length of the fault might change it. */
-export function isOpenToOtherFaults({ cells, recommendations }: SweepReport): boolean {
-  return recommendations.length > 0 && cells.some(({ fault }) => fault !== undefined);
+/** True if there is a choice, and other runs, such as with another length of the fault, might change it. */
+export function isOpenToOtherRuns({ cells, recommendations, isWithheld }: SweepReport): boolean {
+  return (
+    isWithheld === true || (recommendations.length > 0 && cells.some(({ fault }) => fault !== undefined))
+  );
 }
 
 function omitMap(sweep: SweepReport): SweepReport {
-  return { ...sweep, ...sweep.written };
+  return { ...sweep, ...sweep.written, isWithheld: undefined };
 }
 
 /**
@@ -67,7 +69,7 @@ export function describeWritten(sweep: SweepReport): Blocks {
   const text = written.recommendations.length > 0 ? describeWrittenLead(sweep) : verdict.text;
   const inFull = tabulateConfigurations(written.answer);
   return [
-    { ...verdict, text, ...(isOpenToOtherFaults(sweep) && { label: 'As written', tone: 'fault' as const }) },
+    { ...verdict, text, ...(isOpenToOtherRuns(sweep) && { label: 'As written', tone: 'fault' as const }) },
     timelines,
     cases && group(tabulateCases(cases)),
     only('brief', !cases && !(timelines && isAllDrawn) && group(tabulateInWords(written) ?? inFull)),

@@ -35,7 +35,7 @@ import { describeMap, describePlacements, explainMap } from './length-map.ts';
 import {
   describeWritten,
   describeWrittenLead,
-  isOpenToOtherFaults,
+  isOpenToOtherRuns,
   tabulateWrittenCases,
 } from './matrix-as-written.ts';
 import { getHeading } from '../../../output/words/create-answer.ts';
@@ -63,7 +63,7 @@ export function describeComparison(sweep: SweepReport): Blocks {
         dependsOnLength(map) && only(BEYOND_BRIEF, explainMap(map, sweep)),
         describePlacements(map, taken),
       ],
-      isOpenToOtherFaults(sweep) && describeConclusion(sweep),
+      isOpenToOtherRuns(sweep) && describeConclusion(sweep),
       describeFix(sweep),
       describeNotes(sweep),
       only('markdown', describeSettings(sweep)),
@@ -78,8 +78,8 @@ function describeBelowHeadline(sweep: SweepReport, headline: string | undefined)
 }
 
 function describeConclusion(sweep: SweepReport): Blocks {
-  const ofCases = judgeCases(sweep)?.answer;
-  if (ofCases) return group({ ...describeVerdict(ofCases), text: getHeading(ofCases) });
+  const whole = sweep.isWithheld ? sweep.answer : judgeCases(sweep)?.answer;
+  if (whole) return group({ ...describeVerdict(whole), text: getHeading(whole) });
   const { answer, written, recommendations } = sweep;
   const change = explainChangedChoice(sweep);
   const isExplained = written === undefined || written.answer.sentence === answer.sentence;

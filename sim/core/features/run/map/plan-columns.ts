@@ -1,7 +1,7 @@
 /** Chooses the lengths and seeds of a map from the set of configurations, whatever their order or written length. */
 import type { Scenario } from '../../../scenario/model.ts';
 import type { LengthColumn } from '../../../analysis/result/length-map.ts';
-import { describeWrittenFault, findMainFault } from '../../../experiments/fault-lengths.ts';
+import { describeWrittenFault, variesFaultLength } from '../../../experiments/fault-lengths.ts';
 import { computeDetectionUs, computeUndetectedUs, BLIP_US } from '../../../faults/catalog.ts';
 import { findShortestTicktimeUs } from '../../../scenario/ticktimes.ts';
 import { stageLength } from './stage-length.ts';
@@ -65,7 +65,7 @@ export function planColumns(
   seedsAsked = 1,
 ): readonly LengthColumn[] | null {
   // A matrix that varies the length asks about those lengths.
-  if (new Set(scenarios.map((each) => findMainFault(each)?.lastsUs)).size > 1) return null;
+  if (variesFaultLength(scenarios)) return null;
   const { essential, further } = listLengths(scenarios);
   const isLightAt = (us: number): boolean =>
     us === essential[0]!.us ? lightened === 'all' : lightened !== 'none';
