@@ -1,9 +1,11 @@
 /**
  * `npm run bench -- steps SEED COUNT` draws incidents and systems in turn, and repeats each figure of their advice. It
- * exits with 1 if one is wrong, or if the terminal, the JSON and the page differ in their problems.
+ * exits with 1 if one is wrong, if the terminal, the JSON and the page differ in their problems, or if the screen
+ * hides a step of the patch or a substantial cost.
  *
  *     --results FILE  add each score to this file, skip the incidents that it has, and sum up all of them
  *     --from N        begin with incident N
+ *     --screen-only   check only the screen, which repeats two runs of each answer instead of all
  */
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
@@ -14,6 +16,7 @@ import { renderTerminal } from '../../sim/core/document/terminal/render-terminal
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { loadText } from '../../sim/core/scenario/load.ts';
 import { checkListedProblems } from '../checker/check-listed-problems.ts';
+import { checkShownAdvice } from '../checker/check-shown-advice.ts';
 import { checkSteps } from '../checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../checker/commands.ts';
 import { drawIncident } from '../laws/incidents/draw.ts';
@@ -34,10 +37,13 @@ function scoreSteps({ name, load }: AnswerCase): StepsScore {
   const { result } = adviseWithCommands(scenario, simulate(scenario), options);
   const { answer } = result;
   const rows = answer.do_this?.step_table?.rows ?? [];
-  const problems = [...checkSteps(answer, createCommandRunner(scenario)), ...checkListedProblems(result)].map(
-    (each) => Object.values(each).join(': '),
-  );
   const screen = renderTerminal(describeOutcome(result, describeWorseRun(answer)));
+  const run = createCommandRunner(scenario);
+  const problems = [
+    ...(values['screen-only'] ? [] : checkSteps(answer, run)),
+    ...checkListedProblems(result),
+    ...checkShownAdvice(result, screen, run),
+  ].map((each) => Object.values(each).join(': '));
   return { name, steps: rows.length, problems, screen };
 }
 
@@ -53,12 +59,15 @@ const { values, positionals } = parseArgs({
   options: {
     from: { type: 'string', default: '0' },
     results: { type: 'string' },
+    'screen-only': { type: 'boolean', default: false },
   },
 });
 const [seed = Number.NaN, count = Number.NaN] = positionals.map(Number);
 const from = Number(values.from);
 if (![seed, count, from].every(Number.isSafeInteger) || count < 1) {
-  process.stderr.write('usage: npm run bench -- steps SEED COUNT [--from N] [--results FILE]\n');
+  process.stderr.write(
+    'usage: npm run bench -- steps SEED COUNT [--from N] [--results FILE] [--screen-only]\n',
+  );
   process.exit(2);
 }
 

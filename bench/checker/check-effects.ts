@@ -99,12 +99,12 @@ function compareSize(
 }
 
 /** Looks up a size. If a step has added an instance to the service, the earlier run has it under its shorter name. */
-function findSize(sizes: ReadonlyMap<string, number>, key: string): number {
+export function findSize(sizes: ReadonlyMap<string, number>, key: string): number {
   return sizes.get(key) ?? sizes.get(key.replace(/ \+ [^+]*$/, '')) ?? 0;
 }
 
 /** Every figure of a run that is not zero, by the key that its problem has. */
-function readSizes({ services, scorecard, clients = {} }: RunResult): ReadonlyMap<string, number> {
+export function readSizes({ services, scorecard, clients = {} }: RunResult): ReadonlyMap<string, number> {
   const sizes = new Map<string, number>();
   const add = (key: string, size = 0): void => {
     if (size > 0) sizes.set(key, (sizes.get(key) ?? 0) + size);
@@ -149,7 +149,7 @@ function isOwn(key: string, { answer, services }: RunResult): boolean {
 }
 
 /** The figures that are substantial afterwards, and more than a quarter larger than before. */
-function listGrown(before: RunResult, after: RunResult): readonly string[] {
+export function listGrown(before: RunResult, after: RunResult): readonly string[] {
   const had = readSizes(before);
   return [...readSizes(after)].flatMap(([key, size]) => {
     const [kind = '', name] = key.split(/:(.*)/);

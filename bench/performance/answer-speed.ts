@@ -88,7 +88,7 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
   const measurePatch = (run: Commands): number => {
     run(ANSWER);
     const ratios = Array.from({ length: ROUNDS }, () => {
-      const { cpuSeconds, files } = run([...ANSWER, '--patch', 'fix.patch', '--no-harden']);
+      const { cpuSeconds, files } = run([...ANSWER, '--patch', 'fix.patch']);
       if (!files.includes('fix.patch')) throw new Error('the tour got no patch');
       return cpuSeconds / useEmptyCache(program, tour, (alone) => alone(SINGLE_RUN)).cpuSeconds;
     });
@@ -104,7 +104,7 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
       ),
     () => [
       createLimitRow(
-        'tour, --patch --no-harden after a run: single runs',
+        'tour, --patch after a run: single runs',
         useEmptyCache(program, tour, measurePatch),
         PATCH_COST_MAX,
       ),

@@ -83,7 +83,7 @@ function holds(rehearsals: Rehearsals, moves: readonly RecoveryMove[], lostMax: 
 
 function hasRival(rehearsals: Rehearsals, state: PlanRun, lostMax: number, offersLeft: number): boolean {
   return listRecoveryOffers(state).some(({ moves, ...risk }) =>
-    [[], ...listRescues(state, risk, () => true, false)].some((rescue) => {
+    [[], ...listRescues(state, risk, () => true, 'nothing')].some((rescue) => {
       const run = performTrials(rehearsals.run([...state.moves, ...rescue, ...moves], 0));
       if (run === null) return false;
       if (hasRecovered(run)) return run.lost <= lostMax && holds(rehearsals, run.moves, lostMax);
@@ -96,7 +96,7 @@ function judgePlanted(index: number, scenario: Scenario): string | null {
   const run = simulate(scenario);
   if (!needsRecovery(run.result)) return null;
   const trials = new Trials(scenario, run, createReader(scenario), RECOVERY_EFFORT);
-  const plan = performTrials(planRecovery(trials, () => '', false)).repair?.first_step;
+  const plan = performTrials(planRecovery(trials, () => '', 'nothing')).repair?.first_step;
   const audit = plan && auditPlan(scenario, run.result, plan);
   let verdict = 'no plan';
   if (audit !== undefined) verdict = audit.unsaid.length + audit.kept.length > 0 ? 'fails' : 'holds';
@@ -117,7 +117,7 @@ function judge(index: number): string | null {
   if (values.planted)
     return judgePlanted(index, plantDefinitions(scenario, run.result, index % KILL_PERIOD === 0));
   const rehearsals = openRehearsals(scenario);
-  const search = new RecoverySearch(rehearsals, false);
+  const search = new RecoverySearch(rehearsals, 'nothing');
   const plan = performTrials(search.findPlan())?.worst;
   if (chosen) for (const made of rehearsals.made.values()) if (made !== null) printRun(made);
   let verdict = 'holds';

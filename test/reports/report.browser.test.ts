@@ -433,7 +433,7 @@ describe.skipIf(browser === null)(`a report${skipped}`, () => {
   test('the run as written and the fixed run surround the advice, and zoom together', async () => {
     const { page, complaints } = await opener!.open(await renderHtmlReport(makeAdvisedRun()));
     expect(await page.locator('.halves .topic-title').allTextContents()).toEqual(
-      expect.arrayContaining(['Why', 'Do this', 'With both steps']),
+      expect.arrayContaining(['Why', 'Do this', 'With the fix']),
     );
     const [written, fixed] = await page.locator('.charted-run .stack').all();
     const { y } = (await page.locator('table:visible').boundingBox())!;

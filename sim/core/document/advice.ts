@@ -15,15 +15,15 @@ import {
   code,
   topic,
 } from './blocks.ts';
-import { describeOpenChoice, listRemains } from './comparison.ts';
+import { listRemains } from './comparison.ts';
 import { CHANGED_LINES_MAX, describeDiff } from './diff.ts';
 import type { Block, Inline } from './document.ts';
 import { describeEachOtherRun } from './other-runs.ts';
 import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
-import { describeSteps } from './steps.ts';
+import { describeSteps, describeOpen, describeStep } from './steps.ts';
 import { describeCaveats } from './caveats.ts';
-import { wordAdvice } from '../output/words/worded-advice.ts';
+import { wordAdvice, wordChoice } from '../output/words/worded-advice.ts';
 import { parseOverride } from '../scenario/settings/overrides.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
@@ -52,37 +52,42 @@ export function describeChange(
   if (whole === null) return null;
   const advice = omitRecovery(whole);
   const { step_table: steps } = advice;
-  const closing = prose(describeOwnChoice(advice));
+
   const run = [start, followsTable && steps && `seed ${steps.as_written.seed}`].filter(Boolean).join(', ');
   return [
     whole.first_step && describeRecovery(whole.first_step),
     steps
-      ? describeSteps(wordAdvice(advice, steps, remains), { run: run || undefined, closing })
-      : describeWithoutSteps(advice, closing, remains),
+      ? describeSteps(wordAdvice(advice, steps, remains), { run: run || undefined })
+      : describeWithoutTable(advice, remains),
     !omitsCaveats && describeCaveats(listAdviceCaveats(whole)),
   ];
 }
 
-/** Describes advice that has no table of steps: it is untested, or no search found it. */
-function describeWithoutSteps(advice: Advice, closing: Blocks, remains = listRemains(advice)): Blocks {
-  const { lines, kind } = advice;
+/** Describes advice for which the search patches nothing: an untested step, a value to choose, or no change at all. */
+function describeWithoutTable(advice: Advice, remains = listRemains(advice)): Blocks {
+  const { lines, kind, sentence, procedure = '' } = advice;
+  if (kind === 'no_change') {
+    // The first screen omits "no change" if nothing is left to say. A run cannot tell whether the user accepts its
+    // waits and duplicates.
+    const inWords = describeAdviceInWords(advice, describeOpen(remains));
+    return remains.length === 0 ? only(BEYOND_BRIEF, inWords) : inWords;
+  }
+  if (sentence === '')
+    return describeAdviceInWords(
+      advice,
+      remains.map((text) => item(text)),
+    );
+  const choices = wordChoice(advice);
+  const untested = kind === 'choice' && choices.length > 0 ? procedure : stateAdvice(advice);
   const toCopy = lines.filter(({ place, file }) => place !== 'clients' || file !== undefined);
-  const inWords = describeAdviceInWords(
-    advice,
+  const first = untested === '' ? [] : [{ ...item(untested), mark: { text: '1.' } }];
+  return topic(
+    'Do this',
+    first,
     only('brief', describeLines(toCopy, CHANGED_LINES_MAX)),
-    closing,
-    remains.map((text, nth) => item(nth === 0 && advice.sentence !== '' ? `Still open: ${text}` : text)),
+    choices.map((step) => describeStep(step, first.length)),
+    describeOpen(remains),
   );
-  // The first screen omits "no change" if nothing is left to say. A run cannot tell whether the user accepts its waits
-  // and duplicates.
-  const isEmpty = remains.length === 0 && describeOwnChoice(advice) === '';
-  return kind === 'no_change' && isEmpty ? only(BEYOND_BRIEF, inWords) : inWords;
-}
-
-/** The sentence about a value that the patch leaves for the user to choose. Empty if there is none. */
-export function describeOwnChoice(advice: Advice): string {
-  const choice = describeOpenChoice(advice);
-  return choice && `${choice} That is your choice, and not in the patch.`;
 }
 
 /** For `--details` and pages: why each step is made, its YAML, and the commands. `shown` may shorten node names. */
@@ -158,9 +163,9 @@ function omitCoverage(advice: Advice | null): Advice | null {
   return advice?.tried === undefined ? advice : { ...advice, coverage: '' };
 }
 
-/** What the search could not test, what a real broker needs for the change, and the risks that it leaves. */
+/** What the search could not test, and what a real broker needs for the change. */
 export function listAdviceCaveats(advice: Advice | null): readonly string[] {
-  const { caveats = [], other_risks: risks = [], migrations = [], grown_queues: grown = [] } = advice ?? {};
+  const { caveats = [], migrations = [], grown_queues: grown = [] } = advice ?? {};
   const steps = advice?.step_table;
   return [
     ...caveats.filter((text) => text !== steps?.replay),
@@ -170,7 +175,6 @@ export function listAdviceCaveats(advice: Advice | null): readonly string[] {
       `On a real broker, drain, delete and redeclare ${nameQueues(migrations)}.`,
     grown.length > 0 &&
       `On a real broker, add replicas to ${nameQueues(grown)} online, with rabbitmq-queues grow.`,
-    risks.length > 0 && `Risks in other faults, which "run --harden" removes: ${list(risks)}.`,
   ].filter((text) => text !== false);
 }
 

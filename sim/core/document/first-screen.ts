@@ -43,8 +43,8 @@ function describeRerun(rerun: string): Blocks {
 export type WrittenFiles = Partial<Record<'report' | 'picture' | 'trace' | 'patch', string>>;
 
 /**
- * The "Next" topic: the files that were written, and the command that writes the others. `rerun` repeats the run, and
- * is empty if no command does. `first` is a command to print above that one.
+ * The "Next" topic: the files that were written, and the command that saves the patch. `rerun` repeats the run, and is
+ * empty if no command does. `first` is a command to print instead if there is no patch to save.
  */
 export function pointToNext(
   advice: Advice | null,
@@ -53,16 +53,12 @@ export function pointToNext(
 ): Blocks {
   const files = Object.values(others);
   const hasPatch = patch === undefined && advice?.diff !== undefined;
-  const options = [
-    ...(hasPatch ? [`--patch fix.diff${advice.omits_hardening ? ' --no-harden' : ''}`] : []),
-    ...(others.report === undefined ? ['--report report.html'] : []),
-  ];
+  const report = others.report === undefined ? ' --report report.html' : '';
   const written = [
     ...(files.length === 0 ? [] : [`Open ${list(files)}`]),
     ...(patch === undefined ? [] : [`git apply ${quoteArgument(patch)}`]),
   ];
-  const next = rerun === '' || options.length === 0 ? '' : [rerun, ...options].join(' ');
-  // `first` is omitted if it only repeats the run, because the next command does that too.
-  const commands = [first === rerun && next !== '' ? '' : first, next].filter((text) => text !== '');
-  return only(TERMINAL, topic('Next', code(written), only('brief', code(commands))));
+  const harden = advice?.step_table?.rows.some(({ role }) => role === 'optional') ? ' --harden' : '';
+  const next = hasPatch && rerun !== '' ? `${rerun}${harden} --patch fix.diff${report}` : first;
+  return only(TERMINAL, topic('Next', code(written), only('brief', code(next === '' ? [] : [next]))));
 }

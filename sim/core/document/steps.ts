@@ -1,32 +1,36 @@
-/** "Do this", with what each step gains and costs, and then how the runs end with all steps. */
+/** "Do this", with what each step gains and costs, and what remains. */
 import { type ChangeLine, groupByRun } from '../output/words/change-lines.ts';
 import { capitalise } from '../output/words/phrases.ts';
 import type { WordedAction, WordedAdvice, WordedStep } from '../output/words/worded-advice.ts';
-import { type Blocks, code, column, item, only, prose, table, tint, topic } from './blocks.ts';
+import { type Blocks, code, column, item, only, prose, table, tint, topic, IN_FULL } from './blocks.ts';
 import type { Block, Inline } from './document.ts';
 
 interface StepOptions {
   /** Names the run of the figures, if the answer is about several. */
   readonly run?: string | undefined;
-  /** What follows the steps, such as a value that is left to the user. */
-  readonly closing?: Blocks;
 }
 
-export function describeSteps(advice: WordedAdvice, { run, closing }: StepOptions = {}): Blocks {
-  const { opening, steps, remarks } = advice;
+export function describeSteps(advice: WordedAdvice, { run }: StepOptions = {}): Blocks {
+  const { opening, steps, remarks, open } = advice;
   return [
     topic(
       run === undefined ? 'Do this' : `Do this (${run})`,
       opening.map(prose),
       steps.map(describeStep),
       remarks.map(prose),
-      closing,
+      describeOpen(open),
     ),
-    describeResult(advice),
+    only(IN_FULL, describeResult(advice)),
   ];
 }
 
-function describeStep({ actions, note, changes, set }: WordedStep, nth: number): Block {
+export function describeOpen(open: readonly string[]): Blocks {
+  return open.map((text, nth) =>
+    item(nth === 0 ? [{ text: 'Still open:', style: 'lead' }, ` ${text}`] : text),
+  );
+}
+
+export function describeStep({ actions, note, changes, set }: WordedStep, nth: number): Block {
   const [first, ...others] = actions;
   const describeLines = (action: WordedAction): Blocks => {
     const lines = action.lines.flatMap((line) => line.split('\n'));
@@ -60,8 +64,7 @@ function formatAction({ text, mark }: WordedAction): Exclude<Inline, string> {
   return [text, ...(mark === '' ? [] : [tint('muted', ` (${mark})`)]), '.'];
 }
 
-function describeResult({ steps: { length }, rows, open }: WordedAdvice): Block {
-  const title = ['With this step', 'With both steps'][length - 1] ?? 'With all steps';
+function describeResult({ rows }: WordedAdvice): Block {
   const heading = rows.findIndex(({ now }) => now === '');
   const cells = rows.map(({ label, now, fixed }, nth) => [
     heading >= 0 && nth > heading ? `  ${label}` : label,
@@ -71,10 +74,9 @@ function describeResult({ steps: { length }, rows, open }: WordedAdvice): Block 
   const hasFigures = rows.some(({ now }) => now !== '');
   const columns = [column('text'), column('number', 'now'), column('number', 'fixed')];
   return topic(
-    title,
+    'With the fix',
     hasFigures
       ? { ...table(columns, cells), isByMeasure: true }
       : rows.map(({ label }) => prose(`${label}.`)),
-    open.map((text, nth) => item(nth === 0 ? [{ text: 'Still open:', style: 'lead' }, ` ${text}`] : text)),
   );
 }

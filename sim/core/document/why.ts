@@ -2,6 +2,7 @@
 import type { WorseRun } from '../analysis/result/other-runs.ts';
 import { formatMoment, list } from '../output/words/phrases.ts';
 import { groupBySentence } from '../output/words/problem-words.ts';
+import { shortenWhy } from '../output/words/shorten-why.ts';
 import { readVocabulary, type Vocabulary } from '../output/words/vocabulary.ts';
 import {
   arrangeWhy,
@@ -34,7 +35,7 @@ export function describeWhy(answer: WhyAnswer, options: WhyOptions = {}): Block 
   const whole = arrange(BLOCKS_MAX.full);
   return topic(
     'Why',
-    describe(['brief', 'markdown'], arrange(BLOCKS_MAX.brief)),
+    describe(['brief', 'markdown'], shortenWhy(arrange(BLOCKS_MAX.brief), options.words)),
     describe(['full'], whole),
     describe(['page'], whole, describeBlock),
   );

@@ -119,8 +119,6 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
     limits,
     steps: chooser.steps,
     choices: choosing.steps,
-    mayHarden: false,
-    risks: [],
     hardening: null,
   };
   return {

@@ -76,7 +76,7 @@ export function* recoverRun(
   if (onlyPrevention === true || !(needsRecovery(result) || (hasLostRoute(result) && !isLargeRun(run))))
     return null;
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
-  const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario));
+  const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario) ? 'traffic' : 'nothing');
   const planned = yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined });
   if (reduced === null || planned.repair === null) return planned;
   const { first_step: plan } = planned.repair;

@@ -53,12 +53,12 @@ test('every output of a known run equals that of a new one, and nothing is compu
   const first = run();
   const ofFirstScreen = listFileIds();
   expect(run()).toBe(first);
-  // The details add one entry.
-  expect(run('--json')).toBe(run('--json', '--no-cache'));
+  // Hardening adds one entry.
+  expect(run('--json', '--harden')).toBe(run('--json', '--harden', '--no-cache'));
   const ids = listFileIds();
   expect(ids.filter((id) => !ofFirstScreen.includes(id))).toHaveLength(1);
   const collect = (...more: string[]): string[] => [
-    run('--details', '--patch', 'fix.patch', '--report', 'page.html', ...more),
+    run('--details', '--harden', '--patch', 'fix.patch', '--report', 'page.html', ...more),
     read('fix.patch'),
     read('page.html'),
   ];

@@ -1,4 +1,4 @@
-// A plain run stops at the cure. Patches, JSON and `--harden` add optional steps against other faults.
+// A plain run stops at the cure. `--harden` adds optional steps against other faults.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -28,33 +28,33 @@ async function listRows(...flags: readonly string[]) {
   return answer.do_this!.steps.map(({ is_optional: isOptional, changes }) => ({ isOptional, changes }));
 }
 
-test('JSON has the optional steps unless --no-harden is given, after the same cure', async () => {
-  const [cure, ...others] = await listRows();
+test('JSON has optional steps only with --harden, after the same cure', async () => {
+  const [cure, ...others] = await listRows('--harden');
   expect(cure).toEqual({ isOptional: false, changes: ['workloads.shop.publish.persistent=true'] });
   expect(new Set(others.map(({ isOptional }) => isOptional))).toEqual(new Set([true]));
-  expect(await listRows('--no-harden')).toEqual([cure]);
+  expect(await listRows()).toEqual([cure]);
 });
 
 test('a plain run names the options that patch what it shows', async () => {
   const { out } = await perform(['run', file]);
   expect(out).not.toContain('optional)');
-  expect(out).toContain('--patch fix.diff --no-harden');
-  expect((await perform(['run', file, '--harden'])).out).toContain('optional)');
+  expect(out).toContain('--seed 1 --patch fix.diff');
+  expect((await perform(['run', file, '--harden'])).out).toMatch(/optional\)[^]* --harden --patch /);
 });
 
-test('a patch has the optional steps unless --no-harden is given', async () => {
+test('a patch has the optional steps only with --harden', async () => {
   vi.spyOn(process, 'cwd').mockReturnValue(path.dirname(file));
   onTestFinished(() => void vi.restoreAllMocks());
   const [whole, cure] = [inFolder('whole.diff'), inFolder('cure.diff')];
-  await perform(['run', file, '--patch', whole]);
-  await perform(['run', file, '--patch', cure, '--no-harden']);
+  await perform(['run', file, '--patch', whole, '--harden']);
+  await perform(['run', file, '--patch', cure]);
   expect(readFileSync(whole, 'utf8')).toMatch(/republish_unconfirmed|outbox/);
   expect(readFileSync(cure, 'utf8')).not.toMatch(/republish_unconfirmed|outbox/);
 });
 
-test.each(['--no-harden', '--no-remedies'])('--harden is refused beside %s', async (flag) => {
+test('--harden is refused beside --no-remedies', async () => {
   const report = inFolder('refused.html');
-  expect((await perform(['run', file, '--harden', flag, '--report', report])).code).toBe(2);
+  expect((await perform(['run', file, '--harden', '--no-remedies', '--report', report])).code).toBe(2);
   expect(existsSync(report)).toBe(false);
 });
 

@@ -51,9 +51,6 @@ describe('the output for a single run', () => {
 
       Why
         6 messages for "till" were lost: Autoheal threw them away.
-
-      Next
-        npx watership run quiet.yaml --seed 6 --report report.html
       "
     `);
     expect(out.split('\n').length).toBeLessThanOrEqual(40);
@@ -66,15 +63,12 @@ describe('the output for a single run', () => {
       "DUPLICATES  2 of 9 messages were processed more than once by a consumer.
 
       Do this
-        Make handlers idempotent: a message must be safe to process twice, even
-        concurrently (not tested).
-
-      Next
-        npx watership run quiet.yaml --seed 1 --report report.html
+        1. Make handlers idempotent: a message must be safe to process twice, even
+           concurrently (not tested).
       "
     `);
     const { out: details } = await perform(['run', quiet, '--details'], { runner });
-    expect(details).toContain(out.slice(0, out.indexOf('Next')));
+    expect(details).toContain(out);
     expect(details).toMatch(/duplicates\nall .* 2$/m);
   });
 
@@ -347,7 +341,7 @@ describe('the progress line', () => {
     expect(err).toContain('quiet-cluster, seed 1, 5 min simulated');
     expect(err).not.toContain(' 2 min simulated');
     expect(err.endsWith('\r\u001b[2K')).toBe(true);
-    expect(out).toContain('Next');
+    expect(out).toContain('NO MESSAGES');
   });
 
   test('the progress line of many runs counts finished and failed runs, and estimates the rest', async () => {

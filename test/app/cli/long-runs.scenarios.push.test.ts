@@ -145,7 +145,7 @@ test('Ctrl-C in the middle of a trial abandons it, and the answer of the run is 
     },
   };
   expect(await watership(['run', file], terminal)).toBe(130);
-  expect(out).toMatch(/^UNCONFIRMED .*^Next$/ms);
+  expect(out).toMatch(/^UNCONFIRMED .*^Why$/ms);
   expect(out).not.toContain('Do this');
 });
 

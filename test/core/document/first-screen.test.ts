@@ -1,7 +1,9 @@
 // The default answer is short, but hides nothing that the advice leaves broken or makes worse.
 import { describe, expect, test } from 'vitest';
+import { checkShownAdvice } from '../../../bench/checker/check-shown-advice.ts';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/core/analysis/result/answer.ts';
+import { tabulateOtherRuns } from '../../../sim/core/output/scorecard/other-runs-table.ts';
 import { createAnswer } from '../../../sim/core/output/words/create-answer.ts';
 import type { Scorecard } from '../../../sim/core/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/core/output/scorecard/scorecard-table.ts';
@@ -52,6 +54,7 @@ const advice: Advice = {
     rows: TABLE.rows.map((row, nth) => ({ ...row, effects: EFFECTS[nth]! })),
     remarks: ['Trade-off: more disk writes.'],
     remaining: [createChange('wait', 'depot', 60, 11), createChange('duplicates', 'depot', 0, 2)],
+    overall: { gains: [], costs: [createChange('duplicates', 'depot', 0, 2)] },
   },
   sentence: 'Make "orders" a quorum queue.',
   gain: 'All figures.',
@@ -117,10 +120,7 @@ test('an answer with a fix', () => {
          + "depot" waits 60 s → 11 s
          + "depot" loses 900 → 0 messages after a partition of 70 s
       Trade-off: more disk writes.
-
-    With both steps             now  fixed
-      duplicates of "depot"       0      2
-      longest wait of "depot"  60 s   11 s
+      With the whole fix, "depot" has 0 → 2 duplicates.
       Still open: A partition of 80 s can leave the cluster split.
 
     Caveats
@@ -153,9 +153,6 @@ test('an answer without advice has its seed, and one command for a worse run', (
 
     Caveats
       The rate is a guess.
-
-    Next
-      npx watership run a.yaml --seed 1 --report report.html
     "
   `);
 });
@@ -182,17 +179,51 @@ test('only --details says that no change is needed', () => {
 
 test('--details has what the screen leaves out', () => {
   const details = renderTerminal(describeRun(createRun(), options).blocks, { details: true });
-  for (const part of [/for reason 1/, /key1: value/, /type=quorum/, /second proof/]) {
+  for (const part of [/for reason 1/, /key1: value/, /type=quorum/, /second proof/, /"depot" +60 s +11 s/]) {
     expect(details).toMatch(part);
     expect(show()).not.toMatch(part);
   }
 });
 
-test('Markdown has the same steps and table, and what remains', () => {
+test('Markdown has the same steps, and what remains', () => {
   const text = renderMarkdown(describeRun(createRun(), options));
   expect(text).toMatch(/2\. Switch to pause_minority\.\s+- &#43; "till" has 120 → 0/);
-  expect(text).toContain('| longest wait of "depot" | 60 s | 11 s |');
+  expect(text).toContain('0 → 2 duplicates');
   expect(text).toContain(REMAINS);
+});
+
+test('the other runs get a sentence on the worst damage, and one on what the fix adds', () => {
+  const sides = [
+    createRuns({ lost: 9, ...wait(20) }, { duplicates: 2, ...wait(120) }),
+    createRuns({ lost: 4, ...wait(60) }, wait(11)),
+    createRuns(wait(5), wait(5)),
+  ];
+  const runs = sides.map(([written, fixed]) => ({
+    fault: 'a partition',
+    fault_seconds: 60,
+    before: { seed: 1, command: '', scorecard: written! },
+    after: { seed: 1, command: '', scorecard: fixed! },
+  }));
+  const screen = show({ do_this: { ...advice, other_runs: tabulateOtherRuns(runs, false) } });
+  expect(screen.replaceAll(/\s+/g, ' ')).toContain(
+    'Of 3 other runs, 2 lost messages, and now none does. The fix brings a longer outage in 1 (120 s) and more duplicates in 1.',
+  );
+});
+
+test('a value that is left to the user is the last step, with its own figures', () => {
+  const choice = { sentence: 'Raise the TTL.', set: ['ttl=60'], command: '' };
+  const effects = [createEffect([createChange('dropped', 'depot', 7, 0)])];
+  const step = { instruction: choice.sentence, note: '', effects };
+  expect(show({ do_this: { ...advice, choice, choice_step: step } })).toMatch(
+    /3\. Raise the TTL \(.*not in the patch\)\.\n +\+ "depot" has 7 → 0 dropped/,
+  );
+});
+
+test('the check of the screen notices a step that is missing from it', () => {
+  const { result } = createRun({ do_this: { ...advice, set: TABLE.rows.at(-1)!.set } });
+  const check = (screen: string) => checkShownAdvice(result, screen, () => result).map(({ claim }) => claim);
+  expect(check(show())).toEqual([]);
+  expect(check(show().replace(STEPS[1]!, ''))).toEqual(['key1=value']);
 });
 
 test('there is no table without a change', () => {

@@ -125,9 +125,9 @@ chaos: [{ at: 10s, kill: { leader_of: "federation: x -> b" } }]`);
   expect(set).toContain(change);
 });
 
-test('an oversized message without confirms gets a higher limit', () => {
+test('an oversized message without confirms gets a higher limit, and confirms', () => {
   expect(advise(`rabbitmq: "4.2"\n${pair('messages: 1, body: 20MB', '')}`)).toMatch(
-    /^config.max_message_size=\d+$/,
+    /^config.max_message_size=\d+ workloads\.\S+\.confirms=true$/,
   );
 });
 

@@ -24,6 +24,8 @@ export function readRunOptions({ operands: files, options }: ParsedArguments) {
   const open = options.open === true;
   if (options['patch'] !== undefined && options['no-remedies'] === true)
     throw new UsageError('--patch writes the fix, but --no-remedies searches for none');
+  if (options['harden'] === true && options['no-remedies'] === true)
+    throw new UsageError('--harden and --no-remedies cannot be combined');
   return {
     kind,
     request: {
@@ -31,7 +33,7 @@ export function readRunOptions({ operands: files, options }: ParsedArguments) {
       seed: readSeed(options, SEEDS_MAX) ?? undefined,
       seeds: readWholeNumber(options, 'seeds', 1, SEEDS_MAX) ?? undefined,
       remedies: options['no-remedies'] !== true,
-      harden: readHarden(options),
+      harden: options['harden'] === true,
       cache: options['no-cache'] !== true,
       runbook: readTextOption(options, 'runbook') ?? undefined,
       fault: readTextOption(options, 'fault') ?? undefined,
@@ -49,18 +51,6 @@ export function readRunOptions({ operands: files, options }: ParsedArguments) {
     trace: readTextOption(options, 'trace'),
     patch: readTextOption(options, 'patch'),
   };
-}
-
-/** Patches and JSON have always had the steps against other faults. */
-function readHarden(options: ParsedArguments['options']): boolean {
-  const opposite = ['no-harden', 'no-remedies'].find((name) => options[name] === true);
-  if (options['harden'] !== true)
-    return (
-      opposite === undefined &&
-      (options['patch'] !== undefined || options.json === true || readAnswerForm(options) === 'json')
-    );
-  if (opposite !== undefined) throw new UsageError(`--harden and --${opposite} cannot be combined`);
-  return true;
 }
 
 function readKind(options: ParsedArguments['options']): RunKind {

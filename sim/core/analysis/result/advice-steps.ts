@@ -11,7 +11,9 @@ export interface StepTable {
   readonly remarks: readonly string[];
   /** The problems that the user's run has with all steps, however small. Absent if that run has not settled. */
   readonly remaining?: readonly ProblemChange[];
-  /** The worst of the `remaining` problems that are substantial. */
+  /** What all steps make worse in the user's run. Its gains are only listed if the steps ran in lighter traffic. */
+  readonly overall?: ProblemComparison;
+  /** The `remaining` problems that are substantial, the worst first. */
   readonly open?: readonly OpenProblem[];
   /** The problem of the headline, if no step shrinks it. */
   readonly unhelped?: ProblemChange;

@@ -10,7 +10,7 @@ import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
 import type { Rating, HeadlineKind } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
-import type { StepTable } from './advice-steps.ts';
+import type { AdviceStep, StepTable } from './advice-steps.ts';
 import type { OtherRuns, WorseRun } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
 import type { DamageFault } from './damage-shares.ts';
@@ -174,8 +174,7 @@ export interface Advice {
   readonly step_table?: StepTable;
   /** The same fault with other seeds, lengths and nodes, as written and fixed. Absent with fewer than two such runs. */
   readonly other_runs?: OtherRuns;
-  /** The known risks that this fault did not meet, as nouns. Hardening removes them. Absent if there are none. */
-  readonly other_risks?: readonly string[];
+
   /** `Remains`, and the other runs in which the fix holds. Absent if there was no search. */
   readonly claims?: readonly Claim[];
   /** What the search could not test, in a sentence each. */
@@ -189,8 +188,10 @@ export interface Advice {
    * patch has them. `set` includes the change itself, and `command` repeats the run behind the figures.
    */
   readonly choice?: { readonly sentence: string; readonly set: readonly string[]; readonly command: string };
-  /** Present if the search stopped at the cure, and did not look for steps against other faults. */
-  readonly omits_hardening?: true;
+  /** `choice` as a step. */
+  readonly choice_step?: Pick<AdviceStep, 'instruction' | 'note' | 'effects'>;
+  /** For the kind `choice`: the untested procedure with which `sentence` begins, if it has one. */
+  readonly procedure?: string;
   /** False if the budget ran out while the search still had changes to try. */
   readonly settled?: boolean;
   /** The tested change as arguments of `--set`. */

@@ -34,7 +34,7 @@ export {
   hasImpact,
   mergeScorecards,
 } from './scorecard/scorecard.ts';
-export { compareProblems, listRemainingProblems } from './scorecard/compare-problems.ts';
+export { compareProblems, listGrownProblems, listRemainingProblems } from './scorecard/compare-problems.ts';
 export { findLostDeadLetters } from './setup-notes/dead-letters.ts';
 export { listUnusedBindings, nameBinding } from './setup-notes/setup-coverage.ts';
 export { NoteMoments } from './setup-notes/moments.ts';

@@ -25,6 +25,8 @@ interface JudgedFix {
   readonly scenario: Scenario;
   /** The cells that still fail for a reason that the setup could avoid, the worst first. */
   readonly remaining: readonly GridCell[];
+  /** The other cells that still fail, which only `accept` makes pass. */
+  readonly unavoidable: readonly GridCell[];
   /** What fails besides. */
   readonly hazards: readonly UnavoidableHazardName[];
 }
@@ -144,11 +146,13 @@ function* judgeFix(check: SurvivalCheck, advice: Advice): Rounds<JudgedFix | nul
     (nth) => findWorstFailure(failedCells[nth]!.failures)!.seed,
   );
   const failures = runs.map((run, nth) => run && fixed.judge(fixedCells[nth]!, run).failures);
+  const remaining = failedCells.filter(
+    (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
+  );
   return {
     scenario,
-    remaining: failedCells.filter(
-      (_, nth) => failures[nth]?.some(({ hazards }) => hazards.length === 0) ?? true,
-    ),
+    remaining,
+    unavoidable: failedCells.filter((cell, nth) => !remaining.includes(cell) && failures[nth]!.length > 0),
     hazards: [...new Set(failures.flatMap((own) => own?.flatMap(({ hazards }) => hazards) ?? []))],
   };
 }
@@ -164,15 +168,23 @@ function* runSeeds(
 
 function describeJudgement(
   { failedCells: { length } }: SurvivalCheck,
-  { remaining, hazards }: JudgedFix,
+  { remaining, unavoidable, hazards }: JudgedFix,
 ): string {
-  const proviso = hazards.length === 0 ? '' : `, if you also accept ${list(hazards)}`;
   const cells = `the ${length === 1 ? 'failed cell' : formatCounted(length, 'failed cell')}`;
-  if (remaining.length === 0) return `This fixes ${cells}${proviso}.`;
-  if (remaining.length === length) return `This does not fix ${cells}.`;
-  const rest = listFew(
-    remaining.map(({ added }) => formatFaultId(added)),
+  const failing = [...remaining, ...unavoidable];
+  if (failing.length === 0) return `This fixes ${cells}.`;
+  const judgement =
+    failing.length === length
+      ? `This does not fix ${cells}.`
+      : `This fixes ${length - failing.length} of ${cells}, but not ${nameCells(failing)}.`;
+  if (hazards.length === 0) return judgement;
+  const where = remaining.length === 0 || unavoidable.length === 0 ? '' : ` in ${nameCells(unavoidable)}`;
+  return `${judgement} No setting prevents ${list(hazards)}${where}. To live with that, expect "accept: [${hazards.join(', ')}]".`;
+}
+
+function nameCells(cells: readonly GridCell[]): string {
+  return listFew(
+    cells.map(({ added }) => formatFaultId(added)),
     'cells',
   );
-  return `This fixes ${length - remaining.length} of ${cells}${proviso}, but not ${rest}.`;
 }

@@ -4,7 +4,7 @@ import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { list } from '../../output/words/phrases.ts';
 import { wordAdvice } from '../../output/words/worded-advice.ts';
 import { formatSteps } from '../../document/advice-steps.ts';
-import { describeOwnChoice, listAdviceCaveats } from '../../document/advice.ts';
+import { listAdviceCaveats } from '../../document/advice.ts';
 import {
   describeOpenChoice,
   findComparison,
@@ -62,12 +62,12 @@ export function storeSteps(
   const worded = wordAdvice(advice, advice.step_table);
   const { first_step: plan } = advice;
   const recovery = plan ? [`To recover: ${plan.sentence}`, ...(plan.lost === 0 ? [] : [plan.outcome])] : [];
-  const closing = [describeOwnChoice(advice), ...listAdviceCaveats(advice)].filter((text) => text !== '');
+
   return {
     advice: {
       ...worded,
       opening: [...recovery, ...worded.opening],
-      remarks: [...worded.remarks, ...closing],
+      remarks: [...worded.remarks, ...listAdviceCaveats(advice)],
     },
   };
 }

@@ -1,7 +1,6 @@
 /** Turns the steps that the search found into the advice of an answer. It makes runs for numbers, not for steps. */
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import { practices } from '../../../model/catalog/rules/practices.ts';
 import { failureMeasures } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -58,18 +57,16 @@ export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Ad
   const { trials, untested } = cure.searcher;
   const rows = yield* arrangeRows(context);
   const choice = yield* describeChoice(context);
-  const risks = cure.hardening === null ? cure.risks.map(([edit]) => practices[edit!.practice!].risk!) : [];
-  const omitsHardening = cure.hardening === null && cure.mayHarden;
+
   const isHarmless = !needsFix(run.result) && describeOpenFactor(run.result) === '';
-  if (rows.length === 0 && choice === undefined && !omitsHardening && isHarmless) return null;
-  const advice = rows.length > 0 ? yield* describeFix(context, rows, worse) : describeNoFix(context, choice);
+  if (rows.length === 0 && choice === undefined && isHarmless) return null;
+  const advice =
+    rows.length > 0 ? yield* describeFix(context, rows, worse) : describeNoFix(context, choice?.choice);
   const { claims = [] } = advice;
   const caveats = [...(advice.caveats ?? []), ...describeReplay(run.result, rows.at(-1)?.trial?.run.result)];
   return {
     ...advice,
-    ...(choice && { choice }),
-    ...(omitsHardening && { omits_hardening: true }),
-    ...(risks.length > 0 && { other_risks: risks }),
+    ...choice,
     tried: cure.searcher.countTried(),
     settled: untested.length === 0 && !trials.hasSkippedRuns,
     claims,
@@ -133,12 +130,7 @@ function* describeFix(
     step_table: {
       ...table,
       remarks: remarks.flatMap((text) => text || []),
-      ...compareFixed(
-        [run.result, after.run.result],
-        patch,
-        claims,
-        reduced !== undefined && rows.length > 1,
-      ),
+      ...compareFixed(run.result, after, patch, claims, reduced !== undefined && rows.length > 1),
       ...(replay !== undefined && { replay }),
       ...storeVocabulary(findPublisherWords(run.result)),
     },
@@ -268,10 +260,11 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
   const { searcher, limits } = cure;
   const procedure = describeInstruction(scenario, run, options.hasRecovery);
   if (choice !== undefined) {
-    const isUrgent = prefersProcedure(scenario, findExplainedHazard(run));
+    const isUrgent = prefersProcedure(scenario, findExplainedHazard(run)) && procedure !== '';
     return {
       ...BLANK,
       sentence: joinSentences(isUrgent && procedure, choice.sentence),
+      ...(isUrgent && { procedure }),
       coverage: '',
       kind: 'choice',
     };

@@ -9,26 +9,27 @@ import {
 } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
-import { compareProblems, listRemainingProblems } from '../../analysis/verdict/index.ts';
+import { compareProblems, listRemainingProblems, listGrownProblems } from '../../analysis/verdict/index.ts';
 import { type Edits, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
-
-const OPEN_MAX = 3;
+import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
+import type { Trial } from '../trials/trials.ts';
 
 /**
  * Compares the problems of the run as written with those after the fix. With `listsCured`, the cured ones are listed
  * too, for a fix whose steps have no figures at the user's traffic.
  */
 export function compareFixed(
-  [written, fixed]: readonly [RunResult, RunResult],
+  written: RunResult,
+  { scenario, run: { result: fixed } }: Pick<Trial, 'scenario' | 'run'>,
   patch: Edits,
   claims: readonly Claim[],
   listsCured: boolean,
-): Pick<StepTable, 'remaining' | 'open' | 'unhelped'> {
+): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
   const [before, after] = [written.answer.problems, fixed.answer.problems];
   if (before === undefined || after === undefined || !isQuotable(fixed)) return {};
-  const { gains } = compareProblems(before, after);
+  const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
   const remaining = listRemainingProblems(before, after);
   const left = new Set(remaining.map(({ key }) => key));
   const cured = listsCured ? gains.filter(({ key }) => !left.has(key)) : [];
@@ -38,15 +39,14 @@ export function compareFixed(
     : remaining.find(({ key }) => key === lead?.key);
   const isQuick = (wait: RunProblem): boolean =>
     measureProblem(wait) < (gains.some(({ key }) => key === wait.key) ? DETECTED_OUTAGE_S : LONG_OUTAGE_S);
-  // Quick failovers, planned downtime and messages that the fix parks on purpose are not listed as open, because the
-  // table shows them.
+  // Quick failovers, planned downtime and messages that the fix parks on purpose are not open problems.
   const isOpen = (problem: RunProblem): boolean =>
     needsAttention(problem) &&
     doesDamage(problem.kind) &&
     !problem.planned &&
     (problem.kind !== 'wait' || problem.fails === true || !isQuick(problem)) &&
     (problem.kind !== 'parked' || !patch.some(onlyContains));
-  const open = after.filter(isOpen).slice(0, OPEN_MAX);
+  const open = after.filter(isOpen);
   const findWayOut = (problem: RunProblem): string | undefined => {
     const column = findProblemColumn(problem.kind);
     const isFirst = open.find(({ kind }) => findProblemColumn(kind) === column) === problem;
@@ -54,6 +54,7 @@ export function compareFixed(
   };
   return {
     remaining: [...remaining, ...cured],
+    overall: { gains: listsCured ? gains : [], costs: listGrownProblems(before, after) },
     open: open.map((problem) => {
       const wayOut = findWayOut(problem);
       const isExplained = before.some(

@@ -4,6 +4,7 @@ import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemChange, ProblemMetrics } from '../../analysis/result/problems.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareProblems } from '../../analysis/verdict/index.ts';
+import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { type CureContext, recordRun } from './context.ts';
@@ -107,7 +108,7 @@ function* measureCase(
  * The gains and costs between two runs. Undefined if one is missing, or if the later one has not settled, so that its
  * figures are not final.
  */
-function compareRuns(
+export function compareRuns(
   context: CureContext,
   before: MadeRun | null,
   after: MadeRun | null,
@@ -123,7 +124,10 @@ function compareRuns(
   // With `includesMinor`, every gain counts, because a step can be chosen for a few messages that no fault explains.
   const count = (all: readonly ProblemMetrics[]) => all.map((each) => ({ ...each, substantial: true }));
   return {
-    gains: includesMinor ? compareProblems(count(from!), count(to!)).gains : gains,
+    gains: omitWaivedTimeouts(
+      includesMinor ? compareProblems(count(from!), count(to!)).gains : gains,
+      after.scenario,
+    ),
     costs,
     before: record(before),
     after: record(after),

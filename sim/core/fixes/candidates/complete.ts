@@ -23,6 +23,7 @@ import {
 } from '../edits/edit.ts';
 import { isMirroringKey } from '../edits/policies.ts';
 import { listPrefetchLimits } from './prefetch-limits.ts';
+import { listConfirms, listDeadLetterQueues } from './safety-nets.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import type { MissingParts } from './standard-setup.ts';
@@ -67,6 +68,8 @@ export class Completer {
       this.addValid(own, [
         ...companions,
         listPrefetchLimits(this.trials, all),
+        listConfirms(this.trials, all),
+        listDeadLetterQueues(this.trials, all),
         hidesDefects ? this.listOtherEssentials(own) : [],
         this.listConfirmTimeouts(all),
       ]),
@@ -136,7 +139,10 @@ export class Completer {
     const reached = new Set(edits);
     for (const edit of reached) {
       const practice = this.findPart(edit) ?? edit.practice;
-      const wanted = (practice && practices[practice].comesWith) ?? [];
+      // `safety-nets.ts` chooses the confirms for a size limit, because republishing would repeat an oversized message.
+      const wanted = ((practice && practices[practice].comesWith) ?? []).filter(
+        (name) => name !== 'confirms',
+      );
       for (const other of known)
         if (wanted.includes(other.practice!) && concerns(edit, other) && this.mayAccompany(edit, other))
           reached.add(other);

@@ -136,7 +136,7 @@ const pushBack: FixRecipe = (ingredients) => {
     : [[...overflow, ...pick(ingredients, 'republish_unconfirmed', 'republish_nacked')]];
 };
 
-function hasDeadLetterExchange(scenario: Scenario, queue: NamedQueue): boolean {
+export function hasDeadLetterExchange(scenario: Scenario, queue: NamedQueue): boolean {
   const ofPolicy = findPolicy(scenario, queue)?.definition['dead-letter-exchange'];
   return (queue.arguments['x-dead-letter-exchange'] ?? ofPolicy) !== undefined;
 }
@@ -163,7 +163,7 @@ function planDeadLetterQueue(
   ];
 }
 
-function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
+export function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
   if (hasDeadLetterExchange(scenario, queue)) return [];
   const changes = planDeadLetterQueue(scenario, queue);
   const instruction = 'give {name} a dead-letter queue';

@@ -7,6 +7,7 @@ import { measureScorecard } from '../../analysis/verdict/index.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 import { SECOND_US } from '../../../model/time.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
+import { MANY_REDELIVERIES } from '../candidates/prefetch-limits.ts';
 import { measureConfirmWait } from './run-metrics.ts';
 
 type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
@@ -41,11 +42,21 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
     return state('lost if the other side wins', (run) => measureScorecard(run).atStake ?? 0, formatNumber);
   const isAboutLatency =
     measureLatency(before) > Math.max(1.5 * measureLatency(after), 2 * outage.seconds + LONG_DELAY_S);
+  if (
+    !isAboutLatency &&
+    isTie &&
+    countRedeliveries(before) >= Math.max(MANY_REDELIVERIES, 2 * countRedeliveries(after))
+  )
+    return state('redeliveries', countRedeliveries, formatNumber);
   if (isAboutLatency || breaksTie(measureLatency)) return state('latency', measureLatency, formatSeconds);
   if (breaksTie(measureConfirmWait)) return state('wait for a confirm', measureConfirmWait, formatSeconds);
   if (isTie && after.failures.length < before.failures.length)
     return state('failed expectations', ({ failures }) => failures.length, formatNumber);
   return { remarks: [{ remark: '' }, { remark: '' }] };
+}
+
+function countRedeliveries({ messages }: RunResult): number {
+  return messages.redelivered;
 }
 
 function countShortages({ resources = {} }: RunResult): readonly number[] {

@@ -92,6 +92,10 @@ export function listForgottenNodes({ members }: RunResult): readonly string[] {
   );
 }
 
+export function hasClassicQueues({ inventory }: EndState): boolean {
+  return inventory.queues.some(({ seen }) => seen.type === 'classic');
+}
+
 export function nameQueues(queues: readonly Pick<KeyedQueue, 'key'>[], noun = 'queue'): string {
   return formatNounWithNames(
     noun,

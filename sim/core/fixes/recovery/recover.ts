@@ -8,6 +8,7 @@ import type { ScenarioRunner, Steps, Trials } from '../trials/trials.ts';
 import { describeDoneWhen } from './done-when.ts';
 import type { EndState } from './end-state.ts';
 import { listPlanSteps, type RecoveryMove } from './move.ts';
+import type { RecoveryGuess } from './moves/rescues.ts';
 import { describeMistake, describePlanOutcome } from './outcome.ts';
 import { type PlanRun, prepareRehearsals } from './rehearsal.ts';
 import { hasRecovered, RecoverySearch } from './search.ts';
@@ -27,11 +28,12 @@ export const RECOVERY_EFFORT = 0.4;
 export function* planRecovery(
   trials: Trials,
   formatCommand: ScenarioRunner['command'],
-  isAssumed: boolean,
+  guess: RecoveryGuess,
 ): Steps<RecoveryOutcome> {
+  const isAssumed = guess !== 'nothing';
   const { result } = trials.baseline.run;
   const rehearsals = yield* prepareRehearsals(trials);
-  const search = rehearsals && new RecoverySearch(rehearsals, isAssumed);
+  const search = rehearsals && new RecoverySearch(rehearsals, guess);
   const found = search && (yield* search.findPlan());
   const most = found && (yield* rehearsals.replay(found.worst));
   // If the replay does not show a recovery, probes publish in a second one: a stalled publisher may have sent no more.

@@ -9,7 +9,7 @@ import { needsRecovery } from './end-state.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
 import { reverseCommands } from './moves/faults.ts';
 import { restoreReplicas } from './moves/replicas.ts';
-import { listRescues } from './moves/rescues.ts';
+import { listRescues, type RecoveryGuess } from './moves/rescues.ts';
 import type { PlanRun, Rehearsals } from './rehearsal.ts';
 
 export const TIMINGS = 4;
@@ -44,10 +44,10 @@ export class RecoverySearch {
   /** The cheapest plan that has led to each state. */
   private readonly reached = new Map<string, PlanRun>();
 
-  /** With `isAssumed`, the traffic is a guess. Messages could be anywhere, so each side is rescued first. */
+  /** If the traffic is a guess, messages could be anywhere, so each side is rescued first. */
   constructor(
     private readonly rehearsals: Rehearsals,
-    private readonly isAssumed: boolean,
+    private readonly guess: RecoveryGuess,
   ) {}
 
   *findPlan(): Steps<FoundRecovery | null> {
@@ -117,10 +117,9 @@ export class RecoverySearch {
 
   /** The offer alone, and after each rescue until nothing more is lost. The run that loses the least comes first. */
   private *tryOffer(state: PlanRun, { moves, ...risk }: RecoveryOffer): Steps<readonly PlanRun[]> {
-    const rescue = (isAtRisk: (queue: string) => boolean) =>
-      listRescues(state, risk, isAtRisk, this.isAssumed);
+    const rescue = (isAtRisk: (queue: string) => boolean) => listRescues(state, risk, isAtRisk, this.guess);
     const ofAll = rescue(() => true);
-    const mustRescue = this.isAssumed && ofAll.length > 0;
+    const mustRescue = this.guess !== 'nothing' && ofAll.length > 0;
     const bare = mustRescue ? null : yield* this.tryMoves(state, moves);
     if (bare === null && !mustRescue) return [];
     const runs = bare === null ? [] : [bare];

@@ -24,10 +24,7 @@ export interface FoundCure {
   readonly fullSize?: FullSize | undefined;
   /** The required steps. */
   readonly steps: readonly CureStep[];
-  /** True if hardening has anything to add or to run. */
-  readonly mayHarden: boolean;
-  /** The practices against known risks that the steps leave. */
-  readonly risks: Plan;
+
   /** The optional steps, and the other faults that they were run in. Null if hardening was not asked for. */
   readonly hardening: { readonly steps: readonly CureStep[]; readonly faults: readonly FixCase[] } | null;
   /** Changes against the remaining damage that only the user can decide on, such as a longer TTL. */
@@ -73,13 +70,14 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
 
   // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
-  const risks = isDamaged ? listKnownRisks(searcher, listMoves(steps)) : [];
-  const faults = isDamaged ? listOtherFaults(trials) : [];
+  const hardens = request.hardens && isDamaged;
+  const risks = hardens ? listKnownRisks(searcher, listMoves(steps)) : [];
+  const faults = hardens ? listOtherFaults(trials) : [];
   const hardening = request.hardens
     ? { faults, steps: yield* harden(searcher, steps, risks, limits, faults) }
     : null;
-  const mayHarden = risks.length + faults.length > 0;
-  return { searcher, cases, limits, fullSize, steps, mayHarden, risks, hardening, choices: choosing.steps };
+
+  return { searcher, cases, limits, fullSize, steps, hardening, choices: choosing.steps };
 }
 
 /** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
@@ -109,11 +107,11 @@ function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   if (scenario.chaos.length === 0) return [];
   const risks: Edits[] = [];
   for (const name of standardPractices) {
-    const { risk, signs = [] } = practices[name];
+    const { preventsKnownRisk, signs = [] } = practices[name];
     const isOfConsumers = name === 'manual_acks' || name === 'confirmed_outputs';
     // Practices that need a cluster are skipped for a single node, because adding nodes is a separate decision.
     const needsCluster = signs.includes('queue_failed') && scenario.nodes.length === 1;
-    if (risk === undefined || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
+    if (!preventsKnownRisk || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
     const taken = searcher.complete([...plan, ...risks]);
     const isMade = ({ target, changes }: Edits[number]): boolean =>
       searcher.complete([...plan, ...risks, searcher.parts[name]]).every((edit) => edit.target !== target) ||

@@ -2,13 +2,16 @@
 import { SECOND_US } from '../../../model/time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';
+import { hasBacklog } from '../../analysis/result/problems.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { isUpperLimit, satisfies } from '../../analysis/verdict/index.ts';
 import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listOutcomes } from '../candidates/causes.ts';
+import { listGreedyConsumers, MANY_REDELIVERIES } from '../candidates/prefetch-limits.ts';
 import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
+import { measurePlannedRetries } from '../measures/planned-retries.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { listOpenProblems } from './problems.ts';
@@ -62,11 +65,14 @@ export function listDamageLimits(
   const hasFault = listFaults(scenario).length > 0;
   // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
+  // A planned retry delay is no lateness. It is not subtracted from a backlog, which makes first attempts late too.
+  const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
   const isLate =
     sizes.latency > 2 * measureDependencyDowntime(scenario) &&
     // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.
     (listOpenProblems(result, 'latency').length > 0 ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
+  const isGreedy = hasFault && listGreedyConsumers(scenario, result).length > 0;
   return goalMeasures.flatMap((measure): DamageLimit | [] => {
     const hasFailed =
       measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
@@ -78,13 +84,16 @@ export function listDamageLimits(
       (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
     // Even a small count is damage if it fails a check, is a large share or a drop, or has no fault.
     const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
-    const isDamage = (each: number): boolean => isSubstantialSize(measure, each, countsAny);
+    const isDamage = (each: number): boolean =>
+      isSubstantialSize(measure, measure === 'latency' ? each - plannedS : each, countsAny);
     const isUnwanted =
       (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
-      (measure === 'redelivered' && (hasFault || sizes.duplicates === 0)) ||
+      (measure === 'redelivered' && !isGreedy && (hasFault || sizes.duplicates === 0)) ||
       (measure === 'unroutable' && !needsFix(result)) ||
       (measure === 'latency' && (isLargeAndGreen || !isLate));
     if (isUnwanted) return [];
+    if (measure === 'redelivered' && isGreedy)
+      return { measure, isPresent: true, isTolerated: (each) => each < MANY_REDELIVERIES };
     const needsProblem = BY_SERVICE.includes(measure) && !countsAny;
     // Messages that may be gone count by their total, even if each service has only one.
     const countsTotal = !needsProblem || failureMeasures.includes(measure);
@@ -162,7 +171,7 @@ export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly Dam
     const { measure, isPresent, isExpected, isTolerated } = limit;
     if (isFailure(limit)) return limit;
     const isMinor = measure === 'duplicates' && !isExpected && present.some(isFailure);
-    if (!isPresent || isMinor || measure === 'expectations') return [];
+    if (!isPresent || isMinor || measure === 'expectations' || measure === 'redelivered') return [];
     if (isExpected) return limit;
     // In another run these measures only count where a service has them as a problem. A few messages can be a large
     // share of the user's run and negligible there, and a step could show no gain for a few late ones.

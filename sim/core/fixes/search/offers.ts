@@ -10,10 +10,12 @@ import { type Measure, measures, failureMeasures } from '../../analysis/result/p
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { divideStalls } from '../../analysis/result/stall.ts';
 import { listCauses, selectColumn } from '../../analysis/verdict/index.ts';
+import { listFaults } from '../../experiments/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { listLaterFeatures } from '../candidates/later-features.ts';
+import { limitPrefetch, listGreedyConsumers } from '../candidates/prefetch-limits.ts';
 import { STRATEGY_KEY } from '../candidates/recipes.ts';
 import { listEdits } from '../candidates/setting-edits.ts';
 import { isOfPublisher, staggerMaintenance } from '../candidates/standard-setup.ts';
@@ -60,6 +62,11 @@ const IDLE_CONSUMER: readonly Measure[] = ['stuck', 'not_recovered', 'outage', '
 
 /** `trial` is the run that has the damage, with the steps so far. */
 export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+  // What a fault redelivers only depends on the prefetch.
+  if (limit.measure === 'redelivered' && listFaults(trial.scenario).length > 0) {
+    const move = limitPrefetch(trial.scenario, listGreedyConsumers(trial.scenario, trial.run.result));
+    return move.length === 0 ? [] : [{ kind: 'fallback', move }];
+  }
   const damage = { ...limit, measure: findBrokenMeasure(limit.measure, trial.run) };
   const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.measure);
   const changes = called.filter((move) => findIntent(move) === undefined);

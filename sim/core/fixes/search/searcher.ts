@@ -10,6 +10,7 @@ import { isAboutFailover, listMissingParts, type MissingParts } from '../candida
 import { type Edits, findIntent, identifyEdit, identifyEdits, listChanges } from '../edits/edit.ts';
 import { hasLostRace } from '../measures/lost-race.ts';
 import { countJobs } from '../measures/run-metrics.ts';
+import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { compareStep, isRelief, isSmaller } from './compare.ts';
@@ -101,7 +102,8 @@ export class FixSearcher {
       (run.result.answer.problems ?? []).filter(
         ({ kind }) => !isLuck || kind === 'lost' || kind === 'partitioned',
       );
-    return compareProblems(select(before), select(after));
+    const { gains, costs } = compareProblems(select(before), select(after));
+    return { gains: omitWaivedTimeouts(gains, after.scenario), costs };
   }
 
   /** True if `to` has clearly less of the damage than `from`, in all or at the services where it began. */

@@ -7,7 +7,12 @@ import { findLine } from './why-lines.ts';
 
 export interface WaitLines {
   /** Their lengths add up to that of the longest wait. */
-  readonly parts: readonly { readonly length: string; readonly seconds: number; readonly text: string }[];
+  readonly parts: readonly {
+    readonly length: string;
+    readonly seconds: number;
+    readonly text: string;
+    readonly isUnknown: boolean;
+  }[];
   /** True if no record explains any part. */
   readonly isUnexplained: boolean;
   /** A sentence, if the service waited several times for the same reason. */
@@ -76,7 +81,12 @@ export function describeWaitParts(
         !cited.has(`${key} ${line}`) && alike.every((wait) => wait.parts![nth]!.settings[0]?.line === line);
       if (namesLine) cited.add(`${key} ${line}`);
       const length = formatInSeconds(round(part.until) - round(part.from));
-      return { length, seconds: measureWait(part), text: formatPart(part, namesLine) };
+      return {
+        length,
+        seconds: measureWait(part),
+        text: formatPart(part, namesLine),
+        isUnknown: part.kind === 'unknown',
+      };
     }),
     isUnexplained: parts.every(({ kind }) => kind === 'unknown'),
     recurrence: recurrence

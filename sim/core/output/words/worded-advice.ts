@@ -3,16 +3,23 @@ import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import type { AdviceStep, StepTable } from '../../analysis/result/advice-steps.ts';
 import type { Advice, AdviceLine } from '../../analysis/result/answer.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
-import { measureProblem, type ProblemChange } from '../../analysis/result/problems.ts';
+import { measureProblem, type ProblemChange, isBadEnding } from '../../analysis/result/problems.ts';
+import { summariseOtherRuns } from '../scorecard/other-runs-words.ts';
 import { type ChangeLine, groupAlike, groupByWording, listChangeLines } from './change-lines.ts';
 import { formatShortList, list, quote } from './phrases.ts';
-import { formatProblemSizes, identifyWording, labelProblems, nameProblems } from './problem-words.ts';
-import { readVocabulary, type Vocabulary } from './vocabulary.ts';
+import {
+  formatProblemSizes,
+  identifyWording,
+  labelProblems,
+  nameProblems,
+  describeProblemChange,
+} from './problem-words.ts';
+import { readVocabulary, type Vocabulary, AMQP_091_WORDS } from './vocabulary.ts';
 import { explainProblems, type WhyBlock } from './why-blocks.ts';
 
 export interface WordedAction {
   readonly text: string;
-  /** `code`, `optional`, or both. Empty for a required setting. */
+  /** Such as `code` or `optional`. Empty for a required setting. */
   readonly mark: string;
   /** The lines of a framework's configuration, each with its file. */
   readonly lines: readonly string[];
@@ -33,7 +40,7 @@ export interface WordedAdvice {
   readonly opening: readonly string[];
   readonly steps: readonly WordedStep[];
   readonly remarks: readonly string[];
-  /** The table below the steps. A row without figures is the heading of those after it. */
+  /** The table for `--details` and pages. A row without figures is the heading of those after it. */
   readonly rows: readonly { readonly label: string; readonly now: string; readonly fixed: string }[];
   /** The problems that remain after all steps, in a sentence or two each. */
   readonly open: readonly string[];
@@ -41,6 +48,8 @@ export interface WordedAdvice {
 
 const UNNAMED_MAX = 20;
 const ROWS_MAX = 6;
+/** Further problems that remain are listed without their causes. */
+const EXPLAINED_MAX = 3;
 
 /** Words a tested fix. `open` has the sentences on what remains in other runs, by default from the advice's claims. */
 export function wordAdvice(
@@ -50,15 +59,24 @@ export function wordAdvice(
 ): WordedAdvice {
   const { rows: steps, remaining = [], open: problems = [], unhelped, replay } = table;
   const words = readVocabulary([table]);
-  const known = problems.flatMap(({ problem, is_explained: isExplained }) => (isExplained ? problem : []));
-  const labels = [...groupBy(known, identifyWording).values()].map((alike) => nameProblems(alike, { words }));
+  const explained = problems.filter(({ is_explained: isKnown }, nth) => !isKnown && nth < EXPLAINED_MAX);
+  const listed = problems.flatMap((each) => (explained.includes(each) ? [] : each.problem));
+  const labels = [...groupBy(listed, identifyWording).values()].map((alike) => {
+    const { kind } = alike[0]!;
+    return (
+      nameProblems(alike, { words }) + (isBadEnding(kind) ? '' : ` (${formatProblemSizes(kind, alike)})`)
+    );
+  });
   const stillOpen = [
     ...(labels.length > 0 ? [`${list(labels)}.`] : []),
-    ...problems.flatMap(({ problem, is_explained: isExplained, way_out: wayOut = '' }) => {
-      const cause = isExplained ? '' : formatBlock(explainProblems([problem], { words }));
-      return `${cause} ${wayOut}`.trim() || [];
+    ...problems.flatMap((each) => {
+      const cause = explained.includes(each) ? formatBlock(explainProblems([each.problem], { words })) : '';
+      return `${cause} ${each.way_out ?? ''}`.trim() || [];
     }),
   ];
+  const left = (advice.claims ?? []).flatMap(({ kind, text, measure, is_own: isOwn }) =>
+    kind === 'remains' && !isOwn && !open.includes(text) ? measure : [],
+  );
   const isWorse = ({ before, after }: ProblemChange): boolean =>
     measureProblem(after) > measureProblem(before);
   // A row for several services shows ranges, so rows are merged only as far as the room requires.
@@ -70,8 +88,15 @@ export function wordAdvice(
       ...(unhelped ? [`The fix does not help against ${nameProblems([unhelped], { words })}.`] : []),
       ...(replay === undefined ? [] : [replay]),
     ],
-    steps: steps.map((step, nth) => wordStep(step, nth, advice.lines, table, words)),
-    remarks: table.remarks,
+    steps: [
+      ...steps.map((step, nth) => wordStep(step, nth, advice.lines, table, words)),
+      ...wordChoice(advice, words),
+    ],
+    remarks: [
+      ...table.remarks,
+      ...describeOverall(table, words),
+      ...(advice.other_runs ? [summariseOtherRuns(advice.other_runs, left)] : []),
+    ],
     rows: [
       ...groups
         .toSorted((a, b) => Number(b.some(isWorse)) - Number(a.some(isWorse)))
@@ -89,6 +114,33 @@ export function wordAdvice(
   };
 }
 
+/** The value that is left to the user, as a step. Empty if there is none. */
+export function wordChoice(
+  { choice, choice_step: step }: Advice,
+  words = AMQP_091_WORDS,
+): readonly WordedStep[] {
+  if (choice === undefined || step === undefined) return [];
+  const action = { text: step.instruction.slice(0, -1), mark: 'your choice, not in the patch', lines: [] };
+  return [
+    { actions: [action], note: step.note, changes: listChangeLines(step.effects, words), set: choice.set },
+  ];
+}
+
+/** States the changes of the user's run whose final size no step shows. */
+function describeOverall({ overall, rows }: StepTable, words: Vocabulary): readonly string[] {
+  const stated = rows
+    .flatMap(({ effects }) => effects)
+    .filter(({ fault, is_light: isLight }) => fault === undefined && !isLight)
+    .flatMap(({ costs }) => costs);
+  const isStated = ({ key, after }: ProblemChange): boolean =>
+    stated.some((cost) => cost.key === key && measureProblem(cost.after) === measureProblem(after));
+  const { gains = [], costs = [] } = overall ?? {};
+  const clauses = [gains, costs.filter((cost) => !isStated(cost))]
+    .flatMap((changes) => groupByWording(changes))
+    .map((alike) => describeProblemChange(alike, { words }));
+  return clauses.length === 0 ? [] : [`With the whole fix, ${clauses.join('; ')}.`];
+}
+
 /** A block of "Why" on one line. Of a wait, it has only the longest part. */
 export function formatBlock({ titles, lines, wait }: WhyBlock): string {
   const title = titles.join('. ');
@@ -99,7 +151,7 @@ export function formatBlock({ titles, lines, wait }: WhyBlock): string {
 }
 
 /**
- * Lists the claims about what remains, without those that the table already shows: problems of the user's run, and the
+ * Lists the claims about what remains, without those that are stated elsewhere: problems of the user's run, and the
  * ordinary waits, refusals and duplicates of other runs.
  */
 function listOpenClaims({ claims = [] }: Advice, { open }: StepTable): readonly string[] {

@@ -73,8 +73,8 @@ export interface Practice {
   readonly isEssential?: true;
   /** True if it is advised without a gain in the run, because a race decides how each run ends. */
   readonly needsNoGain?: true;
-  /** What its lack is called, if that is a known risk. Hardening then adds it. */
-  readonly risk?: string;
+  /** True if its lack is a known risk. Hardening then adds it. */
+  readonly preventsKnownRisk?: true;
   /** True if messages can then arrive twice. `change-reasons.ts` has the purpose and other costs of each change. */
   readonly mayRepeat?: true;
 }

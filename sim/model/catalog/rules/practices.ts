@@ -22,7 +22,7 @@ const standardSetup = {
     signs: ['split_brain'],
     comesWith: ['three_or_five_nodes'],
     needsNoGain: true,
-    risk: 'unsafe partition handling',
+    preventsKnownRisk: true,
   },
   autoheal: { text: '`autoheal`', signs: ['split_brain'], needsNoGain: true },
   // Quorum queues refuse a global prefetch.
@@ -32,7 +32,7 @@ const standardSetup = {
     recipes: ['quorum_queue'],
     signs: ['queue_failed'],
     comesWith: ['three_or_five_nodes', 'consumer_prefetch', 'keep_exhausted'],
-    risk: 'classic queues',
+    preventsKnownRisk: true,
   },
   three_or_five_nodes: {
     text: 'three or five nodes',
@@ -40,7 +40,7 @@ const standardSetup = {
     recipes: ['three_nodes', 'zones'],
     signs: ['queue_failed'],
     comesWith: ['quorum_queue', 'safe_delay_queues', 'failover'],
-    risk: 'too few nodes',
+    preventsKnownRisk: true,
   },
   // The default delivery limit of a quorum queue drops the failed messages that a classic queue kept.
   keep_exhausted: { text: 'a dead-letter queue' },
@@ -62,7 +62,7 @@ const standardSetup = {
     recipes: ['failover'],
     signs: ['client_stalled'],
     comesWith: ['send_again', 'track_offset', 'reopen_stream_channel'],
-    risk: 'clients that know one node',
+    preventsKnownRisk: true,
   },
   shorter_heartbeat: {
     text: 'a shorter heartbeat timeout',
@@ -83,7 +83,7 @@ const standardSetup = {
     text: 'publishers that republish unconfirmed messages',
     settings: { republish_unconfirmed: 'any' },
     signs: ['publish_failed'],
-    risk: 'publishers that do not resend',
+    preventsKnownRisk: true,
     mayRepeat: true,
   },
   connect_anew: {
@@ -107,7 +107,7 @@ const standardSetup = {
     comesWith: ['confirmed_outputs'],
     // It is tried before a graceful shutdown, which saves the same messages in a deployment, but not in a crash.
     precedes: ['graceful_shutdown'],
-    risk: 'acknowledging before processing',
+    preventsKnownRisk: true,
     mayRepeat: true,
   },
   confirmed_outputs: {
@@ -115,7 +115,7 @@ const standardSetup = {
     settings: { confirms: 'any' },
     signs: ['publish_failed'],
     comesWith: ['manual_acks'],
-    risk: 'unconfirmed outputs',
+    preventsKnownRisk: true,
   },
   track_offset: {
     text: "storing the next offset together with the application's results",
@@ -216,6 +216,8 @@ const ownPreventions = {
   larger_messages: {
     text: 'a higher `max_message_size`',
     settings: { max_message_size: 'any' },
+    // Without confirms, the next message above the limit is lost just as silently.
+    comesWith: ['confirms'],
     causes: ['channel_closed', 'found_channel_closed', 'link_refused'],
   },
   permitted_features: {
@@ -233,7 +235,11 @@ const ownPreventions = {
   },
   reject_publish: { text: '`overflow: reject-publish`', recipes: ['back_pressure'] },
   byte_limit: { text: '`max-length-bytes` with `reject-publish`', settings: { 'max-length-bytes': 'any' } },
-  delivery_limit: { text: 'a higher `delivery-limit`', settings: { 'delivery-limit': 'higher' } },
+  delivery_limit: {
+    text: 'a higher `delivery-limit`',
+    settings: { 'delivery-limit': 'higher' },
+    comesWith: ['keep_exhausted'],
+  },
   dead_letter_exchange: {
     text: 'a dead-letter exchange',
     recipes: ['dead_letter_queue'],
@@ -253,6 +259,8 @@ const ownPreventions = {
   longer_backoff: {
     text: 'more attempts, with a growing delay',
     settings: { 'retry.attempts': 'higher', 'retry.multiplier': 'any' },
+    // A poison message or a longer failure outlasts any number of attempts.
+    comesWith: ['keep_exhausted'],
     isWhole: true,
     causes: ['handler_failed'],
   },

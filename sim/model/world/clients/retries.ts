@@ -18,14 +18,21 @@ export function countAttempts(policy: RetryPolicy | undefined, message: BasicMes
   return 1 + (isTable(latest) ? Number(latest['count'] ?? 0) : 0);
 }
 
-/** The delay after the attempt with this number has failed. */
-export function drawDelayUs(policy: RetryPolicy, attempt: number, random: RandomStream): number {
-  const { delaysUs, multiplier, maxDelayUs, jitter } = policy;
+/** The delay after the attempt with this number has failed, without its jitter. */
+export function computeRetryDelayUs(policy: RetryPolicy, attempt: number): number {
+  const { delaysUs, multiplier, maxDelayUs } = policy;
   const limitUs = maxDelayUs ?? DELAY_MAX_US;
   let delayUs = delaysUs[Math.min(attempt, delaysUs.length) - 1]!;
   const steps = multiplier > 1 && delayUs > 0 ? attempt - delaysUs.length : 0;
   for (let step = 0; step < steps && delayUs < limitUs; step += 1) delayUs *= multiplier;
-  delayUs = Math.min(delayUs, limitUs);
+  return Math.min(delayUs, limitUs);
+}
+
+/** The delay after the attempt with this number has failed. */
+export function drawDelayUs(policy: RetryPolicy, attempt: number, random: RandomStream): number {
+  const { maxDelayUs, jitter } = policy;
+  const limitUs = maxDelayUs ?? DELAY_MAX_US;
+  let delayUs = computeRetryDelayUs(policy, attempt);
   if (jitter === 'full') {
     const stepUs = delayUs % SECOND_US === 0 ? SECOND_US : MILLISECOND_US;
     return random.integer(Math.floor(delayUs / stepUs) + 1) * stepUs;

@@ -118,7 +118,7 @@ function listDrills(release: string, applies: (name: RecoveryMove['name']) => bo
     ],
     { workloads },
   );
-  const [byShovel, byConsumer] = listRescues(emptied.start, { endangers: ['c'] }, () => true, true);
+  const [byShovel, byConsumer] = listRescues(emptied.start, { endangers: ['c'] }, () => true, 'traffic');
   const stopMembers = ['b', 'c'].map((on) => ({ stop_member: { queue: `${VHOST}/jobs`, on } }));
   const limits = ['set_vm_memory_high_watermark 0', 'set_disk_free_limit 900000GB', 'suspend_listeners'];
   return {

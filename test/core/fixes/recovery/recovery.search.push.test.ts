@@ -117,6 +117,14 @@ test('with assumed traffic, a side that leads no queue of the scenario is rescue
   expect(listMoves(plan)).toEqual(['move_publishers', 'consume_rest', ...RESTART]);
 });
 
+test('with assumed traffic, a cluster with only quorum queues hears nothing of classic ones', () => {
+  const text = split(publish('shop', 'n2'), consume('n2'));
+  const { plan } = recover(
+    `assumed: [the clients]\n${text.replace(MIRRORED, 'queues: [{ name: q, type: quorum }]')}`,
+  );
+  expect(JSON.stringify(plan.steps)).not.toContain('classic queue');
+});
+
 test('a message that one queue has lost is still rescued from another', () => {
   const { plan } = recover(
     `nodes: [n1, n2, n3]
@@ -255,7 +263,10 @@ test('sync_queue copies the backlog to an unsynchronised mirror', () => {
 queues: [{ name: q, declare_on: n1, backlog: 5 }]
 policies: [{ name: ha, pattern: q, definition: { ha-mode: all } }]
 chaos: [{ at: 3s, kill: n2, for: 5s }]`;
-  const results = rehearse(text, (start) => listRescues(start, { endangers: ['n1'] }, () => true, false)[0]!);
+  const results = rehearse(
+    text,
+    (start) => listRescues(start, { endangers: ['n1'] }, () => true, 'nothing')[0]!,
+  );
   expect(results.map(({ timeline }) => timeline.some(({ event }) => event === 'sync_finished'))).toEqual([
     false,
     true,
@@ -325,7 +336,7 @@ test.each([false, true])(
     const scenario = plantDefinitions(written, simulate(written).result, isDown);
     const run = simulate(scenario);
     const trials = new Trials(scenario, run, createReader(scenario));
-    const plan = performTrials(planRecovery(trials, () => '', false)).repair!.first_step;
+    const plan = performTrials(planRecovery(trials, () => '', 'nothing')).repair!.first_step;
     expect(auditPlan(scenario, run.result, plan)).toMatchObject({ unsaid: [], kept: [] });
     expect(new Set(plan.discards!.map(({ kind }) => kind)).size).toBe(8);
     expect(auditPlan(scenario, run.result, { ...plan, discards: [], lost: 0 }).unsaid).toHaveLength(9);
@@ -396,7 +407,7 @@ test('a step lasts until it is done', () => {
     const rehearsals = openRehearsals(
       read(split(publish('shop', 'n1'), consume('n2', `processing_time: ${time}`))),
     );
-    const [moves] = listRescues(rehearsals.start, { endangers: ['n1'] }, () => true, false);
+    const [moves] = listRescues(rehearsals.start, { endangers: ['n1'] }, () => true, 'nothing');
     const { timesUs, progress } = performTrials(rehearsals.run(moves!, 0))!;
     expect(progress).toBe('done');
     return (timesUs[1]! - timesUs[0]!) / 1_000_000;

@@ -247,6 +247,6 @@ describe('notes', () => {
 
   test('beside a clean result, the limits take two lines', () => {
     const { screen } = answer({ ...old, chaos: [{ at: '10s', freeze: 'c', for: '1s' }] });
-    expect(screen).toMatch(/^ {2}Not checked: .*\n(?: {4}.*\n)?\nNext/m);
+    expect(screen).toMatch(/^ {2}Not checked: .*\n(?: {4}.*\n)?(?!.)/m);
   });
 });

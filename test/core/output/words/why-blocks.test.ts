@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parse } from '../../../../sim/core/inputs/load.ts';
 import { isSystem } from '../../../../sim/core/analysis/result/service-tree.ts';
-import { arrangeWhy } from '../../../../sim/core/output/words/why-blocks.ts';
+import { shortenWhy } from '../../../../sim/core/output/words/shorten-why.ts';
+import { describeWaitParts } from '../../../../sim/core/output/words/wait-lines.ts';
+import { arrangeWhy, type WhyBlock } from '../../../../sim/core/output/words/why-blocks.ts';
 
 function run(text: string, most = 5) {
   const { result } = simulate(parse(`name: blocks\nnodes: [mq1]\n${text}`)[0]!);
@@ -64,6 +66,22 @@ chaos: [{ at: 1s, reset: [biller] }]`);
   expect(messages.redelivered).toBe(26);
   expect(blocks).toHaveLength(1);
   expect(blocks[0]!.titles).toContainEqual('There were 26 redeliveries');
+});
+
+test('on the first screen, a wait that echoes an earlier one loses its parts, and a later one keeps them', () => {
+  const { blocks } = runPipelines('  - { at: 5s, freeze_client: a, for: 20s }');
+  const wait = describeWaitParts(blocks[0]!.problems);
+  const copy = (service: string, shift: number): WhyBlock => {
+    const { parts, ...problem } = blocks[0]!.problems[0]!;
+    const moved = parts!.map((part) => ({ ...part, from: part.from + shift, until: part.until + shift }));
+    return { problems: [{ ...problem, service, parts: moved }], titles: [service], lines: [], wait };
+  };
+  const why = shortenWhy({ blocks: [copy('a', 0), copy('b', 60), copy('c', 3)], rest: [], otherFaults: [] });
+  expect(why.blocks.map((block) => [block.titles[0], block.wait !== undefined])).toEqual([
+    ['a', true],
+    [expect.stringMatching(/^"c" waited/), false],
+    ['b', true],
+  ]);
 });
 
 test('a second step with the same recorded cause is named', () => {

@@ -137,7 +137,8 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
     const { run, code, again } = served;
     const { scenario: about, answer, failures } = run.result;
     const setting = { file: served.file, rerun: again, setFailures: [], notJudged: [] };
-    const document = describeRun(run, { ...setting, writesFiles: report !== null, nextCommand: again });
+    const nextCommand = again && `${again} --report report.html`;
+    const document = describeRun(run, { ...setting, writesFiles: report !== null, nextCommand });
     const note = code !== 0 && group(paragraph(`Your command exited with code ${code}.`));
     const sheet = { about, answer, failures: failures.map(formatFailure) };
     print(

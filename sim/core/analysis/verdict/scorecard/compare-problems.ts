@@ -9,6 +9,7 @@ import {
   type ProblemMetrics,
   type ProblemSize,
   rankProblem,
+  isDuration,
 } from '../../result/problems.ts';
 
 interface ProblemPair {
@@ -53,6 +54,19 @@ export function listRemainingProblems(
     .filter(({ change, larger }) => left.has(change.key) && (larger.substantial || change.kind !== 'late'))
     .toSorted((a, b) => Number(b.sign > 0) - Number(a.sign > 0))
     .map(({ change }) => change);
+}
+
+/** Lists the costs from `before` to `after`, and the smaller damage that grows beyond noise. */
+export function listGrownProblems(
+  before: readonly ProblemMetrics[],
+  after: readonly ProblemMetrics[],
+): readonly ProblemChange[] {
+  const costs = new Set(compareProblems(before, after).costs.map(({ key }) => key));
+  const isMinorCost = ({ larger: { kind, follows, substantial }, sign }: ProblemPair): boolean =>
+    sign > 0 && doesDamage(kind) && follows === undefined && (substantial || !isDuration(kind));
+  return pairProblems(before, after).flatMap((pair) =>
+    costs.has(pair.change.key) || isMinorCost(pair) ? pair.change : [],
+  );
 }
 
 /** The worst first. */

@@ -31,7 +31,7 @@ import { describeRunDetails, type RunSetting } from './run-details.ts';
 export interface RunDocumentOptions extends RunSetting {
   /** `Next` is printed later, once the files are written. */
   readonly writesFiles: boolean;
-  /** A command for `Next`. */
+  /** A command for `Next`, if there is no patch to save. */
   readonly nextCommand?: string;
   /** True if `describeRunHead` was printed before the search for a fix. */
   readonly omitsHead?: boolean;

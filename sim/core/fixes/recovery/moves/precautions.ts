@@ -1,6 +1,6 @@
 /** Builds the steps that back up definitions and data, because a real cluster holds more than its scenario. */
 import { list } from '../../../output/words/phrases.ts';
-import { type EndState, listNodes } from '../end-state.ts';
+import { type EndState, listNodes, hasClassicQueues } from '../end-state.ts';
 import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, typeCommand } from '../move.ts';
 import { explainDefinitionsTool, formatQueueListing, hasSyntax } from '../shell.ts';
 
@@ -26,7 +26,9 @@ export function exportDefinitions(state: EndState, endangered: readonly string[]
       doneWhen: SUCCEEDED,
       notes: [
         ...explainDefinitionsTool(state),
-        'The export has no messages. Consume or shovel those of classic queues that the scenario lacks.',
+        hasClassicQueues(state)
+          ? 'The export has no messages. Consume or shovel those of classic queues that the scenario lacks.'
+          : 'The export has no messages.',
       ],
     },
   ];

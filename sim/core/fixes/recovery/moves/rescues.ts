@@ -14,6 +14,7 @@ import {
   listNodes,
   listRunningPeers,
   nameQueues,
+  hasClassicQueues,
 } from '../end-state.ts';
 import { addStep, printOnly, type RecoveryMove, type RecoveryOffer, typeForQueues } from '../move.ts';
 import { explainNames, formatQueueListing, hasSyntax, LOGIN, nameHost } from '../shell.ts';
@@ -27,15 +28,19 @@ interface EndangeredQueue extends InventoryQueue {
 }
 
 /**
- * The ways to save the classic queues that an offer endangers, the simplest first. With `isAssumed`, any client may
- * still be publishing there, the scenario's consumers may not exist, and the real nodes may lead other queues.
+ * What a scenario only guesses. With `traffic`, any client may still be publishing to an endangered node, the consumers
+ * may not exist, and the real nodes may lead other queues. With `queues`, their types are guesses too.
  */
+export type RecoveryGuess = 'nothing' | 'traffic' | 'queues';
+
+/** The ways to save the classic queues that an offer endangers, the simplest first. */
 export function listRescues(
   state: EndState,
   { endangers: nodes = [], onlyEndsFault }: Omit<RecoveryOffer, 'moves'>,
   isAtRisk: (queue: string) => boolean,
-  isAssumed: boolean,
+  guess: RecoveryGuess,
 ): readonly (readonly RecoveryMove[])[] {
+  const isAssumed = guess !== 'nothing';
   if (nodes.length === 0) return [];
   const queues = listEndangered(state, nodes).filter(({ key }) => isAtRisk(key));
   const consumable = queues.filter(({ consumer }) => consumer !== undefined);
@@ -59,7 +64,8 @@ export function listRescues(
   ].filter(({ length }) => length > 0);
   const away = movePublishers(state, nodes, isAssumed);
   if (isAssumed) {
-    const rest = onlyEndsFault ? [] : consumeRest(state, nodes);
+    const mayHaveClassic = guess === 'queues' || hasClassicQueues(state);
+    const rest = onlyEndsFault || !mayHaveClassic ? [] : consumeRest(state, nodes);
     const known = ways.length === 0 && rest.length > 0 ? [[]] : ways.toReversed();
     return known.map((way) => [...away, ...way, ...rest]);
   }
