@@ -110,8 +110,8 @@ class SetupBuilder {
           'stalled_quorum_consumer',
           'stalled_stream_client',
           ...listAcceptedLosses(features),
+          ...listAcceptedRisks(features),
         ],
-        allow: listAcceptedRisks(features),
         // A handler does nothing else between its attempts, even without a fault.
         ...(features.retry === 'in_process' && { outage: 'any' }),
       },

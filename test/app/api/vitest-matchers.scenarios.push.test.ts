@@ -126,9 +126,7 @@ test('a step that never started does not satisfy `.not`', async () => {
 
 test('`.not` needs the damage that its matcher names', async () => {
   const stuck = { ...once, set: { ...sound.set, 'workloads.warehouse.consume.ack': 'never' } };
-  await expect(expect(file).not.toLoseNoMessages(stuck)).rejects.toThrow(
-    /toLoseNoMessages|expected a failure/,
-  );
+  await expect(expect(file).not.toLoseNoMessages(stuck)).rejects.toThrow('for another reason');
 });
 
 test('a run that proves nothing fails with and without `.not`', async () => {
