@@ -76,4 +76,5 @@ export type {
 } from './sweep/sweep.ts';
 export { findGroupColumn } from './scorecard/scorecard.ts';
 
-export { selectUpperLimits } from './expectations/upper-limits.ts';
+export { countsDamage } from './expectations/named-damage.ts';
+export { openExactLimits, selectUpperLimits } from './expectations/upper-limits.ts';

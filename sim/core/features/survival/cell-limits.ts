@@ -13,9 +13,11 @@ import {
   type ScorecardColumn,
   scorecardColumns,
   selectUpperLimits,
+  countsDamage,
+  satisfies,
 } from '../../analysis/verdict/index.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
-import type { Bound, ServiceExpectation } from '../../scenario/expect-model.ts';
+import type { Bound, ServiceExpectation, MetricLimit } from '../../scenario/expect-model.ts';
 import { type CellTraffic, nestLimits, writeMetricLimits, listMetricLimits } from './metric-limits.ts';
 
 /** Whatever the file allows in these columns for its own steps, it allows under the added faults, too. */
@@ -131,13 +133,18 @@ export function writeCellExpect(scenario: Scenario, kind: AddedFaultKind, traffi
     path: ['workloads', workload, measure],
     limit: writeUpperLimit(measure, bounds),
   }));
-  const scoped = listMetricLimits(scenario, kind).filter(
-    ({ section }) => section === 'queues' || section === 'workloads',
-  );
-  // A limit of 0 for the whole run would forbid what a queue or a workload allows. The rule for passing covers the rest.
+  const limits = listMetricLimits(scenario, kind);
+  const names = ({ section, metric, bounds }: MetricLimit, column: ScorecardColumn): boolean =>
+    countsDamage(metric)
+      ? bounds.every((bound) => satisfies(1, bound) || typeof bound.than !== 'number')
+      : (section === 'queues' || section === 'workloads') && (metric === column || metric === 'unprocessed');
+  // A limit of 0 for the whole run would forbid what a queue, a workload or a counter allows. The rule for passing
+  // covers the rest. A guarantee is such a limit on purpose.
   const isLeftToRule = (column: ScorecardColumn): boolean =>
+    column !== 'ends' &&
+    scenario.expect!.guarantee === undefined &&
     findCellLimit(scenario, kind, column).isImplied === true &&
-    scoped.some(({ metric }) => metric === column || metric === 'unprocessed');
+    limits.some((limit) => names(limit, column));
   const columns = scorecardColumns.filter((column) => !isLeftToRule(column));
   // Poison messages are parked with and without a fault.
   const parked = write('parked', traffic.probes.parked);

@@ -114,7 +114,8 @@ export function writeMetricLimits(
     const { metric, bounds, isInherited } = each;
     if (bounds.length === 0) return { path: toLimitPath(each), limit: 'any' };
     const growth = isInherited && GROWING.includes(metric) ? traffic.growth : 1;
-    const probes = VOLUMES.includes(metric) ? countProbes(scenario, each, traffic.probes) : 0;
+    const countsProbes = VOLUMES.includes(metric) || (metric === 'parked' && each.section === 'queues');
+    const probes = countsProbes ? countProbes(scenario, each, traffic.probes) : 0;
     const hangSeconds = DELAYED.includes(metric) ? traffic.hangUs / SECOND_US : 0;
     return { path: toLimitPath(each), limit: writeBound(bounds.at(-1)!, growth, probes + hangSeconds) };
   });

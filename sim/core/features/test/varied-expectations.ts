@@ -1,17 +1,21 @@
 /** What a scenario still expects when its faults are varied. */
-import { findHazardsOfColumns, keepRule, selectUpperLimits } from '../../analysis/verdict/index.ts';
+import {
+  findHazardsOfColumns,
+  keepRule,
+  selectUpperLimits,
+  openExactLimits,
+} from '../../analysis/verdict/index.ts';
 import type { Expectations, Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun } from '../../experiments/engine-types.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 
 /** Null if no expectation holds for other faults. */
 export function keepUpperLimits(expect: Expectations): Expectations | null {
-  const limits = selectUpperLimits(expect);
   const { line, guarantee } = expect;
-  const hasLimits = Object.values(limits).some(({ length }) => length > 0);
+  const hasLimits = Object.values(selectUpperLimits(expect)).some(({ length }) => length > 0);
   if (!hasLimits && guarantee === undefined && expect.otherDamage === 'any') return null;
   return {
-    ...limits,
+    ...openExactLimits(expect),
     line,
     ...(guarantee && { guarantee }),
     ...keepRule(expect),

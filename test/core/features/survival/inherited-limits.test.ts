@@ -69,7 +69,7 @@ test('varied faults keep the same limits', () => {
   });
 });
 
-test('the outcomes that a queue names hold in a cell, and under_faults replaces them', () => {
+test('the damage that a queue or a counter names holds in a cell, and under_faults replaces it', () => {
   const expiring = (limits: string): readonly string[] => {
     const text = load(`expect: { survives: any_node, ${limits} }`).source.text;
     const [scenario] = loadText(
@@ -83,8 +83,41 @@ test('the outcomes that a queue names hold in a cell, and under_faults replaces 
   const named = 'queues: { parcels: { dropped: any } }';
   expect(expiring('')).toEqual([expect.stringMatching(/^dropped = 0/)]);
   expect(expiring(named)).toEqual([]);
+  expect(expiring('messages: { expired: "<= 100" }')).toEqual([]);
+  expect(expiring('messages: { rejected: "<= 100" }')).toEqual([expect.stringMatching(/^dropped = 0/)]);
   expect(expiring('queues: { failed: { dropped: any } }')).toEqual([expect.stringMatching(/^dropped = 0/)]);
   expect(expiring(`${named}, under_faults: { queues: { parcels: { dropped: 0 } } }`)).toEqual([
     expect.stringContaining('parcels: dropped'),
   ]);
+});
+
+test.each([
+  'workloads: { courier: { unprocessed: any } }',
+  'queues: { parcels: { parked: 0 } }',
+  'queues: { failed: { parked: 0 } }',
+])('beside { %s }, the probe of a dead-letter queue is no damage', (limits) => {
+  expect(listFailed(limits, 'consumer_crash')).toEqual([]);
+});
+
+test.each([
+  ['messages: { expired: ">= 1" }', []],
+  ['queues: { parcels: { expired: 3 } }', []],
+  ['queues: { parcels: { dropped: ">= 1" } }', []],
+  ['queues: { failed: { dropped: ">= 1" } }', ['dropped = 0 (by default)']],
+  ['messages: { rejected: ">= 1" }', ['dropped = 0 (by default)']],
+])('under varied faults, { %s } still names its own damage, and no other', (limits, failed) => {
+  const text = load(`expect: { ${limits} }`)
+    .source.text.replace(/x-dead-letter-exchange.*failed/, 'x-message-ttl: 500')
+    .replace('processing_time: 100ms', 'start: 2s');
+  const scenario = loadText('depot.yaml', text)[0]!;
+  const { result } = simulate({ ...scenario, expect: keepUpperLimits(scenario.expect!) });
+  expect(result.scorecard.dropped).toBeGreaterThan(0);
+  expect(result.failures.map(({ expected }) => expected)).toEqual(failed);
+});
+
+test('exactly_once holds in a cell, whatever a queue or a workload names', () => {
+  const limits = 'guarantee: exactly_once, workloads: { courier: { unprocessed: any } }';
+  const scenario = load(`expect: { survives: any_node, ${limits} }`);
+  const { cells } = new SurvivalCheck({ file: 'depot.yaml', scenario, firstSeed: 1, seeds: 1 });
+  expect(cells[0]!.scenario.expect!.written).toMatchObject({ duplicates: 0, lost: 0 });
 });

@@ -1,6 +1,7 @@
 /** Finds the messages whose damage no expectation names. */
 import type { ExpectBlock, OutcomeLimit } from '../../../scenario/expect-model.ts';
 import type { MessageOutcome } from '../../../scenario/results.ts';
+import { DEAD_LETTER_PROBE } from '../../../scenario/workload-roles.ts';
 import type { CountColumn } from '../../result/scorecard-columns.ts';
 import type { JobGroup, JobReason } from '../../result/work.ts';
 import { findGroupColumn } from '../scorecard/scorecard.ts';
@@ -62,6 +63,17 @@ const OF_CAUSES: Readonly<Partial<Record<MessageOutcome, GroupTest>>> = {
 };
 
 const isUnprocessed: GroupTest = (_, column) => column !== 'duplicates';
+
+/** True for a counter of the broker whose bound names the damaged messages that it counts. */
+export function countsDamage(metric: string): boolean {
+  return Object.hasOwn(COUNTED, metric);
+}
+
+/** The way of a poison message, or of a probe of `survives`, ends in its dead-letter queue. */
+export function isMeantToBeParked({ state, poison, publishers }: JobGroup): boolean {
+  const isProbe = publishers.length > 0 && publishers.every((name) => name.startsWith(DEAD_LETTER_PROBE));
+  return state === 'parked' && (poison || isProbe);
+}
 
 /** The limits on the outcomes of a queue or a workload. */
 export function listNamedOutcomes({ outcomes = [] }: ExpectBlock): readonly NamedMessages[] {

@@ -18,11 +18,17 @@ import type { RunEvidence } from './evidence.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
 import { countOutcomes } from './expect-outcomes.ts';
 import { type JudgedCheck, stateDemand, stateRemark, stateSighting } from './judged-check.ts';
-import { findUnnamed, listCountedMessages, listNamedOutcomes, type UnnamedMessages } from './named-damage.ts';
+import {
+  findUnnamed,
+  listCountedMessages,
+  listNamedOutcomes,
+  type UnnamedMessages,
+  isMeantToBeParked,
+} from './named-damage.ts';
 
 /** The part of each column that is damage unless the check is strict. All of any other column is. */
 const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) => boolean>>> = {
-  parked: ({ poison }) => !poison,
+  parked: (group) => !isMeantToBeParked(group),
   // An alarm holds messages without refusing them, so their publisher may take them for sent.
   refused: ({ reason }) => reason === 'blocked',
 };

@@ -4,13 +4,14 @@
  */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
-import { isPublisher, DEAD_LETTER_PROBE } from '../../../scenario/workload-roles.ts';
+import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { wantsConfirms } from '../../facts/messages/availability.ts';
 import { LatencyHistogram } from '../../facts/messages/latency-histogram.ts';
 import { classifyGroup, type JobOutcome } from '../../result/job-outcomes.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { LedgerMetrics } from '../../why/ledger.ts';
 import type { MetricSet } from './expect-metrics.ts';
+import { isMeantToBeParked } from './named-damage.ts';
 
 /** Messages that were sent and never processed. One that was never sent, or that the broker refused, has no latency. */
 const UNPROCESSED: ReadonlySet<JobOutcome | null> = new Set([
@@ -43,7 +44,6 @@ export class UnfinishedLatencies {
     private readonly metrics: LedgerMetrics,
     private readonly durationUs: number,
   ) {
-    // The way of a poison message, or of a probe, ends in its dead-letter queue.
     this.open = metrics.work.groups.filter(
       (group) =>
         group.reason === 'draining' ||
@@ -152,10 +152,6 @@ function indexGroups(
   for (const group of groups)
     for (const name of listNames(group)) getOrInsert(index, name, () => []).push(group);
   return index;
-}
-
-function isMeantToBeParked({ state, poison, publishers }: JobGroup): boolean {
-  return state === 'parked' && (poison || publishers.every((name) => name.startsWith(DEAD_LETTER_PROBE)));
 }
 
 function isDraining({ reason }: JobGroup): boolean {

@@ -4,6 +4,7 @@
  */
 import type { Bound, ExpectBlock, MetricExpectation } from '../../../scenario/expect-model.ts';
 import { isUpperLimit } from './expect-columns.ts';
+import { countsDamage } from './named-damage.ts';
 
 type UpperLimits = Required<
   Pick<
@@ -22,6 +23,24 @@ export function selectUpperLimits(block: ExpectBlock): UpperLimits {
     queues: selectInScopes(block.queues),
     resources: selectInScopes(block.resources ?? []),
     outcomes: (block.outcomes ?? []).filter((limit) => limit.bounds.length === 0 || isBoundedAbove(limit)),
+  };
+}
+
+/**
+ * The upper limits, and the other bounds on outcomes and on counters of damage without their numbers. Those were
+ * written for one fault, but still name the kind of damage that the scenario expects.
+ */
+export function openExactLimits(block: ExpectBlock): UpperLimits {
+  const open = <Limit extends MetricExpectation>(limit: Limit): Limit =>
+    isBoundedAbove(limit) ? limit : { ...limit, bounds: [] };
+  const keep = <Limit extends MetricExpectation>(figures: readonly Limit[]): readonly Limit[] =>
+    figures.filter((limit) => isBoundedAbove(limit) || countsDamage(limit.figure)).map(open);
+  return {
+    ...selectUpperLimits(block),
+    messages: keep(block.messages),
+    workloads: block.workloads.map((scope) => ({ ...scope, figures: keep(scope.figures) })),
+    queues: block.queues.map((scope) => ({ ...scope, figures: keep(scope.figures) })),
+    outcomes: (block.outcomes ?? []).map(open),
   };
 }
 
