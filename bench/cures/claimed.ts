@@ -1,4 +1,6 @@
-/** A damage that the table shows as gone has to stay away with fresh seeds, unless `Remains` cites a run that has it. */
+/**
+ * A damage that the table shows as gone has to stay away with fresh seeds, unless `Remains` cites a run that has it.
+ */
 import type { Scorecard } from '../../sim/core/analysis/result/measured-run.ts';
 import { type ScorecardColumn, scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';

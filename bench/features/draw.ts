@@ -175,7 +175,9 @@ class FeatureDice extends RandomStream {
     };
   }
 
-  /** A consumer that acknowledges nothing. It holds its messages, or rejects them at once or after the first failure. */
+  /**
+   * A consumer that acknowledges nothing. It holds its messages, or rejects them at once or after the first failure.
+   */
   private drawEarlyConsumer(queue: string): object {
     const holds = { ack: 'never' };
     // Only a delivery limit ends a loop of prompt requeues.

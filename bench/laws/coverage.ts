@@ -6,8 +6,8 @@ import type { LawFindings } from './laws.ts';
 const RECORDED_SHARE_MIN = 0.9;
 
 /**
- * Reports each long wait that the records do not explain well enough, or that the answer does not divide. A run that hit a
- * limit is not judged.
+ * Reports each long wait that the records do not explain well enough, or that the answer does not divide. A run that
+ * hit a limit is not judged.
  */
 export function measureCoverage(result: RunResult): LawFindings {
   const waits = result.scorecard.isIncomplete ? [] : listLongWaits(result);

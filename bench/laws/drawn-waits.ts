@@ -12,7 +12,9 @@ const LATENCY_US = 100_000;
 export const checkDrawnWaits: AnswerLaw = (trial) =>
   chartStalls(trial.report).length === 0 ? null : [...checkIdleTimes(trial), ...checkKinds(trial)];
 
-/** A consumer that gets successive messages on schedule has not waited between them, unless another is late or unsent. */
+/**
+ * A consumer that gets successive messages on schedule has not waited between them, unless another is late or unsent.
+ */
 function* checkIdleTimes({ report, recording }: AnswerTrial): Generator<Violation> {
   for (const { name, waits } of report.clientLanes) {
     const prompt = recording.deliveries.filter(

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- deliveries FOLDER` compares each `NAME.yaml` with the `NAME.json` that `conform --out` wrote, by the
- * deliveries to each subscriber. Exits with 1 if a real run is unlikely.
+ * `npm run bench -- deliveries FOLDER` compares each `NAME.yaml` with the `NAME.json` that `conform --out` wrote, by
+ * the deliveries to each subscriber. Exits with 1 if a real run is unlikely.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';

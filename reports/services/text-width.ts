@@ -1,4 +1,6 @@
-/** Fits labels without a browser. The reader's font is not known, so the widths are those of a wide one, DejaVu Sans. */
+/**
+ * Fits labels without a browser. The reader's font is not known, so the widths are those of a wide one, DejaVu Sans.
+ */
 import { truncateMiddle } from '../page/format.ts';
 
 export interface LabelFont {

@@ -24,7 +24,9 @@ export interface FollowedStep extends TraceStep {
   readonly source: string;
   /** True if a leader stored a copy that the queue did not have. */
   readonly isNew: boolean;
-  /** True for a delivery that never reached a consumer, and for an acknowledgement that did not prevent a redelivery. */
+  /**
+   * True for a delivery that never reached a consumer, and for an acknowledgement that did not prevent a redelivery.
+   */
   isCut?: boolean;
   /** All copies after this step. */
   readonly held: readonly HeldCopy[];
@@ -197,8 +199,8 @@ class CopyTracker {
   }
 
   /**
-   * Followers drop a copy that their leader has removed without a record. So a follower keeps it only if its later steps
-   * show that it still had the copy, as on the other side of a split-brain.
+   * Followers drop a copy that their leader has removed without a record. So a follower keeps it only if its later
+   * steps show that it still had the copy, as on the other side of a split-brain.
    */
   private isKept({ queue, node }: HeldCopy): boolean {
     let others = this.listHeld(queue, node).length - 1;

@@ -143,7 +143,10 @@ function joinActs(steps: readonly FollowedStep[]): readonly TraceRow[] {
     .toSorted(compareRows);
 }
 
-/** Equal for acts that differ only in their time, their further copy, their consumer, or the node to which a publish went. */
+/**
+ * Equal for acts that differ only in their time, their further copy, their consumer, or the node to which a publish
+ * went.
+ */
 function identifyAct({ kind, steps }: TraceRow): string {
   const isPublish = steps[0]!.record === 'published';
   const fields = steps.map((step) => [

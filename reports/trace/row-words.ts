@@ -24,7 +24,9 @@ export interface TraceArrow {
   /** Nodes, `PUBLISHER` or `CONSUMER`. They are equal if the message does not move. */
   readonly from: string;
   readonly to: string;
-  /** `answer` is a confirm, an acknowledgement or the like. With `lost`, the message does not arrive or is destroyed. */
+  /**
+   * `answer` is a confirm, an acknowledgement or the like. With `lost`, the message does not arrive or is destroyed.
+   */
   readonly kind: 'message' | 'answer' | 'lost';
 }
 

@@ -55,7 +55,9 @@ export function readSteps(flow: DecodedFlow, message: number): readonly TraceSte
   });
 }
 
-/** Adds the events from the first step until `untilUs` that concern the message. They come before steps of their time. */
+/**
+ * Adds the events from the first step until `untilUs` that concern the message. They come before steps of their time.
+ */
 export function addContext(
   steps: readonly TraceStep[],
   untilUs: number,

@@ -1,5 +1,5 @@
-// py-amqp gives up on data that TCP does not acknowledge (CLI-34). At this rate, a real Celery 5.2 without confirms lost
-// six tasks when the packets to its address were dropped.
+// py-amqp gives up on data that TCP does not acknowledge (CLI-34). At this rate, a real Celery 5.2 without confirms
+// lost six tasks when the packets to its address were dropped.
 import { expect, test } from 'vitest';
 import { MESSAGE_HANDLING } from '../../sim/model/catalog/clients/message-handling.ts';
 import { simulateResult } from './one-run.ts';

@@ -5,7 +5,9 @@ import type { ChartFilter } from '../../reports/outcomes/select.ts';
 import type { OutcomeRow } from '../../sim/core/analysis/result/outcome-rows.ts';
 import { formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
 
-/** The filter of a queue also selects the messages of its consumers that ended in another. The export does not say so. */
+/**
+ * The filter of a queue also selects the messages of its consumers that ended in another. The export does not say so.
+ */
 export type FindHome = (row: OutcomeRow) => string | undefined;
 
 interface ShownCount {

@@ -1,4 +1,6 @@
-/** Promise: filters, lists and their limits keep to the table of outcomes. `counts.browser.test.ts` clicks through them. */
+/**
+ * Promise: filters, lists and their limits keep to the table of outcomes. `counts.browser.test.ts` clicks through them.
+ */
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';
 import { parse } from '../../sim/core/inputs/load.ts';

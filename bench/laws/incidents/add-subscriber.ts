@@ -3,7 +3,9 @@ import type { Scenario } from '../../../sim/core/scenario/model.ts';
 import { isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
 import type { IncidentData } from './incident.ts';
 
-/** It reads a stream that has readers, or binds a queue of its own to a publisher's exchange. Null if it can do neither. */
+/**
+ * It reads a stream that has readers, or binds a queue of its own to a publisher's exchange. Null if it can do neither.
+ */
 export function addSubscriber(data: IncidentData, scenario: Scenario, name: string): IncidentData | null {
   const { nodes, workloads, topology } = scenario;
   const via = nodes.flatMap((node) => (node.cluster === nodes[0]!.cluster ? node.name : [])).toReversed();

@@ -1,4 +1,7 @@
-/** Live: lanes and exports show what the processes of the model hold. The run is made again, and stopped at many moments. */
+/**
+ * Live: lanes and exports show what the processes of the model hold. The run is made again, and stopped at many
+ * moments.
+ */
 import type { ReportSpan, RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
 import type { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
 import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';

@@ -1,4 +1,6 @@
-/** What each subscriber was sent and what it did, from the records of clients alone. It shares nothing with the ledger. */
+/**
+ * What each subscriber was sent and what it did, from the records of clients alone. It shares nothing with the ledger.
+ */
 import type { Workload } from '../../../sim/core/scenario/model.ts';
 import { isCaller } from '../../../sim/core/scenario/workload-roles.ts';
 import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';

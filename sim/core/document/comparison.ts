@@ -52,7 +52,7 @@ function listOtherMeasures(rows: readonly AnswerRow[]): readonly MeasureRow[] {
   return name === undefined ? [] : [{ name, cells }];
 }
 
-/** Empty unless a value is left to the user beside the change.  */
+/** Empty unless a value is left to the user beside the change. */
 export function describeOpenChoice({ kind, choice }: Advice): string {
   return kind === 'choice' ? '' : (choice?.sentence ?? '');
 }

@@ -29,7 +29,7 @@ export interface SetupRisk extends QueueRisk {
   readonly fix: string | null;
   /** It may be in a file that the scenario imports. */
   readonly location: FindingLocation | null;
-  /** The risk by each name that `allow` has for it. Never empty. */
+  /** The risk by each name that `accept` has for it. Never empty. */
   readonly gaps: readonly CoverageGap[];
   /** True for a risk above a note, and for a setting without effect. */
   readonly failsSurvives: boolean;

@@ -28,7 +28,9 @@ export class MessageRoutes {
   readonly senders = new Map<string, RoutedSender>();
   /** False if links, steps or an exchange's plugin can take messages to any queue, or away from it. */
   readonly areFixed: boolean;
-  /** Queues that can get more than `senders` shows: dead letters, or outputs that are routed by their input's headers. */
+  /**
+   * Queues that can get more than `senders` shows: dead letters, or outputs that are routed by their input's headers.
+   */
   readonly indirectTargets = new Set<string>();
   private readonly graph: BindingGraph;
 

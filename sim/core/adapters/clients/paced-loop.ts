@@ -1,4 +1,6 @@
-/** Runs a simulation by the caller's clock. Only clients and the steps of `chaos` live in it; the brokers are outside. */
+/**
+ * Runs a simulation by the caller's clock. Only clients and the steps of `chaos` live in it; the brokers are outside.
+ */
 import { Priority, Simulation } from '../../../model/kernel/simulation.ts';
 
 /** The time by which a session runs. */

@@ -44,11 +44,11 @@ export interface AdviceStep {
   readonly role: 'cure' | 'optional';
   /** A sentence. Changes that only work together are one step. */
   readonly instruction: string;
-  /** Its changes, each a row of the table.  */
+  /** Its changes, each a row of the table. */
   readonly parts: readonly StepPart[];
   /** A clause that can follow `instruction`. */
   readonly reason: string;
-  /** Its drawback, and the run that needs it unless `effects` has that run. It may be empty.  */
+  /** Its drawback, and the run that needs it unless `effects` has that run. It may be empty. */
   readonly note: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
@@ -56,7 +56,7 @@ export interface AdviceStep {
   readonly needs_code?: true;
   /** All steps so far, as arguments of `--set`. */
   readonly set: readonly string[];
-  /** What it gains and costs in the user's run, and in another run that needs it.  */
+  /** What it gains and costs in the user's run, and in another run that needs it. */
   readonly effects: readonly StepEffect[];
   /** The run with `set`. In a very large scenario, only the last step has one. */
   readonly run?: StepRun;

@@ -44,7 +44,7 @@ export interface Answer {
   readonly at_end?: readonly FinalCondition[];
   /** The causal chain that `why` shortens. Absent if there is no impact, and from answers about several runs. */
   readonly chain?: Chain;
-  /** For one run: each kind of damage at the service where it begins, the worst first.  */
+  /** For one run: each kind of damage at the service where it begins, the worst first. */
   readonly problems?: readonly RunProblem[];
   /** With `problems`: the first 100 steps of `chaos` that did something other than a repair. */
   readonly faults?: readonly DamageFault[];

@@ -39,7 +39,7 @@ export interface RunFlows {
 /** A part of the setup that does nothing, or a mistake that a run need not show. */
 export interface CoverageGap {
   readonly kind: CoverageGapKind;
-  /** How `allow` names it. */
+  /** How `accept` names it. */
   readonly subject: string;
   /** Its line in the scenario; absent if it has none. */
   readonly line?: number | undefined;

@@ -1,4 +1,6 @@
-/** The service graph as a tree, which the terminal and the page draw. Each node appears once, under its nearest source. */
+/**
+ * The service graph as a tree, which the terminal and the page draw. Each node appears once, under its nearest source.
+ */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import {
   findOutcomeMeasure,
@@ -117,7 +119,9 @@ export function buildServiceTree({ nodes }: ServiceGraph, { includesAll = false 
   };
 }
 
-/** Each path leads from a node up to its root. A long one keeps only its ends, so that it leaves room for the others. */
+/**
+ * Each path leads from a node up to its root. A long one keeps only its ends, so that it leaves room for the others.
+ */
 function fitRows(paths: readonly (readonly ServiceNode[])[]): ReadonlySet<ServiceNode> {
   const all = new Set(paths.flat());
   if (all.size <= ROWS_MAX) return all;

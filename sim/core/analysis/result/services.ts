@@ -104,7 +104,9 @@ export interface ServiceNode {
   readonly confirm_timeouts?: number;
   /** How often its handlers finished any of it, repeats included. */
   readonly completions: number;
-  /** The work that it first finished in each bin from time 0. For a publisher: its confirms, replies or else publishes. */
+  /**
+   * The work that it first finished in each bin from time 0. For a publisher: its confirms, replies or else publishes.
+   */
   readonly processed_counts: readonly number[];
   /** The worst first. */
   readonly own: readonly OwnDamage[];
@@ -115,7 +117,9 @@ export interface ServiceNode {
   readonly unfinished_wait?: Omit<LaneWait, 'queue'>;
   /** Present if its queue, or one upstream, has held messages since `from`, because its last consumer has stopped. */
   readonly deserted?: { readonly queue: string; readonly from: number };
-  /** The longest time from when a message was first due until the attempt that succeeded, which began `at` this time. */
+  /**
+   * The longest time from when a message was first due until the attempt that succeeded, which began `at` this time.
+   */
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;

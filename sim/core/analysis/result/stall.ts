@@ -14,7 +14,9 @@ interface TracedStall {
   readonly hazard: CitedHazard;
   /** The rule, such as `PAR-16`; empty if none is known. */
   readonly rule: string;
-  /** The step of `chaos` behind it: its line in the scenario and the time at which it began. Absent if none is known. */
+  /**
+   * The step of `chaos` behind it: its line in the scenario and the time at which it began. Absent if none is known.
+   */
   readonly fault?: { readonly line: number; readonly time: number };
   readonly nodes: readonly string[];
   readonly queues: readonly string[];

@@ -1,4 +1,7 @@
-/** Something that the analysis has found, as a kind and its subjects. A table in the output has a sentence for each kind. */
+/**
+ * Something that the analysis has found, as a kind and its subjects. A table in the output has a sentence for each
+ * kind.
+ */
 
 /** `Subjects` lists what each kind is about. */
 export type Statement<Subjects, Kinds extends keyof Subjects = keyof Subjects> = {

@@ -125,7 +125,7 @@ function readResults(file: string, text: string): readonly SavedResult[] {
   });
 }
 
-/** The fields that are needed to pair and compare results.  */
+/** The fields that are needed to pair and compare results. */
 const storedResult = z.looseObject({
   format: z.literal(RESULT_FORMAT).optional(),
   scenario: z.string(),

@@ -29,7 +29,7 @@ export function planAddedFault(
   return { files, plans: planRuns(files, seeds).map((plan) => ({ ...plan, ...cells.get(plan.scenario) })) };
 }
 
-/** Gives each set that expects `survives` its check.  */
+/** Gives each set that expects `survives` its check. */
 export async function* checkSurvival(
   sets: readonly SeedSet[],
   session: Session,

@@ -10,7 +10,9 @@ import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
 /** With more consumers, a declaration would be too long to read, and a baseline does the same job. */
 export const DECLARED_CONSUMERS_MAX = 20;
 
-/** Null if no consumer has a flow. Routing keys cannot describe one that gets only part of a flow, so it is left out. */
+/**
+ * Null if no consumer has a flow. Routing keys cannot describe one that gets only part of a flow, so it is left out.
+ */
 export function declareFlows(scenario: Scenario, flows: RunFlows): FieldTable | null {
   const bindings = groupBy(new BindingGraph(scenario).bindings, ({ vhost, destination }) =>
     formatDisplayName(vhost, destination),

@@ -18,7 +18,7 @@ import { toLimitPath } from './metric-limits.ts';
 export interface SurvivalFailure extends Failure {
   /** For people. Absent if a limit ended the run. */
   readonly sentence?: string;
-  /** For a gap in the coverage: its name in `allow`. */
+  /** For a gap in the coverage: its name in `accept`. */
   readonly subject?: string;
   /** The workload whose own limit has failed. */
   readonly workload?: string;

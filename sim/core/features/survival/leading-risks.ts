@@ -8,7 +8,7 @@ import { type CheckCoverage, listForbiddenGaps, listNotedRisks } from './coverag
 import { findMainCause } from '../../output/words/main-cause.ts';
 
 export interface LeadingRisk {
-  /** Its name in `allow`. */
+  /** Its name in `accept`. */
   readonly subject: string;
   readonly text: string;
   /** What can happen, unless `text` says so. */

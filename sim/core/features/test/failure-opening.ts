@@ -45,7 +45,10 @@ export function describeMoves({ comparison }: CaseReport): Blocks {
   return field('Moved', '', only(['brief', 'page'], first), only('full', code(lines)));
 }
 
-/** True if `Moved` has all the damage of the finding's cell. Only the finding names the limit of an outage or a workload. */
+/**
+ * True if `Moved` has all the damage of the finding's cell. Only the finding names the limit of an outage or a
+ * workload.
+ */
 export function isAmongMoves(
   { fault, workload }: TestFinding,
   { comparison, survival }: CaseReport,

@@ -1,4 +1,7 @@
-/** The summary of a CI job: the sums, a table of the cases with the failures first, and the summaries of the first failures. */
+/**
+ * The summary of a CI job: the sums, a table of the cases with the failures first, and the summaries of the first
+ * failures.
+ */
 import { formatMermaidTimeline } from '../../../../reports/sections/mermaid-timeline.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { toExcerpt } from '../../output/words/printable.ts';

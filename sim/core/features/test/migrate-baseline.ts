@@ -1,6 +1,7 @@
 /**
- * Brings a baseline of format 1, which releases up to 2.9.0 wrote, into today's shape. Only this file knows what each of
- * them recorded. An update of some scenarios keeps the other entries, so one file can have entries of several releases.
+ * Brings a baseline of format 1, which releases up to 2.9.0 wrote, into today's shape. Only this file knows what each
+ * of them recorded. An update of some scenarios keeps the other entries, so one file can have entries of several
+ * releases.
  */
 
 import * as z from 'zod';

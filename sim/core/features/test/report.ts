@@ -167,7 +167,7 @@ const problemCost = problemName.extend({
   text: z.string(),
 });
 
-/** The scorecards of a case beside those of its baseline.  */
+/** The scorecards of a case beside those of its baseline. */
 const comparison = z.strictObject({
   /** `changed`: no column moved beyond noise, or some other than `lost` got worse and others better. */
   verdict: z.enum(['worse', 'better', 'changed']),

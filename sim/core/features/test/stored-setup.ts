@@ -41,7 +41,7 @@ export const storedCoverage = z.strictObject({
   gaps: z.array(
     z.strictObject({
       kind: z.enum(coverageGapKinds),
-      /** How `allow` names it. */
+      /** How `accept` names it. */
       subject: z.string(),
       line: z.int().optional(),
       sentence: z.string(),
@@ -58,7 +58,7 @@ export const storedCoverage = z.strictObject({
         /** These two are as in `LeadingRisk`. */
         text: z.string().optional(),
         effect: z.string().optional(),
-        /** Its names in `allow`. */
+        /** Its names in `accept`. */
         subjects: names.optional(),
         fix: z.string().nullable(),
         location: z.strictObject({ file: z.string(), line: z.int() }).nullable(),

@@ -1,4 +1,7 @@
-/** What a check that has passed says besides: what it allowed by default, what the scenario accepts, and what it ignored. */
+/**
+ * What a check that has passed says besides: what it allowed by default, what the scenario accepts, and what it
+ * ignored.
+ */
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import {
   hasImpact,

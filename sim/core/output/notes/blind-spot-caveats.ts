@@ -1,4 +1,7 @@
-/** Words the blind spots among the notes as caveats, because a reader would otherwise trust a setup that was never in force. */
+/**
+ * Words the blind spots among the notes as caveats, because a reader would otherwise trust a setup that was never in
+ * force.
+ */
 import type { NoteSummary } from '../../analysis/result/result.ts';
 import { formatCounted } from '../words/phrases.ts';
 import type { Note } from '../../analysis/verdict/notes/note.ts';

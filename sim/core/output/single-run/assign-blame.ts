@@ -56,7 +56,7 @@ export function assignBlame(
   };
 }
 
-/** The cause with the steps of these lines.  */
+/** The cause with the steps of these lines. */
 function attributeCause(
   cause: ProblemCause,
   lines: readonly number[] | undefined,

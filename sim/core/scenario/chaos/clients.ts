@@ -1,6 +1,6 @@
 /**
- * Faults of applications: a connection is reset, a process is killed, restarted or frozen, one of its handlers dies, its
- * dependency goes down, or it gets the addresses of another cluster.
+ * Faults of applications: a connection is reset, a process is killed, restarted or frozen, one of its handlers dies,
+ * its dependency goes down, or it gets the addresses of another cluster.
  */
 import * as z from 'zod';
 import { name, oneOrMore, toShortNodeName } from '../values/values.ts';

@@ -1,4 +1,6 @@
-/** Target of the verbs of `chaos`. `engine/run` implements it for the model, and `adapters/clients` for real brokers. */
+/**
+ * Target of the verbs of `chaos`. `engine/run` implements it for the model, and `adapters/clients` for real brokers.
+ */
 import type { AmqpCall } from '../../../model/world/rabbitmq/broker/amqp/amqp-call.ts';
 import { getOrInsert } from '../../../model/kernel/get-or-insert.ts';
 import type { ToolName } from '../../../model/world/rabbitmq/node/operator/tools.ts';

@@ -1,4 +1,6 @@
-/** Parses a text once for all its readers. A search applies hundreds of changes, each to a copy of the same document. */
+/**
+ * Parses a text once for all its readers. A search applies hundreds of changes, each to a copy of the same document.
+ */
 import { type Document, isMap, isScalar, isSeq, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
 import { readDocument, type SourceDocument } from './document.ts';
 

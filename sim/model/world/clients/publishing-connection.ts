@@ -1,6 +1,6 @@
 /**
- * The second connection of a consumer, on which it only publishes. It has a channel for each consuming one, and connects
- * and recovers in the way of its library. Its process is the consumer's, which starts and ends it.
+ * The second connection of a consumer, on which it only publishes. It has a channel for each consuming one, and
+ * connects and recovers in the way of its library. Its process is the consumer's, which starts and ends it.
  *
  * A message waits while its channel is being opened. It fails when the channel is lost before the broker has answered
  * for it, and when an attempt to connect fails, unless the library buffers it.

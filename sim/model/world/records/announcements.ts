@@ -46,7 +46,9 @@ export const mirrorChanged = record(
 );
 /** Precedes the promotion of that mirror, or directly its `replica_ended`. */
 export const mirrorEnded = record('mirror_ended', 'queue node explains');
-/** All of a consumer's handlers have worked for `elapsed`, and will for `duration` unless a later one says otherwise. */
+/**
+ * All of a consumer's handlers have worked for `elapsed`, and will for `duration` unless a later one says otherwise.
+ */
 export const handlersOccupied = record('handlers_occupied', 'client elapsed duration');
 /** The node lists these peers as partitioned, separated by spaces, until the next list or its stop. */
 export const partitionsListed = record('partitions_listed', 'node members');
@@ -57,7 +59,9 @@ export const partitionsListed = record('partitions_listed', 'node members');
 export const workStarted = record('work_started', 'client message queue elapsed delay duration');
 /** No handler works on the unfinished message any more: it has failed, is frozen, or waits for a failed dependency. */
 export const workStopped = record('work_stopped', 'client message queue');
-/** Precedes a success whose attempt began `elapsed` ago, and `latency` after the first due time; -1 if there is none. */
+/**
+ * Precedes a success whose attempt began `elapsed` ago, and `latency` after the first due time; -1 if there is none.
+ */
 export const workLate = record('work_late', 'client message queue elapsed latency');
 /** A consumer has requeued this message, and the queue holds it back for `duration` (Q4-29). */
 export const retryDelayed = record('retry_delayed', 'message queue duration');

@@ -11,7 +11,9 @@ interface QueueTtl {
 }
 
 export class DueTime {
-  /** The TTL with which each queue took the message. A later policy does not change it. A list is cheaper than a map. */
+  /**
+   * The TTL with which each queue took the message. A later policy does not change it. A list is cheaper than a map.
+   */
   private ttls: QueueTtl | null = null;
 
   constructor(

@@ -13,7 +13,9 @@ export const queueTypes = {
 
 export type QueueTypeName = keyof typeof queueTypes;
 
-/** The types that a node knows. A clean QoS 0 session of MQTT has one of its own, which no client can ask for (MQ-14). */
+/**
+ * The types that a node knows. A clean QoS 0 session of MQTT has one of its own, which no client can ask for (MQ-14).
+ */
 export type BrokerQueueType = QueueTypeName | 'mqtt_qos0';
 
 /** The type as records, metrics and observations name it. Such a session is like a transient classic queue. */

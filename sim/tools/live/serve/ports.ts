@@ -1,4 +1,7 @@
-/** The ports of a live cluster. Each node has its own port for a protocol, which is open while the simulated node listens. */
+/**
+ * The ports of a live cluster. Each node has its own port for a protocol, which is open while the simulated node
+ * listens.
+ */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import { setTimeout } from 'node:timers/promises';

@@ -1,4 +1,6 @@
-/** Decides what in deployment files fails `check`. A scenario is only validated, because it may show a risk on purpose. */
+/**
+ * Decides what in deployment files fails `check`. A scenario is only validated, because it may show a risk on purpose.
+ */
 import type { Finding } from '../../../core/public/results.ts';
 import type { CheckedManifests } from './check-manifests.ts';
 import type { CheckedProject } from './check-project.ts';

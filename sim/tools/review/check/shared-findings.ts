@@ -16,7 +16,7 @@ export interface SharedFinding extends StaticFinding {
   readonly locations: readonly FindingLocation[];
 }
 
-/** Each mistake once, ranked by its damage.  A critical one is never merged into one that is not. */
+/** Each mistake once, ranked by its damage. A critical one is never merged into one that is not. */
 export function mergeFindings(
   clusters: readonly { readonly name: string; readonly findings: readonly StaticFinding[] }[],
 ): readonly SharedFinding[] {

@@ -73,7 +73,7 @@ function describeInProject(
   };
 }
 
-/** The risks of a scenario or a manifest that are not weaknesses of its pods.  */
+/** The risks of a scenario or a manifest that are not weaknesses of its pods. */
 export interface FurtherRisks {
   readonly risks: readonly StaticFinding[];
   /** Those that `check` prints in another form, such as a warning. JSON also has them under the ids of their rules. */

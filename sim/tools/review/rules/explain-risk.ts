@@ -3,7 +3,7 @@ import { RISK_RULES, type RiskRuleId } from './catalog/index.ts';
 import { RISK_SUMMARIES } from './catalog/summaries.ts';
 import { OBSTACLE_KINDS } from './upgrade/obstacle.ts';
 
-/** By the id of a rule, its alias or its name in `allow`, or by the kind of an upgrade's obstacle. */
+/** By the id of a rule, its alias or its name in `accept`, or by the kind of an upgrade's obstacle. */
 export function explainRisk(name: string) {
   const rules = Object.entries(RISK_RULES).filter(([id, { alias, allowedAs }]) =>
     [id, alias, allowedAs].includes(name),

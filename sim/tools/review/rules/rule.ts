@@ -41,7 +41,7 @@ interface RiskDetail {
   readonly warning?: Warning | undefined;
   /** True if it is among the warnings about a scenario file. */
   readonly isWarning?: boolean;
-  /** What `allow` names after the kind, if that is not each queue or client, with the sentence of a failed check. */
+  /** What `accept` names after the kind, if that is not each queue or client, with the sentence of a failed check. */
   readonly subjects?: readonly { readonly name: string; readonly sentence: string; readonly line?: number }[];
 
   readonly storedAs?: readonly StoredRisk[] | undefined;

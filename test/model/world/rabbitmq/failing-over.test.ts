@@ -1,4 +1,5 @@
-// What a publisher's reconnects leave behind in classic queues. test/recordings/races.recorded.test.ts has the real figures.
+// What a publisher's reconnects leave behind in classic queues. test/recordings/races.recorded.test.ts has the real
+// figures.
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../sim/core/engine/simulate.ts';
 import { parseScenario } from '../../../../sim/core/inputs/load.ts';

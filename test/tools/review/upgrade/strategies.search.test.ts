@@ -1,5 +1,5 @@
-// Promise: the steps that `watership upgrade` recommends work when they are tried. test/tools/review/upgrade/all-paths.search.test.ts tries all
-// versions.
+// Promise: the steps that `watership upgrade` recommends work when they are tried.
+// test/tools/review/upgrade/all-paths.search.test.ts tries all versions.
 import { describe, expect, test } from 'vitest';
 import { type Kind, kinds, setups, upgraded } from './every-kind.ts';
 

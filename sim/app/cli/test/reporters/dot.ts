@@ -1,6 +1,6 @@
 /**
- * Reporter for long lists: one character for each case (`.` passed,  `x` failed, `?` inconclusive, `!`
- * could not run, `-` skipped), then the same end as `default`.
+ * Reporter for long lists: one character for each case (`.` passed, `x` failed, `?` inconclusive, `!` could not run,
+ * `-` skipped), then the same end as `default`.
  */
 import { tint } from '../../../../core/document/blocks.ts';
 import type { TextTone } from '../../../../core/document/document.ts';

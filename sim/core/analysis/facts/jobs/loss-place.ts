@@ -5,7 +5,7 @@ import type { JobAccounts, MessageKey } from './job-accounts.ts';
 
 export interface LossPlace {
   readonly node: string;
-  /** No replica is known to have had the message, and `node` is the one to which it was sent.  */
+  /** No replica is known to have had the message, and `node` is the one to which it was sent. */
   readonly isInFlight: boolean;
 }
 

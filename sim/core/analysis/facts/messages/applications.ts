@@ -112,7 +112,8 @@ export class Applications {
 
   /**
    * The long waits of a client for the answers to its declarations. It worked from `startUs` until `endUs`, with a turn
-   * every `turnUs`. A request that is never answered leaves no record, so a wait begins with the next turn at the latest.
+   * every `turnUs`. A request that is never answered leaves no record, so a wait begins with the next turn at the
+   * latest.
    */
   listSlowDeclarations(name: string, { startUs, endUs, turnUs }: DeclarerPace): readonly GapSpan[] {
     const [own] = this.named([name]);

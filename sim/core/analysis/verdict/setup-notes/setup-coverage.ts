@@ -85,7 +85,7 @@ export function listUnusedBindings(
   return graph.bindings.filter((binding) => binding.isWritten && !used.has(binding));
 }
 
-/** As `allow.idle_binding` names it. */
+/** As `accept.idle_binding` names it. */
 export function nameBinding({ vhost, destination, routingKey }: GraphBinding): string {
   return `${formatDisplayName(vhost, destination)}:${routingKey}`;
 }

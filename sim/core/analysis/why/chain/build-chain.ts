@@ -8,7 +8,8 @@
  *
  * 1. Follow `because` back from the end, to records 8 and 7. If a partition is involved, add its `acts`: the records of
  *    its course, such as its detection and what the strategy did.
- * 2. Draft a link for each record that means something by itself. It is `key` unless it is a detail or repeats another link.
+ * 2. Draft a link for each record that means something by itself. It is `key` unless it is a detail or repeats another
+ *    link.
  * 3. Sort the drafts by time, and turn their causes into indexes of links.
  *
  * "Why" shows only key links, here 0 and 2. The chain is `complete`, because it reaches a fault.

@@ -1,4 +1,6 @@
-/** Shares out the damage that began at each service among its causes, so that "Why" counts as the service graph does. */
+/**
+ * Shares out the damage that began at each service among its causes, so that "Why" counts as the service graph does.
+ */
 import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import type { DamagedWork, ServiceMetrics } from '../../facts/services/close-graph.ts';
 import { type DamagedService, sumCounts } from '../../result/damage-shares.ts';

@@ -1,4 +1,4 @@
-/** Finds out why messages found no queue.  */
+/** Finds out why messages found no queue. */
 import { deadLetterHeld } from '../../../../model/world/records/messages.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';

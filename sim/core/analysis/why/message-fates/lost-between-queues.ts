@@ -39,8 +39,9 @@ const whenUnreachable = (message: LostCase): DecisionMoment => {
 };
 
 /**
- * Rows for messages that never left their publisher, for direct replies, which no queue keeps for the client that asked,
- * and for messages that a shovel or federation link had taken from one queue, and that were not safely in another.
+ * Rows for messages that never left their publisher, for direct replies, which no queue keeps for the client that
+ * asked, and for messages that a shovel or federation link had taken from one queue, and that were not safely in
+ * another.
  */
 export const beforeQueues: LossCauseRows = [
   {

@@ -197,7 +197,10 @@ export class Outcomes {
     }
   }
 
-  /** A message that all its queues lost counts under the `deciding` one, but each subscriber needs its own queue's cause. */
+  /**
+   * A message that all its queues lost counts under the `deciding` one, but each subscriber needs its own queue's
+   * cause.
+   */
   private indexOtherCopies(
     stretch: MessageRange,
     fates: readonly CopyFate[],

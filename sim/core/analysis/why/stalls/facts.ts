@@ -21,7 +21,7 @@ export interface StallFacts {
   /** The state at the end; null if a limit ended the run early. */
   readonly observation: Observation | null;
   readonly reasons: Reasons;
-  /** What tells a reason from others.  */
+  /** What tells a reason from others. */
   readonly identify: (reason: WaitReason) => ReasonIdentity;
   readonly endUs: number;
   /**

@@ -1,4 +1,4 @@
-/** What stalled, as data.  The output has the words. */
+/** What stalled, as data. The output has the words. */
 import type { ObservedNodeState } from '../../../../model/world/records/observation.ts';
 import type { PodState } from '../../../../model/world/records/pods.ts';
 import type { Workload } from '../../../scenario/model.ts';

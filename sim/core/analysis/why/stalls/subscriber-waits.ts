@@ -26,8 +26,8 @@ export function writeSubscriberWait(wait: ClientWait): SubscriberWait {
 }
 
 /**
- * The longest comes first. A subscriber that never waited for a second is absent. The wait of several workloads is their
- * queue's: each alone may have got nothing for longer.
+ * The longest comes first. A subscriber that never waited for a second is absent. The wait of several workloads is
+ * their queue's: each alone may have got nothing for longer.
  */
 export function listSubscriberWaits(history: History, waits: readonly ClientWait[]): readonly ClientWait[] {
   const isOfStream = ({ queue }: ClientWait): boolean => history.queues.find(queue!)?.type === 'stream';

@@ -425,7 +425,9 @@ export interface MessageFlow {
   readonly fates: readonly FlowFate[];
   /** The messages that were processed more than once, as in `FlowFate`. Absent if there are none. */
   readonly repeated?: FlowFate['ranges'];
-  /** The messages that the headline counts as lost, whether or not they had been delivered. Absent if there are none. */
+  /**
+   * The messages that the headline counts as lost, whether or not they had been delivered. Absent if there are none.
+   */
   readonly lost?: FlowFate['ranges'];
   /** True if some messages were computed in bulk. Those that never took a step of their own are missing. */
   readonly hasBulk?: true;

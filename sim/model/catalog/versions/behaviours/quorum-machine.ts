@@ -98,7 +98,9 @@ export const quorumMachine = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  /** True: the prompt to send again, in releases that have one, does not reach the publishers of a node that is back. */
+  /**
+   * True: the prompt to send again, in releases that have one, does not reach the publishers of a node that is back.
+   */
   forgetsReturnedPublishers: defineRow({
     rules: ['QQ-40'],
     step: 'close',

@@ -151,7 +151,9 @@ export const streams = {
       '4.3': read(true, 'v4.3.5'),
     },
   }),
-  /** True: `restart_stream` and `rebalance` can move a writer, and any of several equally long logs can win an election. */
+  /**
+   * True: `restart_stream` and `rebalance` can move a writer, and any of several equally long logs can win an election.
+   */
   movesStreamWriters: defineRow({
     rules: ['S4-30'],
     source: 'rabbit_stream_coordinator:restart_stream, select_leader',
@@ -287,7 +289,9 @@ export const streams = {
       '4.3': assumed(true, '4.2'),
     },
   }),
-  /** True: only the coordinator tells a channel of a new writer. False: it finds a redeclared stream's in the record. */
+  /**
+   * True: only the coordinator tells a channel of a new writer. False: it finds a redeclared stream's in the record.
+   */
   keepsDeletedStreamWriter: defineRow({
     rules: ['S4-38'],
     source: 'rabbit_stream_queue:update, rabbit_queue_type:get_ctx_with',

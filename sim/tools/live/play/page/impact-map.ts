@@ -1,4 +1,4 @@
-/** A map of a fault's impact by start time and duration.  Each cell is one run, and a click moves the fault there. */
+/** A map of a fault's impact by start time and duration. Each cell is one run, and a click moves the fault there. */
 import { element, fill, whenClicked } from '../../../../core/public/browser.ts';
 import { type Html, html } from '../../../../core/public/figures.ts';
 import type { RunAnswer } from '../engine/engine.ts';

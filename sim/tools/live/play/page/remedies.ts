@@ -1,4 +1,4 @@
-/** Shows the fixes that were tested.  The engine tries one at a time, so that other questions can come between. */
+/** Shows the fixes that were tested. The engine tries one at a time, so that other questions can come between. */
 import { element } from '../../../../core/public/browser.ts';
 import type { EngineReply, NumberedExperiment, EngineRequest } from '../engine/engine.ts';
 

@@ -86,9 +86,9 @@ export interface RiskRule {
   readonly onlyInManifest?: string;
   /** Its kind in `check` for pods. */
   readonly alias?: string;
-  /** Its name in `allow`, if that is not its id. */
+  /** Its name in `accept`, if that is not its id. */
   readonly allowedAs?: string;
-  /** `allow` has it under `ineffective_setting` instead of `risk`. */
+  /** `accept` has it under `ineffective_setting` instead of `risk`. */
   readonly isIneffective?: boolean;
   /** It follows from a setting that is absent, which a variable that was not read may supply. */
   readonly isAboutAbsence?: boolean;

@@ -159,7 +159,9 @@ function readPolicies(transaction: Transaction): PolicyRecord[] {
   return transaction.keys(rabbitPolicies).map((key) => transaction.read(rabbitPolicies, key)!);
 }
 
-/** RabbitMQ compares whole policies, so a new pattern or priority is a change for all that a policy matches (BRK-90). */
+/**
+ * RabbitMQ compares whole policies, so a new pattern or priority is a change for all that a policy matches (BRK-90).
+ */
 function listChanges(
   transaction: Transaction,
   former: readonly PolicyRecord[],

@@ -39,7 +39,9 @@ const RESOURCE_DELETED = 'amqp:resource-deleted';
 export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, FrameFromAmqp10Server, never> {
   private incoming: IncomingLink | null = null;
   private outgoing: OutgoingLink | null = null;
-  /** Numbers for consumer tags and confirms. They go on from link to link, because queues may still answer an old one. */
+  /**
+   * Numbers for consumer tags and confirms. They go on from link to link, because queues may still answer an old one.
+   */
   private lastNumber = 0;
   /** The record of why the last link was detached. */
   private detachment = 0;

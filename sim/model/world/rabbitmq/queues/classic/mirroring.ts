@@ -55,7 +55,9 @@ export interface Mirroring {
     message: QueueMailbox | QueueRequest,
     from?: CallFrom<QueueRequest>,
   ) => boolean;
-  /** Ends a running synchronisation for a shutdown. That can take long, or crash the leader instead of calling `done`. */
+  /**
+   * Ends a running synchronisation for a shutdown. That can take long, or crash the leader instead of calling `done`.
+   */
   endSynchronisation(leader: MirroredLeader, done: () => void): void;
   /** Called before the leader ends in order (MIR-21). `done` gets the settings by which no mirror may take over. */
   beforeShutdown(leader: MirroredLeader, done: (obstacles?: CitedSettings) => void): void;

@@ -1,4 +1,6 @@
-/** `mirroring_sync_max_throughput`: a leader sends at full speed, and then sleeps until the average is right (MIR-57). */
+/**
+ * `mirroring_sync_max_throughput`: a leader sends at full speed, and then sleeps until the average is right (MIR-57).
+ */
 
 const CHECK_INTERVAL_US = 50_000;
 

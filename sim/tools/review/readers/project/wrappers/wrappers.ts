@@ -146,7 +146,7 @@ export class Wrappers {
     };
   }
 
-  /** Lists what no reader has taken or listed.  */
+  /** Lists what no reader has taken or listed. */
   listUnread(clusters: readonly FoundCluster[]): void {
     const listed = new Set(this.files.unread.map(({ location }) => location.file));
     const isRead = ({ origin }: Part): boolean => clusters.some(({ entry }) => entry === origin.file);

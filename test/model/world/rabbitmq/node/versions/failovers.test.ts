@@ -112,7 +112,8 @@ test('QQ-2: a declaration waits until a silent member is declared down (real 4.2
   expect(availability.confirm_latency_p99).toBeLessThan(73);
 });
 
-// Real 3.13.7, twice each: 199 confirms for a client that waits 30 s for its connection, and none for one that waits 4 s.
+// Real 3.13.7, twice each: 199 confirms for a client that waits 30 s for its connection, and none for one that
+// waits 4 s.
 test.each([
   ['3.13', 'go', 199],
   ['3.13', 'default', 0],
