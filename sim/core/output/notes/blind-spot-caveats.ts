@@ -43,6 +43,6 @@ export function describeBlindSpots(notes: readonly NoteSummary[]): readonly stri
   const rest = formatCounted(sentences.length - BLIND_SPOTS_MAX, 'more part');
   return [
     ...sentences.slice(0, BLIND_SPOTS_MAX),
-    `${rest} of the scenario had no effect or were not tested; --json lists them under "notes".`,
+    `${rest} of the scenario had no effect or were not tested; --json lists them under "caveats".`,
   ];
 }
