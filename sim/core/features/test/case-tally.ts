@@ -55,7 +55,7 @@ import {
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
-import { nameWhySubject, summariseRun, toReportedAnswer } from './run-summary.ts';
+import { describeCellWhy, summariseRun, toReportedAnswer } from './run-summary.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../experiments/setup-risks.ts';
@@ -289,7 +289,10 @@ export class CaseTally {
     const { run, cell, failure } = this.survival.shown!;
     const fault = formatFaultId(cell.added);
     // The notes of a cell are about steps and clients that the file does not have.
-    const { why_remark: _, ...summary } = summariseRun(failure.isBeyondExpect ? run : nameWhySubject(run));
+    const { why_remark: _, ...summary } = summariseRun(
+      run,
+      failure.isBeyondExpect ? undefined : describeCellWhy(run),
+    );
     return { ...summary, remarks: [], fault, replay: this.replay(summary.seed, undefined, fault) };
   }
 

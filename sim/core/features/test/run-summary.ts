@@ -21,21 +21,22 @@ function storeHits(hits: RunHits | undefined): Pick<RunSummary, 'hit_services'> 
 }
 
 /** A cell shows no headline, so in a system its "Why" has to say whose messages it is about. */
-export function nameWhySubject(run: ScenarioRun): ScenarioRun {
-  const { result } = run;
+export function describeCellWhy({ result }: ScenarioRun): string {
   const { lead: { groups = [] } = {}, why } = result.answer;
-  if (!isSystem(result.services) || why === '') return run;
+  if (!isSystem(result.services) || why === '') return why;
   const role = groups.some(({ state, consumers }) => state === 'refused' || consumers.length === 0)
     ? 'publisher'
     : 'consumer';
   const names = [...new Set(groups.flatMap((group) => group[`${role}s`]))];
-  if (names.length === 0) return run;
-  const answer = { ...result.answer, why: `For ${formatNounWithNames(role, names)}: ${why}` };
-  return { ...run, result: { ...result, answer } };
+  return names.length === 0 ? why : `For ${formatNounWithNames(role, names)}: ${why}`;
 }
 
-export function toReportedAnswer(answer: Answer, { checked }: ScenarioRun['judgement']): ReportedAnswer {
-  const { why, do_this: advice } = answer;
+export function toReportedAnswer(
+  answer: Answer,
+  { checked }: ScenarioRun['judgement'],
+  why = answer.why,
+): ReportedAnswer {
+  const { do_this: advice } = answer;
   const failed = checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
   return {
     headline: storeHeadline(answer),
@@ -46,14 +47,17 @@ export function toReportedAnswer(answer: Answer, { checked }: ScenarioRun['judge
   };
 }
 
-export function summariseRun({ result, judgement, story: keyEvents }: ScenarioRun): RunSummary {
+export function summariseRun(
+  { result, judgement, story: keyEvents }: ScenarioRun,
+  why = result.answer.why,
+): RunSummary {
   const notes = result.notes
     .filter(({ sentence }) => !result.failures.some(({ cause }) => cause === sentence))
     .slice(0, timelineRemarks);
   const inWhy = notes.findIndex(({ sentence }) => sentence === result.answer.why);
   return {
     seed: result.seed,
-    answer: toReportedAnswer(result.answer, judgement),
+    answer: toReportedAnswer(result.answer, judgement, why),
     ...storeHits(findRunHits(result.services)),
     problems: [...writeProblems(result.answer)],
     remarks: notes.map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),

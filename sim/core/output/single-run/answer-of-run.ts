@@ -8,7 +8,8 @@ import { NOT_TESTED } from '../words/create-answer.ts';
 import type { ShortageFacts } from '../../analysis/why/chain/explain-shortage.ts';
 import type { LeadExplanation } from './explain-lead.ts';
 import { type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
-import { addShortages } from './shortages.ts';
+import { describeShortageLead } from './shortages.ts';
+import { joinSentences } from '../clauses/describe-shortage.ts';
 import { isBlocked, summarise, type SummaryFacts } from './what-happened.ts';
 import { describeNotCovered, listPerformedFaults } from './clean-run.ts';
 import { listAssumedCauseCaveats, UNVERIFIED_RELEASE } from '../caveats/version-caveats.ts';
@@ -43,7 +44,10 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
   const { lead: impact, cause, chain, note: reason, why, hazard, rule } = explained;
   const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, impact);
   const serviceEffects = chooseServiceEffects(facts, impact ?? sentences[0], minor, chain, reason);
-  const isUneventful = why === '' && headline.gravity === 'good';
+  const opening = { label: label ?? getHeadlineLabel(headline.kind), gravity: headline.gravity, ...summary };
+  const shortage = facts.ofShortages && describeShortageLead(opening, cause, facts.ofShortages, statesCrash);
+  const reasons = shortage?.why === undefined ? why : joinSentences(shortage.why, why);
+  const isUneventful = reasons === '' && headline.gravity === 'good';
   const unstated = facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, impact));
   const rules = [cause, ...facts.causes].flatMap((link) => link?.rule ?? []);
   const caveats = [
@@ -60,13 +64,11 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
     ...markAsLimits(UNVERIFIED_RELEASE, facts.seriesAssumptions ?? []),
     ...caveats.filter((caveat) => typeof caveat !== 'string'),
   ];
-  const answer: Answer = {
-    label: label ?? getHeadlineLabel(headline.kind),
-    gravity: headline.gravity,
-    ...summary,
+  return {
+    ...opening,
     ...(impact && { lead: toAnswerLead(impact, facts) }),
     ...(serviceEffects.length > 0 && { service_effects: serviceEffects }),
-    why: isUneventful ? listPerformedFaults(facts) : why,
+    why: isUneventful ? listPerformedFaults(facts) : reasons,
     ...(isUneventful && { is_uneventful: true }),
     ...(chain && { chain }),
     hazard,
@@ -79,10 +81,8 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
     caveats: caveats.map(getCaveatText),
     ...(limits.length > 0 && { limits }),
     ...(headline.gravity === 'good' && { not_covered: describeNotCovered(facts.steps) }),
+    ...shortage?.fields,
   };
-  return facts.ofShortages === undefined
-    ? answer
-    : addShortages(answer, cause, facts.ofShortages, statesCrash);
 }
 
 function toAnswerLead(

@@ -1,4 +1,4 @@
-/** Adds the alarms and crashes that the workload caused to an answer, which must not look clear in spite of them. */
+/** Words the alarms and crashes that the workload caused. An answer must not look clear in spite of them. */
 import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
 import { stateAll } from '../words/headline.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
@@ -11,45 +11,47 @@ import {
   listCrashLoop,
   type ShortageFacts,
 } from '../../analysis/why/chain/explain-shortage.ts';
-import { joinSentences, describeShortage } from '../clauses/describe-shortage.ts';
+import { describeShortage } from '../clauses/describe-shortage.ts';
 import type { RecordedCause } from '../../analysis/why/chain/cause-list.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
 
+/** The headline that the problems of messages and clients give. */
+type Opening = Pick<Answer, 'gravity' | 'tone' | 'statements'>;
+
+export interface ShortageLead {
+  /** The headline, the citations and the advice, as far as the shortage decides them. */
+  readonly fields: Partial<Answer>;
+  /** Present if "Why" begins with the shortage, because no damage leads to it. */
+  readonly why?: string;
+}
+
 /**
- * `cause` is that of the headline, and `statesCrash` is true if the headline already says that a node crashed. An
- * answer of a run without shortages is returned as it is.
+ * `cause` is that of the headline, and `statesCrash` is true if the opening already says that a node crashed. Null if
+ * no shortage belongs at the top of the answer.
  */
-export function addShortages(
-  answer: Answer,
+export function describeShortageLead(
+  opening: Opening,
   cause: RecordedCause | undefined,
   facts: ShortageFacts,
   statesCrash: boolean,
-): Answer {
+): ShortageLead | null {
   const worst = findWorstShortage(facts);
-  if (worst === undefined) return answer;
-  if (cause?.shortage !== undefined) {
-    const own = explainShortage(cause.shortage, facts);
-    return {
-      ...answer,
-      ...(cause.shortage.effect === 'crash' &&
-        buildCrashHeadline(answer, cause.shortage, facts, statesCrash)),
-      ...own.cited,
-    };
+  if (worst === undefined) return null;
+  const own = cause?.shortage;
+  if (own !== undefined) {
+    const ofCrash = own.effect === 'crash' && buildCrashHeadline(opening, own, facts, statesCrash);
+    return { fields: { ...ofCrash, ...explainShortage(own, facts).cited } };
   }
-  if (answer.gravity !== 'good') return answer;
-  const text = describeShortage(worst, facts);
-  const { is_uneventful: isUneventful, ...eventful } = answer;
+  if (opening.gravity !== 'good') return null;
   return {
-    ...eventful,
-    ...describeWarning(answer, worst, facts),
-    why: isUneventful ? text : joinSentences(text, answer.why),
-    ...explainShortage(worst, facts).cited,
+    fields: { ...describeWarning(opening, worst, facts), ...explainShortage(worst, facts).cited },
+    why: describeShortage(worst, facts),
   };
 }
 
 /** Opens with the crash from which the impact follows. A loss of messages keeps the first place. */
 function buildCrashHeadline(
-  answer: Answer,
+  opening: Opening,
   crash: Shortage,
   facts: ShortageFacts,
   statesCrash: boolean,
@@ -62,15 +64,15 @@ function buildCrashHeadline(
       ? `${node} ran out of disk space at ${when} and crashed.`
       : `${node} ran out of memory at ${when} and was OOM-killed.`;
   const label = getHeadlineLabel('node_down');
-  if (statesCrash) return answer.tone === 'lost' ? {} : { label };
-  if (answer.tone === 'lost') return stateAll([...(answer.statements ?? []), { text: sentence }]);
-  return openWith(answer, label, sentence);
+  if (statesCrash) return opening.tone === 'lost' ? {} : { label };
+  if (opening.tone === 'lost') return stateAll([...(opening.statements ?? []), { text: sentence }]);
+  return openWith(opening, label, sentence);
 }
 
-function openWith(answer: Answer, label: string, sentence: string): Partial<Answer> {
+function openWith(opening: Opening, label: string, sentence: string): Partial<Answer> {
   return {
     label,
-    ...stateAll([{ text: sentence }, ...(answer.statements ?? [])]),
+    ...stateAll([{ text: sentence }, ...(opening.statements ?? [])]),
   };
 }
 
@@ -92,10 +94,10 @@ export function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
 }
 
 /** The headline of a run in which clients hardly noticed that a node raised an alarm or exceeded its limit. */
-function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
+function describeWarning(opening: Opening, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
   const { node, resource, effect, owner } = shortage;
   const warning = (sentence: string, advice: string): Partial<Answer> => ({
-    ...openWith(answer, SPECIFIC_LABELS.atRisk, sentence),
+    ...openWith(opening, SPECIFIC_LABELS.atRisk, sentence),
     gravity: 'unsure',
     do_this: { sentence: advice, gain: '', price: '', coverage: NOT_TESTED, lines: [], command: '' },
   });
@@ -118,5 +120,5 @@ function describeWarning(answer: Answer, shortage: Shortage, facts: ShortageFact
       ? `${node} raised ${formatCounted(count, `${resource} alarm`)}, which blocked publishers for up to ${formatSeconds(until - from)} each.`
       : `${node} raised a ${resource} alarm at ${formatMoment(from)}, which blocked publishers for ${formatSeconds(until - from)}.`;
   // The alarm has cleared, and no client waited for long.
-  return { ...warning(sentence, advice), gravity: answer.gravity };
+  return { ...warning(sentence, advice), gravity: opening.gravity };
 }

@@ -56,8 +56,10 @@ const contexts: Readonly<Record<Exclude<ContextKind, 'function' | 'reason'>, Reg
   file: /["'](?:[A-Za-z]:|\.{1,2})?(?:\/[^"' ]*)?\/([\w@.-]+)(?<!\.[eh]rl)\/?["']/,
 };
 
+export const METADATA_STORE = 'the metadata store (Khepri)';
+
 const groups: Readonly<Record<string, string>> = {
-  'RabbitMQ metadata store': 'the metadata store (Khepri)',
+  'RabbitMQ metadata store': METADATA_STORE,
   rabbit_stream_coordinator: 'the stream coordinator',
 };
 

@@ -1,4 +1,5 @@
 /** The parts of a broker: how a crash report shows each, what its failure means, and what is safe to do next. */
+import { METADATA_STORE } from '../entry-text.ts';
 import type { DiagnosisFacts, BrokerComponent } from '../signature.ts';
 
 const checkReplicas = (f: DiagnosisFacts): string =>
@@ -14,7 +15,7 @@ const checkStreams = (f: DiagnosisFacts): string =>
 function checkRaftGroup(f: DiagnosisFacts): string {
   const group = f.value('group', '');
   if (group === '') return checkReplicas(f);
-  return group.includes('Khepri') ? checkMetadata : checkStreams(f);
+  return group === METADATA_STORE ? checkMetadata : checkStreams(f);
 }
 
 function nameApplication(f: DiagnosisFacts): string {
