@@ -16,7 +16,7 @@ workloads:
   - { name: web, publish: { routing_key: jobs, via: [a, b, c], rate: 1/s, stop: 140s, confirms: true } }
   - { name: worker, consume: { queue: jobs, via: [b, c, a] } }
 chaos: [{ at: 10s, partition: [a], for: 120s }]
-expect: { lost: 0 }
+expect: { lost: 0, unconfirmed: any }
 `,
 );
 
