@@ -44,8 +44,13 @@ export async function writeProgram(): Promise<readonly string[]> {
       withPlainExports,
       withSharedShapes,
     ],
-    // Yargs needs `import.meta.resolve` only for configuration files, which Watership does not use.
-    transform: { target: 'node20.19', define: { 'import.meta.resolve': 'undefined' } },
+    transform: {
+      // Class fields become assignments in the constructor, which saves a call for each new object.
+      target: 'es2021',
+      assumptions: { setPublicClassFields: true },
+      // Yargs needs `import.meta.resolve` only for configuration files, which Watership does not use.
+      define: { 'import.meta.resolve': 'undefined' },
+    },
     optimization: { inlineConst: { mode: 'all', pass: 3 } },
     output: {
       dir: target,
@@ -62,7 +67,7 @@ export async function writeProgram(): Promise<readonly string[]> {
       // Stack traces stay readable: functions keep their names, and Node prints a short line for an uncaught error.
       minify: {
         mangle: { toplevel: true, keepNames },
-        compress: { keepNames, target: 'es2023' },
+        compress: { keepNames, target: 'es2021' },
         codegen: { removeWhitespace: false, asciiOnly: true },
       },
     },
