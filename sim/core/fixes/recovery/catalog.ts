@@ -19,6 +19,7 @@ import {
   restartSide,
   restartSideInTurn,
   startHosts,
+  uncordonWorkers,
 } from './moves/nodes.ts';
 import { declareAgain, replaceQueues, restartClients } from './moves/queues.ts';
 import { addReadersReplicas, shrinkToSurvivor } from './moves/replicas.ts';
@@ -29,6 +30,7 @@ const PREREQUISITES = [endShortages, healLinks, powerZones];
 const CLUSTER_ROWS = [
   wait,
   resumeHosts,
+  uncordonWorkers,
   startHosts,
   reverseCommands,
   recreateStatefulSet,

@@ -21,6 +21,7 @@ export const MOVE_NAMES = [
   'export_definitions',
   'copy_data_directory',
   'start',
+  'uncordon',
   'kill_and_start',
   'restart',
   'restart_in_turn',

@@ -45,7 +45,7 @@ const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {
   '4.2.5': ['force_boot', 'sync_queue'],
 };
 /** These need Kubernetes, so only simulated runs take them. */
-const OF_KUBERNETES: readonly RecoveryMove['name'][] = ['recreate_stateful_set'];
+const OF_KUBERNETES: readonly RecoveryMove['name'][] = ['recreate_stateful_set', 'uncordon'];
 /** What a move only prints in some states, and a move that applies to the same releases. */
 const VARIANTS = [
   ['force_reset', 'force_boot'],

@@ -125,6 +125,14 @@ test('with assumed traffic, a cluster with only quorum queues hears nothing of c
   expect(JSON.stringify(plan.steps)).not.toContain('classic queue');
 });
 
+test('a pod that waits for its drained worker node is recovered by uncordoning that', () => {
+  const { plan } = recover(`nodes: { kind: StatefulSet, podAntiAffinity: required }
+queues: [{ name: q, type: quorum }]
+chaos: [{ at: 5s, kubectl: drain machine-0 }]
+settle: 60s`);
+  expect(listMoves(plan)).toEqual(['uncordon']);
+});
+
 test('a message that one queue has lost is still rescued from another', () => {
   const { plan } = recover(
     `nodes: [n1, n2, n3]

@@ -1,4 +1,5 @@
 /** Offers the moves that start and restart nodes. */
+import { listTaskMachines } from '../../../../model/world/kubernetes/kubectl-task.ts';
 import { list } from '../../../output/words/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
@@ -21,6 +22,7 @@ import {
   type RecoveryOffer,
   typeCommand,
 } from '../move.ts';
+import { formatPrintedLine } from '../shell.ts';
 import { awaitSteadyCluster } from './faults.ts';
 import { copyDataDirectories, exportDefinitions } from './precautions.ts';
 
@@ -223,5 +225,31 @@ export function recreateStatefulSet(state: EndState): readonly RecoveryOffer[] {
     acts: [addStep({ apply: { podManagementPolicy: 'Parallel' } }, orphan)],
     doneWhen: { kind: 'running', nodes: nodes.map(({ name }) => name) },
     notes: [KUBECTL_NOTE, `Set the policy in ${place}, and apply that after the command.`],
+  });
+}
+
+/** Offers to uncordon the worker nodes that steps have left unschedulable, if a pod is missing. */
+export function uncordonWorkers(state: EndState): readonly RecoveryOffer[] {
+  const cordoned = new Set<string>();
+  for (const { action } of state.scenario.chaos) {
+    if (action.verb !== 'kubectl' || !('machine' in action.task)) continue;
+    const { kind } = action.task;
+    for (const machine of listTaskMachines(action.task))
+      if (kind === 'drain' || kind === 'cordon') cordoned.add(machine);
+      else if (kind === 'uncordon' || kind === 'delete_machine') cordoned.delete(machine);
+  }
+  const nodes = listNodes(state, 'down');
+  if (nodes.length === 0) return [];
+  return offerMove({
+    name: 'uncordon',
+    instruction: `Uncordon ${list([...cordoned])}, so that ${list(nodes)} can be scheduled`,
+    acts: [...cordoned].map((machine) =>
+      addStep(
+        { kubectl: `uncordon ${machine}` },
+        { node: nodes[0]!, text: formatPrintedLine('kubectl', 'uncordon', machine) },
+      ),
+    ),
+    doneWhen: { kind: 'running', nodes },
+    notes: ['Type kubectl outside the pod, once the maintenance of the worker node is over.'],
   });
 }
