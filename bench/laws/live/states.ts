@@ -114,6 +114,7 @@ const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   deletedUnderConsumer: null,
   full: null,
   deletedWriter: null,
+  onForgottenNode: null,
   resendNeverConfirmed: null,
   moved: null,
   handoverGap: null,

@@ -146,6 +146,8 @@ const TEXTS: StatementTexts<ReasonSubjects> = {
     `${node} booted with an empty disk, found no cluster to join, and formed one of its own`,
   onOtherSide: (queue) =>
     `New messages went to the leader of queue "${queue}" on one side, while the consumers waited on the other`,
+  onForgottenNode: (queue, node) =>
+    `The messages are stranded in the old queue "${queue}" on ${node}, which the cluster has forgotten. Its clients use a new queue of that name`,
   forgottenByStream: (queue, node) =>
     `Stream "${queue}" lost track of the consumers on ${node} when its coordinator lost contact with that node, without notifying them`,
   commandLost: (queue, protocols) => {

@@ -88,6 +88,8 @@ const TEXTS: {
     detail: `${formatMessagesAre(messages)} waiting there.`,
     withoutCount: describeStarved(consumers, queue, sinceUs),
   }),
+  stranded: (queue, messages) =>
+    `${formatMessagesAre(messages)} stranded in queue "${queue}" on a node that the cluster has forgotten.`,
   heldByFrozen: (queue, messages) =>
     `${formatMessagesAre(messages)} stuck behind a frozen consumer of queue "${queue}".`,
   spinning: (consumers, queue, messages, behind) => {

@@ -13,7 +13,7 @@ import type { StatedProblem } from './problem-sentences.ts';
 import { type StatedCause, statePart } from './state-part.ts';
 import { FEW_SHARE } from '../../analysis/result/substantial.ts';
 import { addFactor } from '../clauses/factor-texts.ts';
-import { findDroppedInputFactor } from '../../analysis/why/factors/list-factors.ts';
+import { findDroppedInputFactor, findDuplicateFactor } from '../../analysis/why/factors/list-factors.ts';
 import { describeLink } from '../clauses/describe-chain.ts';
 
 /** A cluster with thousands of queues can have a cause in each. The export of messages has them all. */
@@ -62,6 +62,9 @@ export function traceDamage(
       ...(outcome === 'lost' &&
         !inChain &&
         addFactor(stated, findDroppedInputFactor(stated.kind, part, facts.explainer))),
+      ...(outcome === 'duplicates' &&
+        !inChain &&
+        addFactor(stated, findDuplicateFactor(links, part, facts.explainer))),
       queues,
       ...(lacksConfirms && { without_confirms: lacksConfirms }),
       ...(processedMax !== undefined && { processed_max: processedMax }),

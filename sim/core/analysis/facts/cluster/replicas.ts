@@ -167,6 +167,15 @@ export class Replicas {
       this.forgotten.begin({ node, fromUs: timeUs, untilUs: Infinity });
   }
 
+  /** The whole time in which the node of this span led without a break. A new span begins whenever its view changes. */
+  findTerm({ node, fromUs, untilUs }: ClaimantSpan): Span {
+    const own = this.claimants.all.filter((span) => span.node === node);
+    return {
+      fromUs: own.reduceRight((startUs, span) => (span.untilUs === startUs ? span.fromUs : startUs), fromUs),
+      untilUs: own.reduce((endUs, span) => (span.fromUs === endUs ? span.untilUs : endUs), untilUs),
+    };
+  }
+
   private endSurvivor(timeUs: number, node: string): void {
     for (const span of this.survivors.lasting()) if (span.node === node) span.untilUs = timeUs;
   }

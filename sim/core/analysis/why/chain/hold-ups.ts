@@ -49,7 +49,9 @@ export class HoldUpTracer {
     const turnUs = Math.max(0, ...turnsUs);
     const episodes: UnsentEpisode[] = [];
     for (const { timeUs, messages: count } of batches.toSorted((a, b) => a.timeUs - b.timeUs)) {
-      const untilUs = Math.min(this.endUs, Math.max(findBinEndUs(timeUs), timeUs + count * turnUs));
+      // Without a rate, a message has no turn: it stays due until the run ends.
+      const dueUntilUs = turnUs === 0 ? Infinity : timeUs + count * turnUs;
+      const untilUs = Math.min(this.endUs, Math.max(findBinEndUs(timeUs), dueUntilUs));
       const last = episodes.at(-1);
       if (last === undefined || timeUs > last.untilUs + turnUs)
         episodes.push({ fromUs: timeUs, untilUs, messages: count });

@@ -1,12 +1,12 @@
 /** What kept a queue or a cluster down during an impact. The records of the impact only name how the outage began. */
-import { faultBegan } from '../../../../model/world/records/cluster.ts';
+import { faultBegan, outageBegan } from '../../../../model/world/records/cluster.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
-import { type Explanation, listRecords } from '../evidence/explanation.ts';
+import { type Explanation, listRecords, getCauses } from '../evidence/explanation.ts';
 import { findRecords, listAncestors } from '../evidence/trace.ts';
 import { listPodDeadlocks } from '../message-fates/causes-of-pods.ts';
 import { createConclusion } from './conclusions.ts';
@@ -25,7 +25,9 @@ export function listOutageConditions(
   const deadlocks = listPodDeadlocks(history)
     .filter(
       ({ span, cause }) =>
-        measureOverlapUs(span, period) >= 0 && ends.every(({ kind }) => kind !== cause.kind),
+        measureOverlapUs(span, period) >= 0 &&
+        !wasLostBefore(ends[0]!, span.fromUs) &&
+        ends.every(({ kind }) => kind !== cause.kind),
     )
     .map(({ cause }) => cause);
   return [deadlocks, listRefusedPromotions(history, scenario, queue, known, period)].flatMap((conditions) =>
@@ -33,6 +35,17 @@ export function listOutageConditions(
       .filter((condition) => sharesFault(condition, known))
       .slice(0, 1)
       .map((condition) => ({ ...condition, role: 'condition' as const })),
+  );
+}
+
+/** True for messages that were lost to an outage which began before this time, even if that was only noticed later. */
+function wasLostBefore(end: Explanation, timeUs: number): boolean {
+  const outages = listAncestors(getCauses(end)).filter(({ type }) => type === outageBegan);
+  return (
+    'outcome' in end &&
+    end.outcome === 'lost' &&
+    outages.length > 0 &&
+    outages.every((each) => each.timeUs < timeUs)
   );
 }
 

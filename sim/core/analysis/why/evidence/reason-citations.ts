@@ -77,6 +77,7 @@ const CITATIONS: {
 
   // Consumers that get nothing.
   onOtherSide: ['HAZ-10', 'PAR-33'],
+  onForgottenNode: ['HAZ-18', 'CLU-19'],
   forgottenByStream: ['HAZ4-Q-41', 'S4-8'],
   targetUnavailable: ['HAZ-79', 'CLI-22'],
   bindingRemoved: ['HAZ-1', 'BRK-10'],

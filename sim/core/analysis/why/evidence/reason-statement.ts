@@ -89,6 +89,7 @@ export interface ReasonSubjects {
 
   // Consumers that get nothing.
   onOtherSide: [queue: string];
+  onForgottenNode: [queue: string, node: string];
   forgottenByStream: [queue: string, node: string];
   targetUnavailable: [client: string, queue: string, closedBy: string | null];
   bindingRemoved: [queue: string, exchange: string];

@@ -1,4 +1,4 @@
-/** Finds the factors of the headline's chain, and the one without which another loss would have been harmless. */
+/** Finds the factors of the headline's chain, and those without which other damage would not have occurred. */
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
@@ -52,4 +52,17 @@ export function findDroppedInputFactor(
     .filter(({ name }) => groups.some(({ publishers }) => publishers.includes(name)));
   if (senders.length === 0) return null;
   return findDroppedInput(kind, { senders, history, queues, locate: createSettingLocator(scenario) });
+}
+
+/** The factors that turn a redelivery into a duplicate, which a requeue alone does not explain. */
+const OF_DUPLICATES: ReadonlySet<string> = new Set(['left_over', 'batched_acks', 'weak_dedupe']);
+
+/** For duplicates outside the chain. */
+export function findDuplicateFactor(
+  links: FactorCase['links'],
+  { groups, queues }: Pick<FactorCase, 'groups' | 'queues'>,
+  { scenario, history }: Pick<FactorCase, 'scenario' | 'history'>,
+): FoundFactor | null {
+  const factors = listFactors({ scenario, history, links, groups, queues, isLoop: false });
+  return factors.find(({ kind }) => OF_DUPLICATES.has(kind)) ?? null;
 }

@@ -3,7 +3,7 @@ import { getVersion } from '../../../../model/catalog/versions/versions.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import type { JobReason } from '../../result/work.ts';
-import { type FactorFinder, hasLink } from './factor.ts';
+import { type FactorFinder, hasLink, isCited } from './factor.ts';
 import { stateFactor } from './factor-statement.ts';
 
 const DISCARDS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit'];
@@ -52,8 +52,13 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
       ? { statement: stateFactor('oneReplica', queue), settings: [] }
       : null;
   },
-  no_dead_letter_exchange: ({ groups, scenario, history }) => {
-    const queue = groups.find(({ reason }) => DISCARDS.includes(reason))?.queue;
+  no_dead_letter_exchange: (facts) => {
+    const { groups, scenario, history, consumers } = facts;
+    // With a manual acknowledgement, these consumers would reject the message, and the queue would drop it.
+    const isAsFinal = isCited(facts, 'ack') && consumers.every(({ requeue }) => !requeue);
+    const queue = groups.find(
+      ({ reason }) => DISCARDS.includes(reason) || (reason === 'discarded' && isAsFinal),
+    )?.queue;
     if (queue === undefined || history.queue(queue).type === 'stream') return null;
     if (new ScenarioQueueSettings(scenario).of(queue, 'dead-letter-exchange').length > 0) return null;
     return { statement: stateFactor('noDeadLetterExchange', queue), settings: [] };

@@ -81,7 +81,9 @@ export function findDroppedInput(
 export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
   no_confirms: (facts) => {
     const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
-    if (sender === undefined || !BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
+    // A message that was delivered before, and lost on its way to a retry, would have been confirmed long ago.
+    const hadArrived = facts.groups.every(({ jobs, delivered = 0 }) => delivered >= jobs);
+    if (sender === undefined || hadArrived || !BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
     return {
       statement: stateFactor('noConfirms', sender.name),
       settings: citeKey(facts, sender, sender.kind === 'service' ? 'publish.confirms' : 'confirms', 'false'),

@@ -19,7 +19,8 @@ import { deadLetterUnrouted } from '../../../../model/world/records/messages.ts'
 import type { IdRange } from './cause-index.ts';
 import { findUnsentCause } from './causes-stuck.ts';
 import { type Cause, lookUpCause, indexByKind, UNEXPLAINED } from './cause.ts';
-import { assumeDropped, type Decisions } from '../../facts/messages/decisions.ts';
+import { assumeDropped, type Decisions, type Decision } from '../../facts/messages/decisions.ts';
+import { findLaterDiscard } from './doomed-deliveries.ts';
 import { inAnyQueue } from './lost-in-any-queue.ts';
 import { inClassicQueues } from './lost-in-classic-queues.ts';
 import { inMqtt } from './lost-in-mqtt.ts';
@@ -163,6 +164,7 @@ export class LossCauses {
     const cause = getOrInsert(this.causes, key, () =>
       findLossCause({
         ...this.plainCase(range, endDecision),
+        decision: this.findDecisive(endDecision, copy),
         outageFromUs,
         nextDeletion,
         separation,
@@ -177,6 +179,13 @@ export class LossCauses {
     const isStoredElsewhere = range.copies.some((other) => other !== copy && isStored(other));
     const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && isStoredElsewhere);
     return { cause, queue, endDecision, hasGoneOn };
+  }
+
+  /** An automatic acknowledgement is no cause of a loss that a manual one would have shared. */
+  private findDecisive(endDecision: number, { flags }: RangeCopies): Decision | null {
+    const decision = this.decisions.at(endDecision);
+    if (decision?.kind !== 'finished' || (flags & CopyFlag.autoAck) === 0) return decision;
+    return findLaterDiscard(decision, this.decisions, this.history) ?? decision;
   }
 
   /** What kept a copy from a queue that was deleted at another time: its node was down, or unreachable. */

@@ -182,11 +182,13 @@ export function findUnservedQueues(
     const starved = alike.flatMap((each) => each.instances ?? each.consumers.map(({ name }) => name));
     // The other consumers may be idle only because they have handled their whole share.
     const isHeld = reason?.kind === 'wait_frozen' && consumers.reduce((sum, { count }) => sum + count, 0) > 1;
+    const ofQueue =
+      reason?.kind === 'onForgottenNode'
+        ? stateStall('stranded', queue, messages)
+        : stateStall('notConsumed', starved, queue, messages, servedUs);
     return {
       kind: 'not_consumed',
-      statement: isHeld
-        ? stateStall('heldByFrozen', queue, messages)
-        : stateStall('notConsumed', starved, queue, messages, servedUs),
+      statement: isHeld ? stateStall('heldByFrozen', queue, messages) : ofQueue,
       reason,
       waits: awaitRecovery(clients, { fromUs: isHeld ? reason.timeUs : sinceUs, untilUs: endUs }, 'never', [
         queue,

@@ -41,6 +41,7 @@ export interface StallSubjects {
   queuesForgotten: [queues: readonly string[]];
   notConsumed: [consumers: readonly string[], queue: string, messages: number, sinceUs: number];
   heldByFrozen: [queue: string, messages: number];
+  stranded: [queue: string, messages: number];
   spinning: [consumers: readonly string[], queue: string, messages: number, behind: number];
   leftBehind: [cluster: string, messages: number];
   idleLink: [link: string, queue: string, messages: number, sinceUs: number];

@@ -29,7 +29,26 @@ export class LastingObstacles {
       ...listStreamObstacles(this.history, period),
       ...this.listLostDeliveries(period, servers, leaders, losses),
       ...this.listUnansweringMirrors(period, servers),
+      ...this.listForgottenHomes(period, servers),
     ];
+  }
+
+  /** A node that was forgotten while it was cut off keeps its queue, and nobody who declares it again gets there. */
+  private listForgottenHomes(
+    { queue, wants }: HeldPeriod,
+    servers: readonly string[],
+  ): readonly WaitObstacle[] {
+    const { history } = this;
+    const { type, replicas } = history.queue(queue);
+    const leaders = replicas.leading();
+    if (type !== 'classic' || leaders.length < 2 || (wants !== 'delivery' && wants !== 'relief')) return [];
+    return leaders.flatMap((node) => {
+      const { forgotten } = history.node(node);
+      if (forgotten === null || servers.includes(node)) return [];
+      const loss = history.peers.findLast(node);
+      const statement = state('onForgottenNode', queue, node);
+      return since(forgotten, () => createReason(history, statement, forgotten, loss ? [loss.number] : []));
+    });
   }
 
   /** After a partition that nothing heals, a channel may wait for a mirror that has dropped out of its group. */
