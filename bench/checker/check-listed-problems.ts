@@ -1,6 +1,6 @@
 /** Checks that the terminal and the page both state each substantial problem of the JSON, with its size. */
 import { renderHtml } from '../../reports/page/render-html.ts';
-import { needsAttention, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
+import { needsCause, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/core/analysis/result/result.ts';
 import { flatten, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
 import type { Block, Medium } from '../../sim/core/document/document.ts';
@@ -9,7 +9,7 @@ import { renderTerminal } from '../../sim/core/document/terminal/render-terminal
 import type { Violation } from './violation.ts';
 
 export function checkListedProblems(result: RunResult): readonly Violation[] {
-  const wanted = result.answer.problems!.filter(needsAttention);
+  const wanted = result.answer.problems!.filter(needsCause);
   const blocks = flatten(describeReasons(result));
   const texts = { brief: renderTerminal(blocks), page: renderHtml(blocks).text };
   return (['brief', 'page'] as const).flatMap((medium) => {

@@ -64,6 +64,8 @@ const waitPart = z.strictObject({
   kind: z.string(),
   text: z.string(),
   is_planned: mark,
+  rounds: count.optional(),
+  behind: z.string().optional(),
   settings,
   fault: fault.optional(),
 });
@@ -77,6 +79,7 @@ const problem = z.strictObject({
   heirs: texts.optional(),
   subjects: texts.optional(),
   is_unrecovered: mark,
+  is_further: mark,
   recurrence: z.strictObject({ first: seconds, count, seconds, is_lower_bound: mark }).optional(),
   causes: z.array(cause),
   parts: z.array(waitPart).optional(),

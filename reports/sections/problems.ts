@@ -40,7 +40,7 @@ export function listSelectableProblems({ result }: RunReport): readonly Selectab
   const stated = new Set(listStatedKeys(flatten(describeReasons(result))));
   const graph = isSystem(result.services) ? trimGraph(result.services) : undefined;
   const nodes = new Map(result.services?.nodes.map((node) => [node.name, node]));
-  const format = { words: findPublisherWords(result), namesHeirs: graph !== undefined };
+  const format = { words: findPublisherWords(result), namesHeirs: true };
   return (result.answer.problems ?? [])
     .filter(({ key }) => stated.has(key))
     .map((problem) => {
@@ -101,11 +101,12 @@ function selectMessages(
   };
 }
 
-function findPeriod({ kind }: RunProblem, { wait, lateness }: ServiceNode): TimeRange | undefined {
+function findPeriod({ kind, parts }: RunProblem, { wait, lateness }: ServiceNode): TimeRange | undefined {
   if (kind === 'late')
     return {
       fromUs: roundToUs(Math.max(0, lateness!.at - lateness!.seconds)),
       toUs: roundToUs(lateness!.at),
     };
-  return kind === 'wait' ? { fromUs: roundToUs(wait!.from), toUs: roundToUs(wait!.until) } : undefined;
+  if (kind !== 'wait') return undefined;
+  return { fromUs: roundToUs((parts?.[0] ?? wait!).from), toUs: roundToUs((parts?.at(-1) ?? wait!).until) };
 }

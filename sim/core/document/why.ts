@@ -78,8 +78,13 @@ function describeCause({ lines, wait, isLead }: WhyBlock): Blocks {
   ];
 }
 
-function stateOnlyPart({ parts: [part], isUnexplained }: NonNullable<WhyBlock['wait']>): string {
-  return isUnexplained ? 'No record shows why the wait lasted that long.' : `The wait lasted ${part!.text}.`;
+function stateOnlyPart({
+  parts: [part],
+  isUnexplained,
+  beginsWithCause,
+}: NonNullable<WhyBlock['wait']>): string {
+  if (isUnexplained) return 'No record shows why the wait lasted that long.';
+  return `${beginsWithCause ? 'The wait was' : 'The wait lasted'} ${part!.text}.`;
 }
 
 function describeEvents(events: readonly TimelineBlockEvent[]) {

@@ -29,6 +29,8 @@ export interface ProblemMetrics extends ProblemSize {
   readonly substantial: boolean;
   /** Present for the downtime of a deployment. */
   readonly planned?: true;
+  /** Present for a wait beside the longest of its service, which has another cause. */
+  readonly is_further?: true;
   /** The key of the problem from which this one merely follows, such as the wait of its source. */
   readonly follows?: string;
 }
@@ -143,9 +145,14 @@ export function rankProblem({ kind, end }: Pick<ProblemMetrics, 'kind' | 'end'>)
   return rankKind(end === 'never' ? 'not_recovered' : kind);
 }
 
-/** True for a problem that needs a cause and a cure of its own. */
-export function needsAttention({ substantial, follows, kind }: ProblemMetrics): boolean {
+/** True for a problem that needs a cause of its own. */
+export function needsCause({ substantial, follows, kind }: ProblemMetrics): boolean {
   return substantial && follows === undefined && kind !== 'redelivered' && !isWarning(kind);
+}
+
+/** True for a problem that also needs a cure of its own. A service's waits are judged by the longest. */
+export function needsAttention(problem: ProblemMetrics): boolean {
+  return needsCause(problem) && !problem.is_further;
 }
 
 /** True if a consumer keeps working, but is so far behind that a headline could say so. */

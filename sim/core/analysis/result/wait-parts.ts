@@ -9,6 +9,10 @@ export interface WaitPart extends LanePeriod {
   readonly text: string;
   /** Present for the downtime of a deployment or a handover. */
   readonly is_planned?: true;
+  /** Present if the same event ended several pieces in a row, such as attempts to connect: their number. */
+  readonly rounds?: number;
+  /** Present if the service only waited for this workload, which is further upstream. */
+  readonly behind?: string;
   /** The timer that ended the part, if the scenario can set it. */
   readonly settings: readonly ChainSetting[];
   /** The step of `chaos` that held up the work in this part. */

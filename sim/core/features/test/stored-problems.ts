@@ -51,12 +51,15 @@ export function identifyProblem({
 
 /**
  * Returns the `problems` field of a run, or no field if a limit ended it. Bad endings, warnings and redeliveries are
- * left out, because the scorecard and the metrics have them.
+ * left out, because the scorecard and the metrics have them. Of a service's waits, only the longest is stored.
  */
 export function buildProblemsField({ answer, verdict }: RunResult): { problems?: readonly StoredProblem[] } {
   if (answer.problems === undefined || verdict === 'unknown') return {};
   const problems = answer.problems
-    .filter(({ kind }) => kind !== 'redelivered' && !isBadEnding(kind) && !isWarning(kind))
+    .filter(
+      ({ kind, is_further: isFurther }) =>
+        !isFurther && kind !== 'redelivered' && !isBadEnding(kind) && !isWarning(kind),
+    )
     .map(({ kind, service, queue, size, end, substantial, follows }): StoredProblem => ({
       kind,
       ...(service !== '' && { service }),

@@ -91,6 +91,8 @@ const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubj
   proxy_server_up: (proxy, server) => `until proxy ${proxy} marked ${server} up`,
   link_restarted: (link) => `until ${nameLink(link)} ran again`,
 
+  obstacle: () => 'for this reason',
+
   // The wait was not over.
   run_ended: () => 'until the run ended',
   traffic_ended: () => 'until no more messages were due',
@@ -137,7 +139,8 @@ function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): st
           ending,
         );
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
-  return before === undefined ? text : `${text}. Before that: ${describeWithoutLead(before)}`;
+  if (before === undefined) return text;
+  return `${text}${kind === 'obstacle' ? ':' : '. Before that:'} ${describeWithoutLead(before)}`;
 }
 
 export function describeDivision({ parts, clients, ...division }: TracedDivision): WaitDivision {

@@ -1,3 +1,6 @@
+import type { WaitDivision } from '../../analysis/result/wait-parts.ts';
+import { addFurtherWaits } from '../../analysis/verdict/problems/wait-problems.ts';
+import type { FurtherWait } from '../../analysis/why/chain/divided-waits.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { RunProblem } from '../../analysis/result/problems.ts';
@@ -24,6 +27,7 @@ import type { DescribedImpact } from '../clauses/describe-chain.ts';
 export type RunAnswerFacts = Omit<AnswerFacts & LeadFacts, 'headline' | 'sentences'> & {
   /** Traces the other waits of a service whose longest is divided. Only an answer needs that. */
   readonly findRecurrence?: (service: string) => RunProblem['recurrence'];
+  readonly listFurtherWaits?: (service: string) => readonly FurtherWait<WaitDivision>[];
   /** Absent without the journal of the run, and then no problem has causes. */
   readonly records?: { readonly scenario: Scenario; readonly damage: DamageFacts } | undefined;
 };
@@ -61,7 +65,10 @@ export function answerProblems(
     problems,
     headline,
     notes: facts.notes,
-    answer: { ...buildRunAnswer(facts, { ...opening, chain }), problems: explained },
+    answer: {
+      ...buildRunAnswer(facts, { ...opening, chain }),
+      problems: addFurtherWaits(explained, given, given.listFurtherWaits ?? (() => [])),
+    },
   };
 }
 

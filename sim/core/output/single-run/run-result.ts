@@ -239,6 +239,10 @@ export function buildRunResult(parts: ResultParts): {
         return division && describeDivision(division);
       },
       findRecurrence: (service) => divider?.findRecurrence(service),
+      listFurtherWaits: (service) =>
+        divider
+          ?.listFurther(service)
+          .map((each) => ({ ...each, division: describeDivision(each.division) })) ?? [],
       faults,
       brokenOff: parts.brokenOff,
       boundExchanges: new Set(

@@ -19,6 +19,7 @@ import {
   formatNumber,
   listFew,
   quoteFew,
+  formatMoment,
 } from './phrases.ts';
 import { AMQP_091_WORDS, type Vocabulary } from './vocabulary.ts';
 
@@ -284,7 +285,7 @@ export function groupBySentence(problems: readonly RunProblem[]): readonly (read
   return [
     ...groupBy(
       problems,
-      (each) => `${identifyWording(each)} ${each.end === 'never'} ${each.is_unrecovered}`,
+      (each) => `${identifyWording(each)} ${each.end === 'never'} ${each.is_unrecovered} ${each.is_further}`,
     ).values(),
   ];
 }
@@ -303,7 +304,8 @@ export function stateProblems(
     const parts = collectParts(alike, isShare ? `${size} of the` : size, format.words ?? AMQP_091_WORDS);
     const sentence =
       first.end === 'never' ? stateEndlessWait(first, parts) : findSentences(first).happened(parts);
-    return capitalise(format.namesHeirs ? sentence + describeHeirs(alike) : sentence);
+    const since = first.is_further ? `, from ${formatMoment(first.parts![0]!.from)}` : '';
+    return capitalise(sentence + since + (format.namesHeirs ? describeHeirs(alike) : ''));
   });
 }
 

@@ -15,6 +15,8 @@ export interface WaitLines {
   }[];
   /** True if no record explains any part. */
   readonly isUnexplained: boolean;
+  /** True if the first part begins with what the service waited for, instead of with its end. */
+  readonly beginsWithCause: boolean;
   /** A sentence, if the service waited several times for the same reason. */
   readonly recurrence: string;
 }
@@ -33,8 +35,9 @@ export function saysMoreThanLanes({
   size,
   causes,
   in_chain: inChain,
+  is_further: isFurther,
 }: RunProblem): boolean {
-  if (end === undefined) return true;
+  if (end === undefined || isFurther) return true;
   const knownSeconds = parts.reduce(
     (sum, part) => sum + (part.kind === 'unknown' ? 0 : measureWait(part)),
     0,
@@ -74,6 +77,10 @@ export function describeWaitParts(
   // The ends are rounded instead of the lengths, so that the lengths still add up to the wait.
   const round = (time: number): number => Math.round((time - parts[0]!.from) / step) * step;
   const least = recurrence?.is_lower_bound ? 'at least ' : '';
+  const isBehind = (nth: number): boolean =>
+    alike.every(
+      (wait) => wait.parts![nth]!.behind !== undefined && wait.parts![nth]!.behind === parts[nth]!.behind,
+    );
   return {
     parts: parts.map((part, nth) => {
       const { key, line } = part.settings[0] ?? {};
@@ -81,14 +88,16 @@ export function describeWaitParts(
         !cited.has(`${key} ${line}`) && alike.every((wait) => wait.parts![nth]!.settings[0]?.line === line);
       if (namesLine) cited.add(`${key} ${line}`);
       const length = formatInSeconds(round(part.until) - round(part.from));
+      const source = isBehind(nth) ? `for messages from "${part.behind}", ` : '';
       return {
         length,
         seconds: measureWait(part),
-        text: formatPart(part, namesLine),
+        text: source + formatPart(part, namesLine),
         isUnknown: part.kind === 'unknown',
       };
     }),
     isUnexplained: parts.every(({ kind }) => kind === 'unknown'),
+    beginsWithCause: isBehind(0) || parts[0]!.kind === 'obstacle',
     recurrence: recurrence
       ? `It was the longest of ${least}${formatNumber(recurrence.count)} such waits since ${formatMoment(recurrence.first)} (${least}${formatInSeconds(recurrence.seconds)} in all).`
       : '',

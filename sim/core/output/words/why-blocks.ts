@@ -9,6 +9,7 @@ import {
   QUICK_FAILOVER_SECONDS,
   type ProblemCause,
   type RunProblem,
+  needsCause,
 } from '../../analysis/result/problems.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
@@ -53,9 +54,9 @@ export function arrangeWhy(
   isSystem: boolean,
   words?: Vocabulary,
 ): WhyBlocks {
-  const format = { words, namesHeirs: isSystem };
+  const format = { words, namesHeirs: true };
   const { problems = [], faults = [], chain, why, is_uneventful: isUneventful } = answer;
-  const shown = problems.filter((each) => needsAttention(each) || isTelling(each, problems, isSystem));
+  const shown = problems.filter((each) => needsCause(each) || isTelling(each, problems, isSystem));
   const hasLead = !isUneventful && (chain !== undefined || why !== '');
   const ofLead = new Set(hasLead ? selectLead(shown) : []);
   const named = new NamedFaults(hasLead ? chain : undefined);

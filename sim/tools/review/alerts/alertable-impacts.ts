@@ -31,7 +31,7 @@ const SAME_FAILURE_S = 60;
 
 /** In order of their start. */
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
-  const worstFirst = run.problems.flatMap((problem, nth) => {
+  const worstFirst = run.problems.flatMap((problem) => {
     if (problem.kind === 'dropped') return listDrops(problem, run);
     const { queues, stalls } = problem.evidence;
     const ofStalls = stalls
@@ -45,7 +45,7 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
         queues: stall.queues,
         ...findStallPeriod(stall),
       }));
-    const { headline } = run.result.answer.problems![nth]!;
+    const { headline } = run.result.answer.problems!.find(({ key }) => key === problem.key)!;
     const period = headline && stalls.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
     if (!headline || period === null) return ofStalls;
     return [{ kind: headline.kind, sentence: headline.sentence, queues, ...period }];

@@ -1,13 +1,20 @@
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { LaneWait } from '../../result/lanes.ts';
-import { LATE_SECONDS_MIN, type MeasuredProblem } from '../../result/problems.ts';
+import {
+  LATE_SECONDS_MIN,
+  type MeasuredProblem,
+  measureProblem,
+  needsCause,
+  type RunProblem,
+} from '../../result/problems.ts';
 import { isLongWait } from '../../result/service-tree.ts';
 import { type ServiceNode, listSourceQueues } from '../../result/services.ts';
 import { getPeriod, lastsToEnd, listStalledWorkloads } from '../../result/stall.ts';
 import { isSubstantial } from '../../result/substantial.ts';
 import type { WaitDivision, WaitPart } from '../../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../../result/waits.ts';
+import type { FurtherWait } from '../../why/chain/divided-waits.ts';
 import { outlastsClients } from '../../why/stalls/client-endings.ts';
 import type { FoundStall } from '../../why/stalls/stalls.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
@@ -120,7 +127,7 @@ class WaitLister {
         ...(source?.wait && source !== node && { follows: `wait:${source.name}` }),
         ...(fails && { fails }),
         ...(divided && {
-          parts: divided.parts.map((part) => this.nameFault(part)),
+          parts: divided.parts.map((part) => nameFault(part, this.facts.faults)),
           recorded_seconds: divided.recorded_seconds,
         }),
         stalls: this.listStalls(node),
@@ -181,12 +188,62 @@ class WaitLister {
   private listStalls({ workloads }: ServiceNode): readonly FoundStall[] {
     return [...new Set(workloads.flatMap((name) => this.stalls.get(name) ?? []).map(({ stall }) => stall))];
   }
+}
 
-  private nameFault({ fault: step, ...part }: WaitPart): NonNullable<MeasuredProblem['parts']>[number] {
-    const fault =
-      step && this.facts.faults.findLast(({ line, time }) => line === step.line && time <= step.time);
-    return { ...part, ...(fault && { fault }) };
+function nameFault(
+  { fault: step, ...part }: WaitPart,
+  faults: ProblemFacts['faults'],
+): NonNullable<MeasuredProblem['parts']>[number] {
+  const fault = step && faults.findLast(({ line, time }) => line === step.line && time <= step.time);
+  return { ...part, ...(fault && { fault }) };
+}
+
+/**
+ * Adds the waits that have another cause than the longest of their service, each after the longer waits. They decide
+ * no verdict, so only an answer lists them.
+ */
+export function addFurtherWaits(
+  problems: readonly RunProblem[],
+  { services, faults }: Pick<ProblemFacts, 'services' | 'faults'>,
+  listFurther: (service: string) => readonly FurtherWait<WaitDivision>[],
+): readonly RunProblem[] {
+  const found = problems.flatMap(({ service, parts }) =>
+    parts ? listFurther(service).map((each) => ({ ...each, service })) : [],
+  );
+  const further = found.map(({ service, cause, wait, division, recurrence }) => {
+    const source = services.nodes.find(({ workloads }) => workloads.includes(division.behind ?? ''));
+    const problem: RunProblem = {
+      key: `wait:${service}:${cause}`,
+      kind: 'wait',
+      service,
+      size: measureWait(wait),
+      ...(wait.end !== 'recovered' && { end: wait.end }),
+      substantial: true,
+      is_further: true,
+      ...(isPlanned(wait, division) && { planned: true }),
+      parts: division.parts.map((part) => nameFault(part, faults)),
+      recorded_seconds: division.recorded_seconds,
+      ...(recurrence && { recurrence }),
+      causes: [],
+    };
+    return { problem, wait, source: source?.name === service ? undefined : source?.name };
+  });
+  const all = [...problems, ...further.map(({ problem }) => problem)];
+  const listed = [...problems];
+  for (const { problem, wait, source } of further) {
+    const origin = all.find(
+      ({ service, parts }) =>
+        service === source && parts && parts[0]!.from < wait.until && parts.at(-1)!.until > wait.from,
+    );
+    const longer = listed.findLastIndex(
+      (each) =>
+        each.kind === 'wait' &&
+        (each.key === `wait:${problem.service}` ||
+          (needsCause(each) && measureProblem(each) >= problem.size)),
+    );
+    listed.splice(longer + 1, 0, { ...problem, ...(origin && { follows: origin.key }) });
   }
+  return listed;
 }
 
 /** True if the service spent most of its wait in a deployment or a handover, and then worked again. */

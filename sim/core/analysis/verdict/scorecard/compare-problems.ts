@@ -69,12 +69,13 @@ export function listGrownProblems(
   );
 }
 
-/** The worst first. */
+/** The worst first. Further waits are left out, because one of them is the longest once that is cured. */
 function pairProblems(
   before: readonly ProblemMetrics[],
   after: readonly ProblemMetrics[],
 ): readonly ProblemPair[] {
-  return matchProblems(before, after)
+  const omitFurther = (problems: readonly ProblemMetrics[]) => problems.filter((each) => !each.is_further);
+  return matchProblems(omitFurther(before), omitFurther(after))
     .map(([from, to]): ProblemPair => {
       const { key } = to ?? from!;
       const sizes = { before: toSize(from), after: toSize(to) };

@@ -1,10 +1,10 @@
-/** Divides the longest wait of each service into parts, each with the event that ended it. */
-import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
+/** Divides the longest wait of each service, and its other long ones, into parts, each with what made it long. */
+import { getOrInsert, groupBy } from '../../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../../model/time.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { isCaller, isOriginator, isDeclarer } from '../../../scenario/workload-roles.ts';
-import { measureOverlapUs } from '../../facts/cluster/spans.ts';
+import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';
 import { mergeWindows } from '../../facts/messages/gap-meter.ts';
@@ -12,7 +12,7 @@ import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceNode } from '../../result/services.ts';
 import { listStalledWorkloads, lastsToEnd } from '../../result/stall.ts';
 import type { WaitDivision, WaitRecurrence } from '../../result/wait-parts.ts';
-import { compareWaits, listWaiting, measureWait, selectWaits } from '../../result/waits.ts';
+import { compareWaits, listWaiting, measureWait, selectWaits, toLaneWait } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { type HeldPeriod, measureSpansUs } from '../stalls/obstacles/obstacle.ts';
 import type { ResolvedPiece, WaitExplainer } from './wait-explainer.ts';
@@ -24,7 +24,10 @@ const DIVIDED_SECONDS_MIN = 3;
 const SERVICES_MAX = 20;
 const ROUNDS_MAX = 100;
 
-export type DividedMetrics = Pick<LedgerMetrics, 'services' | 'waits' | 'queuesByPublisher' | 'stalls'>;
+export type DividedMetrics = Pick<
+  LedgerMetrics,
+  'services' | 'waits' | 'waitsByWorkload' | 'queuesByPublisher' | 'stalls'
+>;
 
 type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
 
@@ -33,10 +36,25 @@ export interface TracedDivision extends WaitDivision<TracedWaitPart> {
   readonly clients: ReadonlySet<string>;
 }
 
+/** A long wait with another cause than the longest of its service. */
+export interface FurtherWait<Division = TracedDivision> {
+  /** Names the cause, in the same way in any run of the scenario. */
+  readonly cause: string;
+  readonly wait: WaitPeriod;
+  readonly division: Division;
+  readonly recurrence?: WaitRecurrence;
+}
+
+interface DividedPeriod {
+  readonly wait: WaitPeriod;
+  readonly pieces: readonly ResolvedPiece[];
+}
+
 export class WaitDivider {
   /** The services whose waits are divided. */
   private readonly chosen: ReadonlyMap<string, ServiceNode>;
   private readonly pieces = new Map<ServiceNode, readonly ResolvedPiece[]>();
+  private readonly further = new Map<ServiceNode, readonly DividedPeriod[]>();
 
   constructor(
     private readonly obstacles: WaitExplainer,
@@ -54,13 +72,53 @@ export class WaitDivider {
   /** The parts of the service's longest wait. Undefined if it is short, or if too many others are longer. */
   trace(service: string): TracedDivision | undefined {
     const node = this.chosen.get(service);
-    if (node === undefined) return undefined;
-    const pieces = this.divideLongest(node);
+    return node && this.join(node, { wait: node.wait!, pieces: this.divideLongest(node) });
+  }
+
+  /** For each cause that the service's longest wait does not have, the longest substantial wait with it. */
+  listFurther(service: string): readonly FurtherWait[] {
+    const node = this.chosen.get(service)!;
+    const byCause = groupBy(this.divideFurther(node), ({ pieces }) => identifyCause(pieces));
+    return [...byCause.values()].map((alike) => {
+      const [longest] = alike.toSorted((a, b) => compareWaits(a.wait, b.wait));
+      const { reason, step } = findMain(longest!.pieces)!;
+      const spans = alike.map(({ wait }) => toSpan(wait));
+      return {
+        cause: [reason!.kind, ...(step ? [step.line] : [])].join(':'),
+        wait: longest!.wait,
+        division: this.join(node, longest!),
+        ...(alike.length > 1 && { recurrence: countRounds(spans) }),
+      };
+    });
+  }
+
+  private divideFurther(node: ServiceNode): readonly DividedPeriod[] {
+    return getOrInsert(this.further, node, () => {
+      const longest = toSpan(node.wait!);
+      const known = this.divideLongest(node).map((piece) => identifyCause([piece]));
+      const waits = node.workloads
+        .flatMap((name) => this.metrics.waitsByWorkload.get(name) ?? [])
+        .filter((wait) => !wait.isIdle && measureSpansUs([wait]) >= LONG_WAIT_US)
+        .filter((wait) => measureOverlapUs(wait, longest) < SHORT_WAIT_US)
+        .toSorted((a, b) => measureSpansUs([b]) - measureSpansUs([a]))
+        .slice(0, ROUNDS_MAX);
+      // The instances of a service wait at about the same time, and the longest stands for them all.
+      return waits
+        .filter((wait, nth) =>
+          waits.slice(0, nth).every((each) => measureOverlapUs(each, wait) < SHORT_WAIT_US),
+        )
+        .map(toLaneWait)
+        .map((wait) => ({ wait, pieces: this.divide(node, wait) }))
+        .filter(({ pieces }) => isMostlyExplained(pieces) && !known.includes(identifyCause(pieces)));
+    });
+  }
+
+  private join(node: ServiceNode, { wait, pieces }: DividedPeriod): TracedDivision {
     const main = findMain(pieces);
     const own = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
     const isInherited = measureSpansUs(own) < PART_SHARE_MIN * measureSpansUs(pieces);
     return {
-      ...joinPieces(pieces, node.wait!.end, this.locate),
+      ...joinPieces(pieces, wait.end, this.locate),
       clients: new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
       ...(isInherited && main?.upstream !== undefined && { behind: main.upstream }),
     };
@@ -145,21 +203,21 @@ export class WaitDivider {
       ({ clients, isPause }) => !isPause && clients.some((name) => names.has(name)),
     );
     const longest = toSpan(node.wait!);
+    const stated = [longest, ...this.divideFurther(node).map(({ wait }) => toSpan(wait))];
     const leastUs = Math.min(LONG_WAIT_US, Math.max(SHORT_WAIT_US, measureSpansUs([longest]) / 10));
     // Waits are only merged if they clearly overlap, so that back-to-back waits count separately.
     const candidates = mergeWindows(all, -SHORT_WAIT_US).filter(
-      (span) => measureSpansUs([span]) >= leastUs && measureOverlapUs(span, longest) < SHORT_WAIT_US,
+      (span) =>
+        measureSpansUs([span]) >= leastUs &&
+        stated.every((each) => measureOverlapUs(span, each) < SHORT_WAIT_US),
     );
     const others = candidates.slice(0, ROUNDS_MAX).filter(({ fromUs, untilUs }) => {
       const wait = { from: fromUs / SECOND_US, until: untilUs / SECOND_US, end: 'recovered' } as const;
       return findMain(this.divide(node, wait))?.reason?.kind === main.reason!.kind;
     });
     if (others.length === 0) return undefined;
-    const rounds = [longest, ...others];
     return {
-      first: Math.min(...rounds.map(({ fromUs }) => fromUs)) / SECOND_US,
-      count: rounds.length,
-      seconds: measureSpansUs(rounds) / SECOND_US,
+      ...countRounds([longest, ...others]),
       // The count may be too low, because only this many waits are examined.
       ...(all.length >= ROUNDS_MAX && { is_lower_bound: true }),
     };
@@ -168,6 +226,24 @@ export class WaitDivider {
   private findWorkloads(names: readonly string[]): readonly Workload[] {
     return this.workloads.filter(({ name }) => names.includes(name));
   }
+}
+
+function countRounds(rounds: readonly Span[]): WaitRecurrence {
+  return {
+    first: Math.min(...rounds.map(({ fromUs }) => fromUs)) / SECOND_US,
+    count: rounds.length,
+    seconds: measureSpansUs(rounds) / SECOND_US,
+  };
+}
+
+/** Equal for waits that one step, or its repetitions, caused in the same way. */
+function identifyCause(pieces: readonly ResolvedPiece[]): string {
+  const { reason, step } = findMain(pieces) ?? {};
+  return JSON.stringify([reason?.kind, step?.isDrawn ? step.line : step?.label]);
+}
+
+function isMostlyExplained(pieces: readonly ResolvedPiece[]): boolean {
+  return 2 * measureSpansUs(pieces.filter(({ reason }) => reason !== null)) > measureSpansUs(pieces);
 }
 
 /** The longest piece that has a reason. */

@@ -1,7 +1,8 @@
 /** Gives chains the obstacles of a wait with their resolved reasons. */
 import { getOrInsert } from '../../../../model/kernel/get-or-insert.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import type { Reason } from '../evidence/explanation.ts';
+import { type Reason, listRecords } from '../evidence/explanation.ts';
+import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { HeldPeriod } from '../stalls/obstacles/obstacle.ts';
 import type { ExplainedPiece, Obstacles } from '../stalls/obstacles/obstacles.ts';
@@ -21,6 +22,7 @@ export class WaitExplainer {
     const resolved = new Map<WaitReason | null, Reason | null>();
     return this.obstacles.divide(period).map((piece) => ({
       ...piece,
+      step: this.findConcurrentStep(piece) ?? piece.step,
       reason: getOrInsert(resolved, piece.reason, () => this.resolve(piece.reason)),
     }));
   }
@@ -31,6 +33,11 @@ export class WaitExplainer {
 
   explainHeldDelivery(period: HeldPeriod): Reason | null {
     return this.resolve(this.obstacles.explainHeldDelivery(period));
+  }
+
+  private findConcurrentStep({ path }: ExplainedPiece): ExplainedPiece['step'] {
+    const found = path.find(({ obstacle }) => obstacle.isConcurrent);
+    return found ? findStep(listRecords(found.obstacle.explain!(found.period)), this.history) : null;
   }
 
   private resolve(reason: WaitReason | null): Reason | null {

@@ -69,6 +69,9 @@ export interface EndingSubjects {
   proxy_server_up: [proxy: string, server: string];
   link_restarted: [link: string];
 
+  /** The obstacle gave way to another one, and no event ended it. */
+  obstacle: [];
+
   // The wait was not over.
   run_ended: [];
   traffic_ended: [];
@@ -108,11 +111,11 @@ export interface WaitEnding {
   readonly isPlanned?: boolean;
   /** The number of rounds, such as attempts to connect, if this ends the last of several. */
   readonly rounds?: number;
-  /** For `client_frozen`: what the work had waited for until then. */
+  /** For `client_frozen` and `obstacle`: what the work had waited for until then. */
   readonly before?: Reason;
   /** The setting of the timer that ran out, as the record of the wait cites it. */
   readonly settings: readonly SettingCitation[];
-  /** When that timer ran, if not for the whole piece. */
+  /** When that timer ran. If it is absent, the timer ran for the whole piece. */
   readonly timer?: Span;
 }
 
@@ -131,6 +134,23 @@ export function createClientEnding(
   other = '',
 ): WaitEnding {
   return { kind, subjects: [other], client, settings };
+}
+
+const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
+  'net_tick_timeout',
+  'net_setup_timeout',
+  'broker_timeout',
+  'heartbeat_timeout',
+  'session_kept',
+  'node_paused',
+  'reconnect_delay',
+  'connect_timeout',
+  'retry_delay',
+]);
+
+/** True if a timer ran out, which explains no time before it was started. */
+export function isTimeout({ kind }: WaitEnding): boolean {
+  return TIMERS.has(kind);
 }
 
 /** Equal for endings that are the same event, or rounds of the same one. */

@@ -99,7 +99,7 @@ export class ChannelObstacles {
     const isClassic = history.queue(queue).type === 'classic';
     return [
       ...queues.listLostQuorum({ ...period, queue }),
-      ...replicas.listOutages(context, period),
+      ...replicas.listOutages(context, period, wait.ending === 'failed' && wait.untilUs <= period.untilUs),
       ...queues.listSynchronisations(queue),
       ...on.flatMap((peer) => replicas.listForReplica(host, peer, context, period)),
       // For a quorum queue or stream, the leader's waits count too, because a follower passes commands on to it.

@@ -98,7 +98,7 @@ export class ClientObstacles {
         beginning: this.phases.describeBeginning(client, kind),
         findEnding: (timeUs) => {
           const wait = alike.findLast(({ untilUs }) => follows(timeUs, untilUs));
-          const ending = wait && this.phases.describeEnd(client, wait);
+          const ending = wait && this.phases.describeEnd(client, wait, findLongestDelayUs(workload));
           // An alarm only stops the deliveries of a client that also publishes.
           const isShared =
             (ending?.kind === 'alarm_cleared' || ending?.kind === 'alarm_ended_with_node') &&
@@ -202,4 +202,9 @@ export class ClientObstacles {
     const isHung = 'ack' in workload && workload.ack === 'never';
     return isHung && this.scenario.nodes[0]!.config.queuesTimeConsumers === true;
   }
+}
+
+function findLongestDelayUs(workload: Workload): number {
+  const backoffUs = 'reconnectBackoffUs' in workload ? workload.reconnectBackoffUs : undefined;
+  return Math.max(workload.reconnectUs ?? 0, ...(backoffUs ?? []));
 }

@@ -31,7 +31,8 @@ export class ClientPhases {
     private readonly chaos: StallScenario['chaos'],
   ) {}
 
-  describeEnd(client: string, wait: RecordedWait): WaitEnding | undefined {
+  /** `delayUs` is the client's longest delay between two attempts to connect. */
+  describeEnd(client: string, wait: RecordedWait, delayUs: number): WaitEnding | undefined {
     const { history, network } = this;
     const { kind, on, record, untilUs } = wait;
     switch (kind) {
@@ -39,16 +40,17 @@ export class ClientPhases {
         return network.describeSilenceEnd(wait) ?? this.describeDisconnection(client, on, untilUs);
       case 'reconnect':
       case 'reopen':
-        return createClientEnding('reconnect_delay', client, record.settings);
-      case 'server':
+        return { ...createClientEnding('reconnect_delay', client, record.settings), timer: wait };
+      case 'server': {
+        const delays = record.settings.filter(({ key }) => !NO_DELAYS.has(key));
+        const timer = { fromUs: untilUs - delayUs, untilUs };
         return (
-          this.findNextStay(client, untilUs) &&
-          createClientEnding(
-            'reconnect_delay',
-            client,
-            record.settings.filter(({ key }) => !NO_DELAYS.has(key)),
-          )
+          this.findNextStay(client, untilUs) && {
+            ...createClientEnding('reconnect_delay', client, delays),
+            timer,
+          }
         );
+      }
       case 'blocked':
       case 'connect_unread':
         return describeAlarmEnd(history, wait) ?? this.describeDisconnection(client, on, untilUs);
@@ -66,7 +68,7 @@ export class ClientPhases {
       case 'frozen':
         return createClientEnding('client_thawed', client);
       case 'retry':
-        return createClientEnding('retry_delay', client);
+        return { ...createClientEnding('retry_delay', client), timer: wait };
       case 'batch':
         return createClientEnding('batch_timeout', client);
       case 'prefetch':
@@ -166,15 +168,11 @@ export class ClientPhases {
 
 function describeAttempt(
   client: string,
-  { on, ending }: MeasuredWait,
+  { on, ending, fromUs, untilUs }: MeasuredWait,
   cited: readonly SettingCitation[],
 ): WaitEnding {
   if (ending !== 'timed_out')
     return createClientEnding(ending === 'done' ? 'connect_answered' : 'connect_failed', client, [], on[0]);
-  return createClientEnding(
-    'connect_timeout',
-    client,
-    cited.filter(({ key }) => key === 'connection_timeout'),
-    on[0],
-  );
+  const timeouts = cited.filter(({ key }) => key === 'connection_timeout');
+  return { ...createClientEnding('connect_timeout', client, timeouts, on[0]), timer: { fromUs, untilUs } };
 }

@@ -116,10 +116,10 @@ export class NetworkObstacles {
       );
       if (!endsWithTimeout) return undefined;
       if (ended[0] !== undefined) return this.describeTimeout(ended[0]);
-      const hasGivenUp = this.history.measuredWaits
+      const attempt = this.history.measuredWaits
         .list({ host: node }, { fromUs: timeUs - SHORT_WAIT_US, untilUs: timeUs })
-        .some(({ kind, on, untilUs }) => kind === 'connect' && on[0] === peer && follows(timeUs, untilUs));
-      return hasGivenUp ? createEnding('net_setup_timeout', [node, peer]) : undefined;
+        .find(({ kind, on, untilUs }) => kind === 'connect' && on[0] === peer && follows(timeUs, untilUs));
+      return attempt && { ...createEnding('net_setup_timeout', [node, peer]), timer: attempt };
     };
     return {
       spans: [absence],
@@ -196,7 +196,11 @@ export class NetworkObstacles {
     }
   }
 
-  private describeTimeout({ subject: host, on: peer, record, fromUs, untilUs }: RecordedWait): WaitEnding {
+  private describeTimeout(silence: RecordedWait): WaitEnding {
+    return { ...this.nameTimeout(silence), timer: silence };
+  }
+
+  private nameTimeout({ subject: host, on: peer, record, fromUs, untilUs }: RecordedWait): WaitEnding {
     const { history } = this;
     const { settings } = record;
     if (settings.some(({ key }) => key === 'net_ticktime'))

@@ -7,8 +7,8 @@ import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { DEAD_LETTER_PROBE, isForwarder } from '../../../../scenario/workload-roles.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
-import type { Span } from '../../../facts/cluster/spans.ts';
-import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
+import { type Span, measureOverlapUs } from '../../../facts/cluster/spans.ts';
+import { SHORT_WAIT_US, LONG_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
 import type { StallScenario } from '../../evidence/stall-scenario.ts';
 import { type AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
@@ -22,7 +22,7 @@ import { LastingObstacles } from './lasting-obstacles.ts';
 import { LinkObstacles } from './link-obstacles.ts';
 import { MessagePaths } from './message-paths.ts';
 import { NetworkObstacles } from './network-obstacles.ts';
-import { type HeldPeriod, limitTo, subtractSpans, type WaitObstacle } from './obstacle.ts';
+import { type HeldPeriod, limitTo, subtractSpans, type WaitObstacle, hasResumed } from './obstacle.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { QueueObstacles } from './queue-obstacles.ts';
 import { ReplicaObstacles } from './replica-obstacles.ts';
@@ -37,6 +37,9 @@ export interface WaitingClient {
 const SENDERS_MAX = 30;
 const INSTANCES_MAX = 4;
 const TARGETS_MAX = 50;
+
+/** The waits of a client that one of its own timers can end. */
+const TIMED_WAITS: ReadonlySet<string> = new Set(['silence', 'reconnect', 'reopen']);
 
 export class ObstacleTiers {
   readonly clients: ClientObstacles;
@@ -168,9 +171,14 @@ export class ObstacleTiers {
     skipped: readonly Span[],
   ): readonly WaitObstacle[] {
     const { clients, queues, replicas } = this;
-    const own = clients
-      .list(client.workload, client.name, period)
-      .map((each) => ({ ...each, spans: subtractSpans(each.spans, skipped) }));
+    const context = this.createContext(client, period);
+    const own = clients.list(client.workload, client.name, period).map((each) => ({
+      ...each,
+      ...(TIMED_WAITS.has(each.kind) && {
+        listBehind: (held: Span) => this.listBehindTimer(each, context, held),
+      }),
+      spans: subtractSpans(each.spans, skipped),
+    }));
     // While a publisher has no connection, the queue's outages are left out: they are not why it could not send.
     const offline =
       (period.unsent ?? 0) > 0
@@ -187,7 +195,7 @@ export class ObstacleTiers {
       ...queues.listLostQuorum(period).map(whileConnected),
       ...own.filter(({ kind }) => kind === 'silence'),
       ...queues.listDeclaredTargets(period),
-      ...replicas.listOutages(this.createContext(client, period), period).map(whileConnected),
+      ...replicas.listOutages(context, period, hasResumed(period)).map(whileConnected),
       ...queues.listKeptConsumers(period),
       ...queues.listMemberWaits(period),
       ...own.filter(({ kind }) => kind !== 'frozen' && kind !== 'silence'),
@@ -195,6 +203,23 @@ export class ObstacleTiers {
       ...queues.listSynchronisations(period.queue),
       ...(period.isLasting ? this.lasting.list(period, servers) : []),
     ];
+  }
+
+  /**
+   * A timer explains no time in which a fault made the work impossible, since a shorter one would have gained nothing
+   * then. A brief fault is left to the timer.
+   */
+  private listBehindTimer(wait: WaitObstacle, context: AbsenceContext, held: Span): readonly WaitObstacle[] {
+    const phases = wait.listBehind?.(held) ?? [];
+    if (phases.length > 0 || (context.wants !== 'confirm' && context.wants !== 'delivery')) return phases;
+    return [
+      ...this.queues.listLostQuorum({ ...held, queue: context.queue }),
+      ...this.replicas.listUnreplacedOutages(context, held),
+    ]
+      .filter(({ spans }) =>
+        spans.some((span) => span.untilUs < held.untilUs && measureOverlapUs(span, held) >= LONG_WAIT_US),
+      )
+      .map((obstacle) => ({ ...obstacle, isConcurrent: true }));
   }
 
   private listForReceiver(client: WaitingClient, period: HeldPeriod): readonly ObstacleTier[] {

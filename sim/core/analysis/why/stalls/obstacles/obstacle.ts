@@ -41,6 +41,11 @@ export interface WaitObstacle {
   readonly findEnding?: (timeUs: number) => WaitEnding | undefined;
   /** Present if this obstacle stops the work altogether. It is the ending for the piece that it interrupts. */
   readonly beginning?: WaitEnding | undefined;
+  /**
+   * True for a fault that would have stopped the work too. It has its piece of the wait, but does not change the reason,
+   * because the obstacle before it still decided what became of the messages.
+   */
+  readonly isConcurrent?: true;
   /** Adds to the reason that the obstacles behind it give. */
   readonly remark?: ExplanationRemark;
   /** Present if it held up a workload further upstream, for whose messages the client waited. */
@@ -103,4 +108,11 @@ export function subtractSpans(periods: readonly Span[], spans: readonly Span[]):
 
 export function measureSpansUs(spans: readonly Span[]): number {
   return spans.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
+}
+
+/** The kinds of period in which work was only held up at times, so that their end is not where it resumed. */
+const INTERMITTENT: ReadonlySet<HeldPeriod['wants']> = new Set(['relief', 'episode', 'reply']);
+
+export function hasResumed({ wants, isLasting, isCutShort }: HeldPeriod): boolean {
+  return !INTERMITTENT.has(wants) && !isLasting && isCutShort !== true;
 }

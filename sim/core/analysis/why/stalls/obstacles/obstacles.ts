@@ -17,7 +17,7 @@ import { findStep, listAncestors } from '../../evidence/trace.ts';
 import { addRemark, type WaitReason } from '../../evidence/wait-reason.ts';
 import { divideWait, type ObstacleTier, type PathStep, type WaitPiece } from './divide-wait.ts';
 import type { QueueUsers } from './identity.ts';
-import { follows, type HeldPeriod, measureSpansUs } from './obstacle.ts';
+import { follows, type HeldPeriod, measureSpansUs, hasResumed } from './obstacle.ts';
 import { ObstacleTiers } from './obstacle-tiers.ts';
 import { listQueueClients } from './queue-clients.ts';
 
@@ -33,9 +33,6 @@ type TracedPiece = Omit<ExplainedPiece, 'step'>;
 
 /** Pieces with the same kind of reason and the same fault. */
 type AlikePieces = readonly (ExplainedPiece & { readonly reason: WaitReason })[];
-
-/** The kinds of period in which work was only held up at times, so that their end is not where it resumed. */
-const INTERMITTENT: ReadonlySet<HeldPeriod['wants']> = new Set(['relief', 'episode', 'reply']);
 
 /** A blocked client that reconnects is only blocked again, so an alarm comes first. */
 const SEND_STOPPERS: readonly (readonly RecordedWait['kind'][])[] = [['blocked'], ['reconnect', 'server']];
@@ -195,10 +192,6 @@ function identifyPeriod(period: HeldPeriod): string {
   ]);
 }
 
-function hasResumed({ wants, isLasting, isCutShort }: HeldPeriod): boolean {
-  return !INTERMITTENT.has(wants) && !isLasting && isCutShort !== true;
-}
-
 function traceBest(
   clients: readonly (readonly ObstacleTier[])[],
   period: HeldPeriod,
@@ -220,11 +213,19 @@ function trace(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly Tra
   const reasons = new Map<PathStep, WaitReason>();
   return divideWait(tiers, { fromUs, untilUs }, hasResumed(period)).map((piece) => {
     const { path } = piece;
-    const deepest = path.findLast(({ obstacle }) => obstacle.explain !== undefined);
+    const deepest = findExplaining(path);
     const own = deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
     const reason = own ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, own) : null;
     return { ...piece, reason, upstream: path.find(({ obstacle }) => obstacle.upstream)?.obstacle.upstream };
   });
+}
+
+/** The deepest obstacle that gives the piece its reason. */
+function findExplaining(path: readonly PathStep[]): PathStep | undefined {
+  const concurrent = path.findIndex(({ obstacle }) => obstacle.isConcurrent);
+  return path
+    .slice(0, concurrent === -1 ? undefined : concurrent)
+    .findLast(({ obstacle }) => obstacle.explain);
 }
 
 /** Groups the explained pieces by reason and fault. The longest group of the longest fault comes first. */
@@ -272,7 +273,7 @@ function summarise(
 /** Adds when the obstacle ended if the wait outlasted it, because it then only explains how the wait began. */
 function markIfEnded(reason: WaitReason, alike: AlikePieces, period: Span): WaitReason {
   const { path, untilUs } = alike.at(-1)!;
-  const { spans } = path.findLast(({ obstacle }) => obstacle.explain)!.obstacle;
+  const { spans } = findExplaining(path)!.obstacle;
   const endedUs = Math.max(...spans.flatMap((span) => (span.fromUs < period.untilUs ? span.untilUs : [])));
   if (endedUs >= period.untilUs || untilUs >= period.untilUs) return reason;
   const { isUnavailable: _, ...past } = reason;

@@ -10,6 +10,7 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LoggedRecord } from '../../../facts/cluster/record-log.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { listLeadership } from '../../../facts/cluster/states.ts';
+import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import { state } from '../../evidence/reason-statement.ts';
@@ -34,26 +35,60 @@ export class ReplicaObstacles {
   ) {}
 
   /** The periods without a leader. While the others have yet to notice a silent leader, its silence is the reason. */
-  listOutages(context: AbsenceContext, within: Span): readonly WaitObstacle[] {
+  listOutages(context: AbsenceContext, within: Span, hasResumed = false): readonly WaitObstacle[] {
+    return this.history
+      .queue(context.queue)
+      .outages.filter((outage) => measureOverlapUs(outage, within) > 0)
+      .map((outage) => this.toOutageObstacle(outage, context, hasResumed ? within.untilUs : Infinity));
+  }
+
+  /** The outages that lasted as long as their fault, because no other replica could take over. */
+  listUnreplacedOutages(context: AbsenceContext, within: Span): readonly WaitObstacle[] {
+    const queue = this.history.queue(context.queue);
+    return queue.outages
+      .filter((outage) => measureOverlapUs(outage, within) > 0 && !this.queues.awaitsDetection(queue, outage))
+      .map((outage) => this.toOutageObstacle(outage, context, Infinity));
+  }
+
+  /** `resumedUs` is when the work resumed, which it can do during the outage. */
+  private toOutageObstacle(outage: QueueOutage, context: AbsenceContext, resumedUs: number): WaitObstacle {
     const { history, network, queues } = this;
     const queue = history.queue(context.queue);
-    const outages = queue.outages.filter((outage) => measureOverlapUs(outage, within) > 0);
-    return outages.map((outage) => {
-      const promotion = queue.promotions.find(({ timeUs }) => follows(outage.untilUs, timeUs));
-      const explain = (period: Span): WaitReason => {
-        const [absence] = [context.server, promotion?.node ?? '']
-          .flatMap((node) => network.listAbsences(node, outage.gone.node))
-          .filter((each) => measureOverlapUs(each, period) > 0);
-        return absence !== undefined && queues.awaitsDetection(queue, outage)
-          ? this.reasons.explain(absence, context, period)
-          : queues.explainOutage(queue, outage);
-      };
-      return {
-        ...during([outage], () => this.describeReturn(queue.name, promotion)),
-        explain,
-        listBehind: (period) => this.listBehindOutage(queue.name, outage, promotion, period),
-      };
-    });
+    const promotion = queue.promotions.find(({ timeUs }) => follows(outage.untilUs, timeUs));
+    const explain = (period: Span): WaitReason => {
+      const [absence] = [context.server, promotion?.node ?? '']
+        .flatMap((node) => network.listAbsences(node, outage.gone.node))
+        .filter((each) => measureOverlapUs(each, period) > 0);
+      return absence !== undefined && queues.awaitsDetection(queue, outage)
+        ? this.reasons.explain(absence, context, period)
+        : queues.explainOutage(queue, outage);
+    };
+    return {
+      ...during([outage], () => this.describeReturn(queue.name, promotion)),
+      explain,
+      listBehind: (period) => {
+        const isUnreplicated = queue.type === 'classic' && promotion === undefined;
+        const endUs = Math.min(outage.untilUs, resumedUs);
+        const detections = isUnreplicated ? this.listDetections(outage, endUs) : [];
+        return detections.length > 0
+          ? detections
+          : this.listBehindOutage(queue.name, outage, promotion, period);
+      },
+    };
+  }
+
+  /**
+   * Work that resumed at `endUs` while the queue's only node was still away has waited until the cluster gave that node
+   * up. Only then are messages unroutable, and can a transient queue be declared elsewhere.
+   */
+  private listDetections({ gone, fromUs }: QueueOutage, endUs: number): readonly WaitObstacle[] {
+    const { history, network } = this;
+    if (endUs === Infinity || history.node(gone.node).outages.at(endUs + SHORT_WAIT_US).length === 0)
+      return [];
+    return network
+      .listTimeouts(gone.number, { fromUs, untilUs: endUs })
+      .filter(({ on }) => on === gone.node)
+      .map((silence) => network.toTimeoutPhase(silence));
   }
 
   private describeReturn(queue: string, promotion: Leadership | undefined): WaitEnding {
@@ -123,6 +158,7 @@ export class ReplicaObstacles {
     const { server, queue } = context;
     const { replicas, type } = this.history.queue(queue);
     const claimants = replicas.claimants.between(period.fromUs, period.untilUs);
+    const startsUs = claimants.map((claimant) => replicas.findTerm(claimant).fromUs);
     return claimants.map((claimant, nth) => {
       // A quorum queue's or stream's leader counts until the next one begins, because a stale leader stores nothing. A
       // classic queue's leader counts until a rival replaces it on this node's side of a split-brain.
@@ -135,7 +171,9 @@ export class ReplicaObstacles {
       };
       const spans = subtractSpans(
         [claimant],
-        type === 'classic' ? claimants.filter(replaces) : claimants.slice(nth + 1),
+        type === 'classic'
+          ? claimants.filter(replaces)
+          : claimants.filter((_, other) => startsUs[other]! > startsUs[nth]!),
       );
       return limitTo(spans, (held) => this.listForReplica(server, claimant.node, context, held));
     });
