@@ -2,6 +2,7 @@
 import type { Violation } from '../checker/violation.ts';
 import { checkBystander } from './bystander.ts';
 import { checkComplete } from './complete.ts';
+import { checkDecisive } from './decisive.ts';
 import { checkDrawnWaits } from './drawn-waits.ts';
 import { checkEquivalent } from './equivalent.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';
@@ -9,6 +10,7 @@ import { checkObservedWaits } from './observed-waits.ts';
 import { checkParts } from './parts.ts';
 import { checkSettled } from './settled.ts';
 import { checkSound } from './sound.ts';
+import { checkTimed } from './timed.ts';
 import type { AnswerTrial, Tally } from './trial.ts';
 import { checkClientCounts, checkObservedCounts } from './observed-counts.ts';
 import { checkWitnessed } from './witnessed.ts';
@@ -39,6 +41,8 @@ export const answerLaws: Readonly<Record<string, AnswerLaw>> = {
   settled: checkSettled,
   equivalent: checkEquivalent,
   parts: checkParts,
+  timed: checkTimed,
+  decisive: checkDecisive,
   bystander: checkBystander,
 };
 

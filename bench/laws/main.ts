@@ -7,7 +7,8 @@
  *   --topologies     the same, with fan-out, streams, dead letters, RPC and shovels in turn
  *   --recoveries     draws streams, leadership transfers and healed faults in turn
  *   --systems        draws systems of services, each with one fault
- *   --coverage       applies no law, and measures in one run each how many long waits the records explain
+ *   --two-faults     gives every second incident or system two faults, and the others one
+ *   --coverage        applies no law, and measures in one run each how many long waits the records explain
  *   --from N         begins with the Nth incident, so that processes can share a seed
  *   --law NAME       applies only this law; can be repeated
  *   --no-reruns      judges the answer that rests on records alone, as that of `--json` does
@@ -25,6 +26,7 @@ import { measureCoverage } from './coverage.ts';
 import { drawIncident, drawSystemIncident } from './incidents/draw.ts';
 import { listUndrawnKeys } from './incidents/further-keys.ts';
 import { drawRecovery } from './incidents/recovery.ts';
+import type { FaultCount } from './incidents/steps.ts';
 import { answerLaws, applyLaws, type LawFindings } from './laws.ts';
 import { AnswerTrial } from './trial.ts';
 import { drawVariant } from './incidents/variant.ts';
@@ -37,6 +39,7 @@ const { values, positionals } = parseArgs({
     topologies: { type: 'boolean' },
     recoveries: { type: 'boolean' },
     systems: { type: 'boolean' },
+    'two-faults': { type: 'boolean' },
     coverage: { type: 'boolean' },
     from: { type: 'string', default: '0' },
     law: { type: 'string', multiple: true },
@@ -52,12 +55,14 @@ if (!(hasFiles || isDrawn) || values.law?.some((name) => !Object.hasOwn(answerLa
   stderr.write(`Give SEED COUNT or FILE... The laws are: ${Object.keys(answerLaws).join(', ')}.\n`);
   process.exit(2);
 }
+const countFaults = (index: number): FaultCount | undefined =>
+  values['two-faults'] ? ([1, 2] as const)[index % 2] : undefined;
 const draw =
   (values.topologies && drawTopologyVariant) ||
   (values.recoveries && drawRecovery) ||
-  (values.systems && drawSystemIncident) ||
   (values.bundled && drawVariant) ||
-  drawIncident;
+  ((from: number, index: number) =>
+    (values.systems ? drawSystemIncident : drawIncident)(from, index, countFaults(index)));
 const indexes = Array.from({ length: isDrawn ? count : 0 }, (_, nth) => Number(values.from) + nth);
 
 function tryLaws(text: string): LawFindings {

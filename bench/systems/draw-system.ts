@@ -51,7 +51,8 @@ export interface DrawnSystem {
   readonly planted: readonly PlantedPipeline[];
 }
 
-export function drawSystem(seed: number): DrawnSystem {
+/** A second fault hits any node, during the first one or after it. */
+export function drawSystem(seed: number, hasSecondFault = false): DrawnSystem {
   const dice = new SetupDice(`system/${seed}`);
   const rabbitmq = dice.pick(['3.10', '3.13', '3.13', '4.2', '4.2']);
   const hasMnesia = rabbitmq.startsWith('3.');
@@ -94,6 +95,10 @@ export function drawSystem(seed: number): DrawnSystem {
     ),
     chaos: [{ at: `${dice.between(12_000, 22_000)}ms`, ...FAULTS[fault](target) }],
   };
+  if (hasSecondFault) {
+    const second = FAULTS[dice.pick(FAULT_DRAWS)]({ ...target, node: dice.pick(NODES) });
+    scenario.chaos.push({ at: `${dice.between(25_000, 70_000)}ms`, ...second });
+  }
   return { scenario, fault, planted };
 }
 

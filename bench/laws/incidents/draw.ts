@@ -6,7 +6,7 @@ import { drawSystem } from '../../systems/draw-system.ts';
 import { addFurtherKey } from './further-keys.ts';
 import { formatIncident, type IncidentData } from './incident.ts';
 import { IncidentSetup } from './setup.ts';
-import { IncidentSteps } from './steps.ts';
+import { IncidentSteps, type FaultCount } from './steps.ts';
 
 export interface DrawnIncident {
   readonly name: string;
@@ -21,13 +21,13 @@ const TRAFFIC_AFTER_STEPS_SECONDS = 20;
 const DRAWS_MAX = 20;
 
 /** With the same schema, the same seed and index always give the same valid scenario. */
-export function drawIncident(seed: number, index: number): DrawnIncident {
+export function drawIncident(seed: number, index: number, faults?: FaultCount): DrawnIncident {
   const name = `incident-${seed}-${index}`;
   const dice = new SetupDice(name);
   for (let draw = 0; draw < DRAWS_MAX; draw += 1) {
     const setup = new IncidentSetup(name, dice);
     const { data, traits } = setup;
-    const { steps, untilSeconds } = new IncidentSteps(setup, dice);
+    const { steps, untilSeconds } = new IncidentSteps(setup, dice, faults);
     data.chaos = steps;
     data.workloads[0]!.publish!['stop'] = `${untilSeconds + TRAFFIC_AFTER_STEPS_SECONDS}s`;
     const isValid = (): boolean => tryIfValid(() => loadText('incident.yaml', JSON.stringify(data))) !== null;
@@ -39,10 +39,10 @@ export function drawIncident(seed: number, index: number): DrawnIncident {
   throw new Error(`${name}: ${DRAWS_MAX} draws in a row were invalid`);
 }
 
-/** A system of services with one fault, in the form of an incident. */
-export function drawSystemIncident(seed: number, index: number): DrawnIncident {
+/** A system of services, in the form of an incident. */
+export function drawSystemIncident(seed: number, index: number, faults: FaultCount = 1): DrawnIncident {
   const name = `system-${seed}-${index}`;
-  const { scenario, fault } = drawSystem(new SetupDice(name).between(0, 2 ** 30));
+  const { scenario, fault } = drawSystem(new SetupDice(name).between(0, 2 ** 30), faults === 2);
   const data = { ...scenario, name } as unknown as IncidentData;
   return { name, data, text: formatIncident(data), traits: [fault] };
 }

@@ -50,6 +50,8 @@ function findFaultForm(verb: string): FaultForm | undefined {
 
 let faultForms: readonly FaultForm[] | undefined;
 
+export type FaultCount = 1 | 2;
+
 export class IncidentSteps {
   readonly steps: IncidentKeys[] = [];
   /** The time at which the last step ends. */
@@ -60,12 +62,14 @@ export class IncidentSteps {
   constructor(
     private readonly setup: IncidentSetup,
     private readonly dice: SetupDice,
+    faults?: FaultCount,
   ) {
     this.victim = dice.chance(0.5) ? 'mq1' : dice.pick(setup.nodes);
     this.others = dice.shuffle(setup.nodes.filter((node) => node !== this.victim));
     if (dice.chance(0.1)) this.addChange(4);
     this.addFault(dice.between(8, 11), this.victim);
-    if (dice.chance(0.35)) this.addFault(dice.between(12, this.untilSeconds + 12), dice.pick(setup.nodes));
+    if (faults === undefined ? dice.chance(0.35) : faults === 2)
+      this.addFault(dice.between(12, this.untilSeconds + 12), dice.pick(setup.nodes));
     // An impatient operator does not wait for the fault to end.
     const actsAt = Math.max(14, this.untilSeconds + dice.pick([-5, 6, 12, 12]));
     if (dice.chance(0.5)) this.addRestart(actsAt);
