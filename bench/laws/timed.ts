@@ -24,10 +24,11 @@ const limitHeartbeat: TimerLimit = ({ workloads }, cited) =>
   3 *
   (cited ?? Math.max(DEFAULT_HEARTBEAT_SECONDS, ...workloads.map((each) => each.heartbeatUs / SECOND_US)));
 
+/** Bunny sleeps twice when it has tried all its addresses. */
 const limitReconnect: TimerLimit = ({ workloads }) =>
   Math.max(
     ...workloads.flatMap((each) => [
-      each.reconnectUs ?? 0,
+      (each.reconnectUs ?? 0) * (each.library === 'bunny' ? 2 : 1),
       ...(('reconnectBackoffUs' in each && each.reconnectBackoffUs) || []),
     ]),
   ) / SECOND_US;

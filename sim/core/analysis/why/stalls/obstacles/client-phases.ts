@@ -35,12 +35,14 @@ export class ClientPhases {
   describeEnd(client: string, wait: RecordedWait, delayUs: number): WaitEnding | undefined {
     const { history, network } = this;
     const { kind, on, record, untilUs } = wait;
+    // Very many waits in a row are merged, but the record keeps the length of one.
+    const lastRound = { fromUs: untilUs - (record.untilUs - record.timeUs), untilUs };
     switch (kind) {
       case 'silence':
         return network.describeSilenceEnd(wait) ?? this.describeDisconnection(client, on, untilUs);
       case 'reconnect':
       case 'reopen':
-        return { ...createClientEnding('reconnect_delay', client, record.settings), timer: wait };
+        return { ...createClientEnding('reconnect_delay', client, record.settings), timer: lastRound };
       case 'server': {
         const delays = record.settings.filter(({ key }) => !NO_DELAYS.has(key));
         const timer = { fromUs: untilUs - delayUs, untilUs };
@@ -68,7 +70,7 @@ export class ClientPhases {
       case 'frozen':
         return createClientEnding('client_thawed', client);
       case 'retry':
-        return { ...createClientEnding('retry_delay', client), timer: wait };
+        return { ...createClientEnding('retry_delay', client), timer: lastRound };
       case 'batch':
         return createClientEnding('batch_timeout', client);
       case 'prefetch':
