@@ -134,10 +134,6 @@ pairs:
     cases:
       pairs-52709-25:
         - the mistake is not caught
-  - reason: The first message waits for 1 s, although no fault occurs. The cause was not traced.
-    cases:
-      pairs-52709-11:
-        - written fails
   - reason: After an accepted split-brain, one side still lists the reply queue of an RPC client, so the run ends with a
       queue down.
     cases:
@@ -177,8 +173,6 @@ pairs:
         - zone_cut_off:a fails
   - reason: After a split-brain, new messages go to one leader of the mirrored queue, while its consumers wait on the other.
     cases:
-      pairs-52709-7:
-        - isolate:core-2 fails with unfinished orders
       pairs-52709-34:
         - freeze:core-0 fails with unfinished orders
   - reason: A channel misses a leader change of the stream, and keeps publishing to the old leader.
