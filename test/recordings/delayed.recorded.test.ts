@@ -1,6 +1,6 @@
-// Each scenario in delayed/ ran twice on three real nodes: RabbitMQ 3.13.7 with the delayed message plugin 3.13.0, or
-// 4.2.5 with 4.2.0. `lost` counts the confirmed messages that were never delivered, and `bootSeconds` is how long the
-// node of the step `start` took.
+// The scenarios in delayed/ ran on three real nodes: RabbitMQ 3.13.7 with the delayed message plugin 3.13.0, or 4.2.5
+// with 4.2.0. The model was built with two runs each of d1 to d10. The others ran once, after it was finished. `lost`
+// counts the confirmed messages that were never delivered, and `bootSeconds` is how long the step `start` took.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { simulate } from '../../sim/core/engine/simulate.ts';
@@ -41,7 +41,7 @@ test.each(runs)('$scenario: a seed loses, repeats and returns messages if the re
   expect(hasSeeds(run, 1, agrees)).toBe(true);
 });
 
-test('for 18 of the 20 real runs, a tenth of the seeds are within 25 % or 5 messages of the loss', () => {
+test('for all real runs but two, a tenth of the seeds are within 25 % or 5 messages of the loss', () => {
   const missed = runs.filter(
     (run) => !hasSeeds(run, SEEDS / 10, ({ lost }) => Math.abs(lost - run.lost) <= Math.max(5, run.lost / 4)),
   );
