@@ -101,6 +101,17 @@ class JobReplay {
     const routed = new Map(originals.map((message) => [message, this.traceRouted(message)]));
     for (const [{ client }, jobs] of routed)
       this.mostSubscribers.set(client, Math.max(this.mostSubscribers.get(client) ?? 1, jobs.length));
+    // A queue that failed before a client's first message may have been meant for all of them.
+    const failed = new Set(
+      this.recording
+        .events('queue_deleted', 'queue_down', 'binding_removed')
+        .map(({ fields }) => String(fields['queue'])),
+    );
+    for (const [client, own] of groupBy(originals, (each) => each.client)) {
+      const reached = new Set(own.flatMap(({ copies }) => copies.map(({ queue }) => queue)));
+      const unreached = [...failed].filter((queue) => !reached.has(queue));
+      this.mostSubscribers.set(client, this.mostSubscribers.get(client)! + unreached.length);
+    }
     return originals.flatMap((message) =>
       [...routed.get(message)!, ...this.traceUnrouted(message, routed.get(message)!.length)].flatMap(
         (job) => {

@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import type { Journal } from '../../../model/kernel/journal.ts';
 import type { RandomStream } from '../../../model/kernel/random.ts';
+import { longestTaskBegan } from '../../../model/world/records/announcements.ts';
 import { fieldTable, shortText } from '../../scenario/values/values.ts';
 import type { Attempt, Handler, Handling, Publication } from '../../../model/world/clients/handler.ts';
 import { findApplicationId, RETRIES } from '../../../model/world/clients/job-headers.ts';
@@ -136,6 +137,7 @@ export function loadHandlerModule(
     refuse('has no function as its default export');
   const call = new vm.Script(CALL);
   const exceptions = new Map<string, number>();
+  let longestUs = 0;
   return (attempt, surroundings) => {
     const message = describeMessage(attempt, journal);
     const failure = surroundings.findFailure(attempt)?.kind ?? null;
@@ -152,9 +154,16 @@ export function loadHandlerModule(
       return { durationUs: defaults.durationUs, failed: true, because: exceptions.get(thrown) ?? 0 };
     }
     const parsed = resultSchema.safeParse(result);
-    if (parsed.success) return convertResult(parsed.data, attempt, defaults, failure !== null);
-    const { path, message: text } = parsed.error.issues[0]!;
-    return refuse(`returned an invalid ${path.join('.') || 'result'} for message ${message.id} (${text})`);
+    if (!parsed.success) {
+      const { path, message: text } = parsed.error.issues[0]!;
+      return refuse(`returned an invalid ${path.join('.') || 'result'} for message ${message.id} (${text})`);
+    }
+    const handling = convertResult(parsed.data, attempt, defaults, failure !== null);
+    if (parsed.data.durationMs !== undefined && handling.durationUs > longestUs) {
+      longestUs = handling.durationUs;
+      journal.announce(longestTaskBegan, { workload, durationUs: longestUs });
+    }
+    return handling;
   };
 }
 
@@ -196,10 +205,11 @@ function convertResult(
     }),
   );
   const answer = settle ?? (publish?.some(({ role }) => role === 'copy') === true ? 'ack' : undefined);
+  const published = publish ?? (failed || isDoomed ? [] : (defaults.publish ?? []));
   return {
     durationUs: durationMs === undefined ? defaults.durationUs : Math.round(durationMs * 1_000),
     failed,
     ...(answer !== undefined && { settle: answer }),
-    publish: publish ?? (failed || isDoomed ? [] : (defaults.publish ?? [])),
+    publish: published.map((each) => ({ ...each, isFromModule: true })),
   };
 }

@@ -56,4 +56,5 @@ export interface Publication {
   readonly queueDeclaration?: QueueDeclaration | undefined;
   /** `copy`: the same job, for a retry or an error queue. `traced_output` also continues the trace of its cause. */
   readonly role: 'output' | 'traced_output' | 'copy';
+  readonly isFromModule?: true;
 }

@@ -13,6 +13,7 @@ import type { Simulation } from '../../kernel/simulation.ts';
 import type { BasicMessage, BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
 import { BasicPublish } from '../rabbitmq/broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ClientMethod } from '../rabbitmq/broker/amqp/methods.ts';
+import { outputAddressed } from '../records/announcements.ts';
 import { followed, republished } from '../records/applications.ts';
 import { publishRepeated, returned } from '../records/messages.ts';
 import type { ClientId, NodeId } from '../records/names.ts';
@@ -283,6 +284,12 @@ export class Outbox {
     recordPublished(journal, nameId, sequence, this.route.nodeId(), attempt);
     const { exchange, mandatory, bodyBytes } = publication;
     const routingKey = pickInTurn(publication.routingKeys, sequence);
+    if (publication.isFromModule === true)
+      journal.announce(outputAddressed, {
+        message: { publisher: nameId, sequence },
+        exchange,
+        key: routingKey,
+      });
     const own = completeProperties(publication, cause, nameId, sequence);
     const keepsId = publication.role === 'copy' ? cause.properties.keptId !== undefined : sender.keepsId;
     const properties = keepsId ? { ...own, keptId: passIdOn(cause) } : own;

@@ -73,3 +73,7 @@ export const outputDelayed = record(
   'workload queue duration',
   takes<{ workload: ClientName }>(),
 );
+/** A handler module has said that its work on a message takes `duration`, which is longer than any before. */
+export const longestTaskBegan = record('longest_task_began', 'workload duration');
+/** Follows the `published` record of a handler module's output. Only the run shows where such a message is sent. */
+export const outputAddressed = record('output_addressed', 'message exchange key');

@@ -1,5 +1,7 @@
 /** Decides whether the jobs that wait at the end of a run would be processed if it went on. */
 import { groupBy } from '../../../../model/kernel/get-or-insert.ts';
+import type { Journal } from '../../../../model/kernel/journal.ts';
+import { longestTaskBegan } from '../../../../model/world/records/announcements.ts';
 import type { PendingWork } from '../../../../model/world/records/pending-change.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isOriginator } from '../../../scenario/workload-roles.ts';
@@ -27,6 +29,13 @@ export function judgeRetries(
   }
 }
 
+export function watchLongestTasks(journal: Journal, { longestTasksUs }: JobAccounts): void {
+  journal.on(longestTaskBegan, ({ workload, durationUs }) => {
+    const name = journal.text(workload);
+    longestTasksUs.set(name, Math.max(durationUs, longestTasksUs.get(name) ?? 0));
+  });
+}
+
 /**
  * Corrects the reasons of waiting groups, now that the age of their messages is known, and marks the backlogs that
  * have not settled. Returns the time that the slowest draining backlog still needs, in microseconds.
@@ -35,14 +44,15 @@ export function judgeBacklogs(
   groups: readonly OpenGroup[],
   workloads: readonly Workload[],
   endUs: number,
-  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes' | 'hasActed' | 'accounts'>,
+  accounts: Pick<JobAccounts, 'measureFlow' | 'expiryRoutes' | 'hasActed' | 'accounts' | 'longestTasksUs'>,
 ): number {
   const byName = new Map(workloads.map((workload) => [workload.name, workload]));
   const waiting = groups.filter(({ state }) => state === 'waiting');
+  const findWorkUs = (workload: Workload): number =>
+    Math.max(computeLongestWorkUs(workload), accounts.longestTasksUs.get(workload.name) ?? 0);
   /** The time in which healthy consumers finish at least one message. */
   const findPatienceUs = ({ consumers }: OpenGroup, waitUs: number): number =>
-    waitUs +
-    2 * Math.max(0, ...consumers.flatMap((name) => byName.get(name) ?? []).map(computeLongestWorkUs));
+    waitUs + 2 * Math.max(0, ...consumers.flatMap((name) => byName.get(name) ?? []).map(findWorkUs));
   const hasLeft = ({ consumers }: OpenGroup): boolean =>
     consumers.length > 0 && consumers.every((name) => (byName.get(name)?.stopUs ?? Infinity) < endUs);
   const isRecent = (group: OpenGroup, waitUs: number): boolean =>

@@ -225,6 +225,11 @@ export class PublisherJobs {
   readonly calls: StateTable;
   /** The node to which each message was last sent, as its interned name plus 1. */
   readonly entryNodes: StateTable;
+  /** For a handler module: the route of each output, numbered from 1, and the last output on each route. */
+  readonly chosenRoutes: StateTable;
+  readonly lastOnRoute: number[] = [];
+  /** For how long a delayed exchange holds each message. */
+  readonly delaysMs: StateTable;
   /** Messages that may carry on the job of another message, by sequence number. */
   readonly continuations = new Map<number, Continuation>();
 
@@ -232,6 +237,8 @@ export class PublisherJobs {
     this.clock = new PublishClock(edgesUs);
     this.calls = new StateTable(pool);
     this.entryNodes = new StateTable(pool);
+    this.chosenRoutes = new StateTable(pool);
+    this.delaysMs = new StateTable(pool);
   }
 }
 
@@ -244,6 +251,8 @@ export class JobAccounts {
   readonly expiryRoutes = new Map<string, Set<string>>();
   /** The workloads that have rejected, discarded or failed any message of a queue, by that reason and the queue. */
   private readonly actors = new Map<string, Set<string>>();
+  /** By workload: the longest work on a message that its handler module has asked for. */
+  readonly longestTasksUs = new Map<string, number>();
   /** The queues to which original messages were published, as opposed to copies for retries. */
   readonly entryQueues = new Set<number>();
   readonly openOutputs: OpenOutputs<JobBook>;

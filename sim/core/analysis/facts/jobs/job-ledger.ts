@@ -14,7 +14,7 @@ import type { Accounts, PublisherAccount } from '../messages/accounts.ts';
 import type { QueueEnd } from '../messages/queue-end.ts';
 import type { Stays } from '../messages/stays.ts';
 import type { SeriesPoint } from '../../result/result.ts';
-import { judgeBacklogs, judgeRetries } from './backlogs.ts';
+import { judgeBacklogs, judgeRetries, watchLongestTasks } from './backlogs.ts';
 import { Demand } from './demand.ts';
 import { JobAccounts } from './job-accounts.ts';
 import type { JobSources } from './job-sources.ts';
@@ -26,6 +26,7 @@ import {
   type CellSubject,
 } from './job-tally.ts';
 import { compareGroups, isUnfinished } from '../../result/ordering.ts';
+import { createBoundQueueFinder, watchChosenRoutes } from './message-routes.ts';
 import { QueuePurposes, type WorkScenario } from './queue-purposes.ts';
 import { Roles } from './roles.ts';
 import { type SettleContext, settleJobs } from './settle-jobs.ts';
@@ -110,6 +111,8 @@ export class JobLedger {
     this.unsent = new Unsent(journal, accounts, this.roles);
     watchMoves(journal, this.jobs, this.roles, history);
     watchDelayedJobs(journal, this.jobs, history);
+    watchChosenRoutes(journal, this.jobs, scenario);
+    watchLongestTasks(journal, this.jobs);
   }
 
   watch(): void {
@@ -160,6 +163,7 @@ export class JobLedger {
       brokenOff,
       unsent,
       isBound,
+      listBoundQueues: createBoundQueueFinder(scenario, history),
       mayBeUnroutable,
       getQueueEnd: getKnownEnd,
     };

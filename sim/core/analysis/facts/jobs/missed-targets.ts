@@ -1,10 +1,11 @@
 /** The jobs of subscribers behind a delay queue or a link, whose own queues a failure had taken away. */
 import { SECOND_US } from '../../../../model/time.ts';
 import { omitCluster } from '../../../../model/world/records/queue-key.ts';
-import { isForwarder } from '../../../scenario/workload-roles.ts';
+import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { Stop, TraceContext } from './lineage.ts';
+import { findMessageRoutes } from './message-routes.ts';
 
 /** Infers the jobs of queues that a moved message missed. No record names them if it reached another. */
 export function traceMissedTargets(context: TraceContext, stop: Stop): readonly TracedJob[] {
@@ -37,12 +38,14 @@ type RouteContext = Pick<TraceContext, 'jobs' | 'roles'>;
 
 /** The queues to which messages with the same routing key and headers have moved on from this one. */
 function findUsualTargets(
-  { jobs, roles }: RouteContext,
+  context: RouteContext,
   copies: CopyAccount,
   sequence: number,
 ): ReadonlySet<string> | undefined {
-  const { routes } = roles.get(copies.publisher.workload.nameId);
-  return routes === null ? undefined : jobs.getCopyJobs(copies).targetsByRoute.get(sequence % routes);
+  const routes = findMessageRoutes(context, copies.publisher);
+  return routes === null
+    ? undefined
+    : context.jobs.getCopyJobs(copies).targetsByRoute.get(routes.find(sequence));
 }
 
 /** The messages that missed a queue. With several routing keys, they look like those that were not meant for it. */
@@ -57,7 +60,7 @@ export function listShortMoves(context: RouteContext, copies: CopyAccount): read
   return sequences;
 }
 
-/** Queues that were down or missing, and for which nothing tells which of a service's messages were meant. */
+/** Queues that were down or missing, and for which nothing tells which of a handler module's messages were meant. */
 export function listUntracedTargets({
   jobs,
   roles,
@@ -65,10 +68,11 @@ export function listUntracedTargets({
   subscribers,
   demand,
 }: Omit<TraceContext, 'listContinuations'>): readonly string[] {
-  const targets = jobs.accounts.publishers.flatMap(({ workload, copyAccounts }) => {
-    const { spec, routes } = roles.get(workload.nameId);
-    if (routes !== null || spec === null || !isForwarder(spec)) return [];
-    return copyAccounts.flatMap(({ queue }) => {
+  const targets = jobs.accounts.publishers.flatMap((publisher) => {
+    const { spec } = roles.get(publisher.workload.nameId);
+    const hasModule = spec !== null && isSubscriber(spec) && spec.handlerModule !== undefined;
+    if (!hasModule || findMessageRoutes({ jobs, roles }, publisher) !== null) return [];
+    return publisher.copyAccounts.flatMap(({ queue }) => {
       const usual = [...(jobs.routes.get(queue.name) ?? [])];
       return usual.length > 1 ? usual : [];
     });

@@ -22,7 +22,7 @@ export interface ClientRole {
   readonly retriesOutputs: boolean;
   /** A service that publishes one output each time it processes an input, so that a later one replaces a lost one. */
   readonly repeatsOutputs: boolean;
-  /** After so many messages its routing keys and headers repeat; null if the route of a message is not known. */
+  /** After so many messages its routing keys and headers repeat; null if the scenario does not say. */
   readonly routes: number | null;
   /** It publishes to whoever has subscribed, rather than to a queue by name. */
   readonly usesExchange: boolean;
@@ -70,13 +70,13 @@ export class Roles {
 }
 
 function countRoutes(spec: Workload): number | null {
-  const { publishes, originates } = describeRole(spec);
+  const { publishes } = describeRole(spec);
   if (publishes === null) return null;
   const keys = publishes.routingKeys.length;
   const headers = Math.max(1, listOwnHeaders(spec).length);
   let routes = keys;
   while (routes % headers !== 0) routes += keys;
-  return originates || routes === 1 ? routes : null;
+  return routes > 1 && isSubscriber(spec) && spec.handlerModule !== undefined ? null : routes;
 }
 
 const UNKNOWN_ROLE = {

@@ -14,6 +14,7 @@ import { listPublishedFlows } from './flows.ts';
 import type { TracedJob } from './job-state.ts';
 import type { JobCounter, JobSink } from './job-sink.ts';
 import { listRoots, type TraceContext } from './lineage.ts';
+import { findMessageRoutes, type RouteNumbering, rotateRoutes } from './message-routes.ts';
 import { listShortMoves } from './missed-targets.ts';
 import type { ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
@@ -33,6 +34,8 @@ export interface SettleContext extends Omit<TraceContext, 'listContinuations'> {
   readonly brokenOff: boolean;
   /** True if the scenario binds anything to the exchange. */
   readonly isBound: (exchange: string) => boolean;
+  /** The queues to which a flow is bound when the run begins, as far as the scenario shows. */
+  readonly listBoundQueues: (flow: MessageFlowKey) => readonly string[];
   /** True if the scenario says that nobody has to listen to the exchange. */
   readonly mayBeUnroutable: (exchange: string) => boolean;
   /** The messages that each client should have sent and did not. */
@@ -74,8 +77,13 @@ export function* settleJobs(context: SettleContext, sink: JobSink): Generator<vo
   }
 }
 
+/** A queue that messages were meant for. It has no account of them if it was missing from the start. */
+interface MeantQueue {
+  readonly queue: Pick<CopyAccount['queue'], 'name' | 'isStream'>;
+}
+
 /** The queues of a routing key: empty if the run has not shown them, and null if it has shown that there is none. */
-type RouteAudience = readonly CopyAccount[] | null;
+type RouteAudience = readonly MeantQueue[] | null;
 
 /** Which messages carry on the job of which. */
 interface Chains {
@@ -106,7 +114,7 @@ function linkContinuations({ jobs, subscribers }: SettleContext): Chains {
 /** The jobs of a message that reached no queue: one for each subscriber of `audience`, or else one for nobody known. */
 function listUnroutedJobs<State extends 'gone' | 'refused' | 'waiting'>(
   { subscribers, roles }: SettleContext,
-  audience: readonly CopyAccount[],
+  audience: readonly MeantQueue[],
   state: State,
   reason: JobReasons[State],
 ): readonly TracedJob[] {
@@ -133,17 +141,19 @@ interface TracedHistory {
 
 class PublisherSettlement {
   /** The audience: the queues that the latest message was meant for, if that predicts the next one. */
-  private audience: readonly CopyAccount[] = [];
+  private audience: readonly MeantQueue[] = [];
   /** The audience of each routing key, and the queues that each key reached first. */
-  private readonly audiences: (readonly CopyAccount[])[];
-  private readonly firstAudiences: (readonly CopyAccount[])[] = [];
+  private readonly audiences: (readonly MeantQueue[])[];
+  private readonly firstAudiences: (readonly MeantQueue[])[] = [];
+  private readonly unreached = new Map<string, MeantQueue>();
   private readonly deadRoutes = new Set<number>();
-  private missed: readonly CopyAccount[] = [];
+  private missed: readonly MeantQueue[] = [];
   private readonly remembered: TracedHistory[] = [];
   /** Ranges that reached no queue before any message showed the audience. */
   private postponed: (readonly [from: number, to: number])[] | null = [];
   private readonly blockedFrom: number;
-  private readonly knowsAudience: boolean;
+  private readonly routes: RouteNumbering;
+  private readonly knowsRoutes: boolean;
   private readonly clock: PublishClock;
   private readonly view: PublisherView;
   private readonly flows: readonly MessageFlowKey[];
@@ -161,12 +171,17 @@ class PublisherSettlement {
   ) {
     this.view = new PublisherView(context, trace, surplus, publisher, chains.lastAttempts.get(publisher));
     this.blockedFrom = this.findFirstBlocked();
-    this.knowsAudience = role.routes !== null || publisher.copyAccounts.length === 1;
-    this.audiences = Array.from({ length: role.routes ?? 1 }, () => this.audience);
+    const routes = findMessageRoutes(context, publisher);
+    // The keys of a handler module need not repeat. If they all lead to one queue, any message shows the audience.
+    const shown = routes?.rotates === false && publisher.copyAccounts.length === 1 ? null : routes;
+    this.knowsRoutes = shown !== null || role.routes !== null;
+    this.routes = shown ?? rotateRoutes(1, publisher);
+    this.audiences = Array.from({ length: this.routes.count }, () => this.audience);
     this.clock = context.jobs.getPublisherJobs(publisher).clock;
     this.flows = role.spec === null ? [] : listPublishedFlows(role.spec);
     this.settlesByKey =
-      this.audiences.length > 1 &&
+      this.routes.rotates &&
+      this.routes.count > 1 &&
       publisher.copyAccounts.some(({ queue }) => context.demand.isDeclaredAgain(queue.name));
   }
 
@@ -208,21 +223,26 @@ class PublisherSettlement {
       const route = (publisher.highestPublished + 1 + nth) % audiences.length;
       const audience = audiences[route]!;
       if (audience.length === 0 && this.deadRoutes.has(route)) return null;
-      return getOrInsert(distinct, audience.map(({ queue }) => queue.nameId).join(), () => audience);
+      return getOrInsert(distinct, audience.map(({ queue }) => queue.name).join('\n'), () => audience);
     });
   }
 
   /** Messages with equal histories are settled together, unless their routing keys have different audiences. */
   private settleRange(history: TracedHistory | null, from: number, to: number): void {
-    const { audiences } = this;
+    const { audiences, routes } = this;
     for (let start = from, end = from; start < to; start = end) {
-      const route = start % audiences.length;
+      const route = routes.find(start);
       const audience = audiences[route]!;
+      // The first message that a route delivers is settled alone, because the routes may be bound differently.
+      const isFirst =
+        audience.length === 0 && history !== null && history.roots.length > 0 && routes.count > 1;
       const isUniform =
+        routes.rotates &&
+        !isFirst &&
         !this.settlesByKey &&
         to - start >= audiences.length &&
         audiences.every((each) => areEqual(each, audience));
-      end = isUniform ? to : start + 1;
+      end = isUniform || !routes.rotates ? to : start + 1;
       if (history !== null && history.roots.length > 0) {
         this.settleRouted(history, start, end);
         if (isUniform) audiences.fill(this.audience);
@@ -234,7 +254,8 @@ class PublisherSettlement {
 
   private settleRouted(history: TracedHistory, from: number, to: number): void {
     const { roots, jobs } = history;
-    const missing = this.knowsAudience ? this.followAudience(roots, from, to) : [];
+    const knowsAudience = this.knowsRoutes || this.publisher.copyAccounts.length === 1;
+    const missing = knowsAudience ? this.followAudience(roots, from, to) : [];
     if (missing.length === 0 && jobs.every(({ state }) => state !== 'gone')) {
       history.counters ??= this.view.createCounters(jobs, from);
       for (const counter of history.counters) counter.add(this.publisher, from, to);
@@ -276,6 +297,8 @@ class PublisherSettlement {
       singles,
       jobs.getPublisherJobs(publisher).calls,
       jobs.getPublisherJobs(publisher).entryNodes,
+      jobs.getPublisherJobs(publisher).chosenRoutes,
+      jobs.getPublisherJobs(publisher).delaysMs,
       ...publisher.copyAccounts.map(({ flags }) => flags),
       ...copies.map(({ targets }) => targets),
       ...[...copies, ...readers].flatMap(({ flags, marks, repetitions }) => [
@@ -334,9 +357,9 @@ class PublisherSettlement {
   /**
    * The jobs of subscribers whose queues a failure deleted, unbound or took down. They still want what the others get.
    */
-  private followAudience(roots: readonly CopyAccount[], from: number, to: number): readonly TracedJob[] {
+  private followAudience(roots: readonly MeantQueue[], from: number, to: number): readonly TracedJob[] {
     const { context, publisher, audiences } = this;
-    const route = from % audiences.length;
+    const route = this.routes.find(from);
     const known = audiences[route]!;
     const first = (this.firstAudiences[route] ??= known.length > 0 ? known : roots);
     this.audience = roots;
@@ -351,9 +374,15 @@ class PublisherSettlement {
     );
     if (latecomers.length > 0) this.firstAudiences[route] = [...first, ...latecomers];
     // A publisher that starts during a failure shows its whole audience only later.
-    const last = publisher.highestPublished - ((publisher.highestPublished - from) % audiences.length);
-    const audience = known.length > 0 ? known : listRoots(jobs, { publisher, sequence: last });
-    const publishedUs = this.clock.estimateUs(to - 1);
+    const audience: readonly MeantQueue[] =
+      known.length > 0
+        ? known
+        : [
+            ...listRoots(jobs, { publisher, sequence: this.routes.findLast(from) }),
+            ...this.listUnreached(from, roots),
+          ];
+    const delayUs = jobs.getPublisherJobs(publisher).delaysMs.get(from) * 1_000;
+    const publishedUs = this.clock.estimateUs(to - 1) + delayUs;
     const present = new Set(
       roots
         .flatMap(({ queue }) => subscribers.listDestinations(queue.name))
@@ -362,10 +391,10 @@ class PublisherSettlement {
     // A catch-all queue gets exactly what the subscribers miss, and does not take their place.
     const isCaught = roots.every(({ queue }) => subscribers.purposes.collectsUnroutable(queue.name));
     const isMigrated = !isCaught && roots.some((root) => !first.includes(root));
-    const hasFailed = (name: string, root: CopyAccount): boolean => {
+    const hasFailed = (name: string, root: MeantQueue): boolean => {
       if (this.isAbandoned(name, from) || this.view.metTeardown(name, from)) return false;
       const queue = history.queue(name);
-      const fromUs = this.clock.estimateUs(from);
+      const fromUs = this.clock.estimateUs(from) + delayUs;
       // Routing time is only allowed for the first miss: later messages cannot have raced the deletion.
       const routedUs = fromUs + (this.missed.includes(root) ? 0 : ROUTING_US);
       if (this.awaitsLink(name, fromUs)) return true;
@@ -396,6 +425,25 @@ class PublisherSettlement {
     return failures.flatMap(({ root, queue }) => this.listMissedJobs(root, queue));
   }
 
+  /**
+   * The queues that the scenario binds to the route of a message, and that got none of the publisher's. There are none
+   * if it `reached` a queue that is not bound so, because the bindings have then changed.
+   */
+  private listUnreached(sequence: number, reached: readonly MeantQueue[] = []): readonly MeantQueue[] {
+    const { context, flows, publisher } = this;
+    if (flows.length === 0) return [];
+    const bound = context.listBoundQueues(flows[(sequence - 1) % flows.length]!);
+    if (reached.some(({ queue }) => !bound.includes(queue.name))) return [];
+    const names = new Set(publisher.copyAccounts.map(({ queue }) => queue.name));
+    return bound.flatMap((name) => {
+      const known = names.has(name) ? undefined : context.history.queues.find(name);
+      if (known === undefined) return [];
+      return getOrInsert(this.unreached, name, () => ({
+        queue: { name, isStream: known.type === 'stream' },
+      }));
+    });
+  }
+
   /** A shovel from an exchange deletes its queue in order when it fails, so only its own outage shows that. */
   private awaitsLink(queue: string, publishedUs: number): boolean {
     const { history } = this.context;
@@ -415,16 +463,20 @@ class PublisherSettlement {
     );
   }
 
-  private listMissedJobs(root: CopyAccount, queue = root.queue.name): readonly TracedJob[] {
+  private listMissedJobs(root: MeantQueue, queue = root.queue.name): readonly TracedJob[] {
     return listUnroutedJobs(this.context, [root], 'gone', 'unroutable').map((job) => ({ ...job, queue }));
   }
 
-  private settleUnrouted(usual: readonly CopyAccount[], from: number, to: number): void {
+  private settleUnrouted(shown: readonly MeantQueue[], from: number, to: number): void {
     const { context, publisher } = this;
     const id = publisher.ids.get(from);
     const end = context.jobs.accounts.decisions.at(publisher.ends.get(from));
-    // Without a known rotation, the message may have had another key than those that were routed.
-    const mayHaveOtherKey = this.role.routes === null && end?.kind === 'unroutable';
+    const missedBoundQueue = shown.length === 0 && end?.kind === 'unroutable' && end.because !== 0;
+    const usual = missedBoundQueue
+      ? this.listUnreached(from).filter(({ queue }) => queue.name === end.queue)
+      : shown;
+    // Without known routes, the message may have had another key than those that were routed.
+    const mayHaveOtherKey = !this.knowsRoutes && end?.kind === 'unroutable';
     const former = mayHaveOtherKey ? usual.filter(({ queue }) => queue.name === end.queue) : usual;
     const audience = former.filter(({ queue }) => !this.isAbandoned(queue.name, from));
     const isRolledBack = (id & IdFlag.ended) !== 0;
@@ -435,13 +487,12 @@ class PublisherSettlement {
     if (isRolledBack) return;
     if (isForNobody)
       for (let sequence = from; sequence < Math.min(to, from + this.audiences.length); sequence += 1)
-        this.deadRoutes.add(sequence % this.audiences.length);
+        this.deadRoutes.add(this.routes.find(sequence));
     if (isUnwanted && !this.isCall(from)) {
       const timeUs = Math.max(end!.timeUs, this.clock.estimateUs(from));
-      const missed =
-        this.role.routes !== null
-          ? audience.filter(({ queue }) => context.demand.wasDue(queue.name, timeUs, this.listFlows(from)))
-          : [];
+      const missed = this.knowsRoutes
+        ? audience.filter(({ queue }) => context.demand.wasDue(queue.name, timeUs, this.listFlows(from)))
+        : [];
       if (missed.length === 0)
         return this.sink.addForNobody(isIntended ? 'intended' : 'unroutable', publisher, from, to);
       for (const counter of this.view.createCounters(

@@ -25,6 +25,7 @@ import {
 } from './job-accounts.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { MessageKey } from './message-map.ts';
+import { findMessageRoutes } from './message-routes.ts';
 import type { ProcessedSeries } from './processed-series.ts';
 import { ProcessingOrder } from './processing-order.ts';
 import type { Roles } from './roles.ts';
@@ -306,10 +307,10 @@ export function watchMoves(journal: Journal, jobs: JobAccounts, roles: Roles, hi
     const { publisher, sequence, queue, from } = record;
     const source = jobs.accounts.copies(publisher, sequence, from, 'a move');
     jobs.addMove(source, jobs.accounts.routedTo(source.publisher, queue), sequence);
-    const { routes } = roles.get(source.publisher.workload.nameId);
+    const routes = findMessageRoutes({ jobs, roles }, source.publisher);
     const { targetsByRoute } = jobs.getCopyJobs(source);
     if (routes !== null)
-      getOrInsert(targetsByRoute, sequence % routes, () => new Set<string>()).add(journal.text(queue));
+      getOrInsert(targetsByRoute, routes.find(sequence), () => new Set<string>()).add(journal.text(queue));
     return source;
   };
   journal.on(linkRouted, (record) => {

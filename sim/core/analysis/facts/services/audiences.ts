@@ -63,8 +63,8 @@ export class Audiences {
 
   /**
    * Lists the subscribers that may have missed messages unnoticed. No record names a queue that an exchange
-   * left out, so the table of outcomes infers it from earlier messages. That fails for a service with several
-   * keys, a queue that was missing from the start, and a client that got the message through another queue.
+   * left out, so the table of outcomes infers it from other messages. That can fail for a handler module and for a
+   * queue that was missing from the start, and it fails for a client that got the message through another queue.
    */
   listUntraced(
     sender: OpenSender,
@@ -73,7 +73,7 @@ export class Audiences {
   ): readonly OpenSubscriber[] {
     const observed = [...sender.edges.values()].flatMap(({ queues }) => [...queues]);
     const planned = this.listPlanned(sender);
-    const hasVaryingRoutes = isService && planned.length !== 1;
+    const hasVaryingRoutes = isService && planned.length === 0;
     const queues = [...new Set([...this.listReachable(sender), ...observed])].filter((queue) =>
       missing.has(queue),
     );

@@ -1,5 +1,6 @@
 /** Samples the messages that queues and clients hold, to tell a backlog that is moving from one that is stuck. */
 import type { Journal } from '../../../../model/kernel/journal.ts';
+import { longestTaskBegan } from '../../../../model/world/records/announcements.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
@@ -19,6 +20,8 @@ import { SECOND_US } from '../../../../model/time.ts';
 
 /** A backlog that has not moved for this long, beyond the timers of its clients, is stuck. */
 const STUCK_AFTER_US = 15 * SECOND_US;
+/** A handler module that works for longer imitates a hang. The run then ends with its message still pending. */
+const AWAITED_TASK_MAX_US = 6 * 3_600 * SECOND_US;
 
 /** A pending change, with the time up to which it is worth waiting for. */
 export interface AwaitedChange extends PendingChange {
@@ -42,9 +45,10 @@ export class BacklogWatch {
   /** By publisher: the furthest message that the broker has nacked. Republishing hides this progress from a count. */
   private readonly nacks = new Map<string, { sequence: number; timeUs: number }>();
   private readonly consumed: ReadonlySet<string>;
-  private readonly stepUs: number;
-  /** The messages that endless publishers keep in flight. Up to this many do not count as a backlog. */
-  private readonly inFlight: number;
+  private stepUs: number;
+  /** The longest time that a handler takes for a message. That of a handler module only shows during the run. */
+  longestWorkUs: number;
+  private readonly endless: readonly { readonly count: number; readonly ratePerSecond: number | null }[];
   private settings: ScenarioQueueSettings | undefined;
   private sampledUs = 0;
   /** When any backlog last shrank. Its messages may have gone to a delay queue, whose TTL then began. */
@@ -68,39 +72,49 @@ export class BacklogWatch {
     const { workloads } = scenario;
     this.consumed = new Set(workloads.flatMap(getWorkloadQueues));
     this.stepUs = workloads.reduce((most, each) => Math.max(most, findLongestStepUs(each)), 0);
-    const workS = workloads.reduce((most, each) => Math.max(most, computeLongestWorkUs(each)), 0) / SECOND_US;
-    const endless = workloads
+    this.longestWorkUs = workloads.reduce((most, each) => Math.max(most, computeLongestWorkUs(each)), 0);
+    journal.on(longestTaskBegan, ({ durationUs }) => {
+      this.stepUs = Math.max(this.stepUs, 2 * durationUs);
+      this.longestWorkUs = Math.max(this.longestWorkUs, Math.min(durationUs, AWAITED_TASK_MAX_US));
+    });
+    this.endless = workloads
       .filter(isOriginator)
       .filter((each) => each.stopUs === null && each.messages === null);
-    this.inFlight = endless.reduce(
-      (sum, { count, ratePerSecond }) => sum + count * (1 + (ratePerSecond ?? 0) * (1 + workS)),
-      0,
-    );
     if (!this.hasEndlessTraffic) this.watchNacks(journal);
   }
 
+  /** The messages that endless publishers keep in flight. Up to this many do not count as a backlog. */
+  private countInFlight(): number {
+    const workS = this.longestWorkUs / SECOND_US;
+    return this.endless.reduce(
+      (sum, { count, ratePerSecond }) => sum + count * (1 + (ratePerSecond ?? 0) * (1 + workS)),
+      0,
+    );
+  }
+
   get hasEndlessTraffic(): boolean {
-    return this.inFlight > 0;
+    return this.endless.length > 0;
   }
 
   /** Takes a sample. `changedUs` is the time of the latest change or retry, after which anything may move. */
   sample(observation: Observation, nowUs: number, changedUs: number): readonly AwaitedChange[] {
     // Under steady traffic only a new low counts as progress, because a backlog then rises and falls for ever.
-    const mayRise = this.inFlight === 0 || changedUs > this.sampledUs;
+    const mayRise = !this.hasEndlessTraffic || changedUs > this.sampledUs;
+    const inFlight = this.countInFlight();
     this.sampledUs = nowUs;
-    return [...this.listQueues(observation), ...this.listClients()].flatMap(
+    return [...this.listQueues(observation, inFlight), ...this.listClients()].flatMap(
       (holding): readonly AwaitedChange[] => {
         const { key, kind, subject, messages, isServed, timeoutUs } = holding;
         const trend = this.trends.get(key) ?? { messages, movedUs: 0 };
         this.trends.set(key, trend);
-        const hasShrunk = messages < trend.messages - this.inFlight;
+        const hasShrunk = messages < trend.messages - inFlight;
         if (hasShrunk) this.shrunkUs = trend.movedUs = nowUs;
         // An empty queue or client that gets messages, as from a delay queue, restarts its timer: they are not stuck
         // yet.
         if (isServed && !this.hasEndlessTraffic && trend.messages === 0 && messages > 0)
           trend.movedUs = nowUs;
         if (hasShrunk || (mayRise && messages > trend.messages)) trend.messages = messages;
-        if (messages <= this.inFlight) return [];
+        if (messages <= inFlight) return [];
         const nack = kind === 'client_backlog' ? this.nacks.get(subject) : undefined;
         const movedUs = Math.max(trend.movedUs, changedUs, nack?.timeUs ?? -Infinity);
         const untilUs = (isServed ? movedUs : trend.movedUs || -Infinity) + STUCK_AFTER_US + this.stepUs;
@@ -132,7 +146,7 @@ export class BacklogWatch {
   }
 
   /** Lists the backlog of each queue. In a split-brain, each leader has its own. */
-  private listQueues({ seenBy }: Observation): readonly HeldBacklog[] {
+  private listQueues({ seenBy }: Observation, inFlight: number): readonly HeldBacklog[] {
     const holdings = new Map<string, HeldBacklog>();
     let leaders: ReturnType<typeof findLeaders> | undefined;
     for (const queues of Object.values(seenBy))
@@ -140,7 +154,7 @@ export class BacklogWatch {
         const key = `queue ${name} ${queue.type === 'classic' ? queue.master : ''}`;
         const messages = this.countBacklog(name, queue);
         if (messages <= (holdings.get(key)?.messages ?? -Infinity)) continue;
-        const isBacklog = messages > this.inFlight;
+        const isBacklog = messages > inFlight;
         const leader = isBacklog ? (leaders ??= findLeaders(this.world)).get(name)?.[0] : undefined;
         const timeoutUs = isBacklog ? this.findTimeoutUs(name, queue, leader) : 0;
         const isServed = this.consumed.has(name) || queue.messages_unacknowledged > 0;

@@ -20,6 +20,7 @@ import { type AwaitedChange, BacklogWatch } from './backlog-watch.ts';
 import { RetryWatch } from './retry-watch.ts';
 import { SyncWatch } from './sync-watch.ts';
 import { SECOND_US } from '../../../../model/time.ts';
+import { findLongTaskUs } from './timeouts.ts';
 
 /** The time between two looks. It is also how long the cluster must go without a change. */
 export const LOOK_INTERVAL_US = 5 * SECOND_US;
@@ -105,6 +106,11 @@ export class QuietWatch {
 
   get hasEndlessTraffic(): boolean {
     return this.backlogs.hasEndlessTraffic;
+  }
+
+  /** The time that long tasks add to the cap on settling. */
+  get longTaskUs(): number {
+    return this.hasEndlessTraffic ? 0 : findLongTaskUs(this.scenario, this.backlogs.longestWorkUs);
   }
 
   /** When a message last used up one of a limited number of attempts; 0 if such retries never cease. */

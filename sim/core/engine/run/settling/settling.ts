@@ -15,7 +15,6 @@ import type {
 import type { Schedule } from '../schedule.ts';
 import type { AwaitedChange } from './backlog-watch.ts';
 import { LOOK_INTERVAL_US, type QuietWatch } from './quiet-watch.ts';
-import { findLongTaskUs } from './timeouts.ts';
 
 /** The looks before the planned end, which show whether backlogs are moving. */
 const EARLY_LOOKS = 4;
@@ -56,7 +55,7 @@ export class Settling {
       this.watch.countedRetryUs,
       this.watch.synchronisingUs,
     );
-    const capUs = busyUs + SETTLE_CAP_US + (this.watch.hasEndlessTraffic ? 0 : findLongTaskUs(scenario));
+    const capUs = busyUs + SETTLE_CAP_US + this.watch.longTaskUs;
     const isOpen = scenario.settlesUntilQuiet === true;
     const isWorthWaiting = awaited.some(
       ({ kind, untilUs }) => (kind !== 'timeout' && kind !== 'delay') || untilUs <= capUs,

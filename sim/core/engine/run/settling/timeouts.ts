@@ -88,8 +88,7 @@ export function findDeadLetterResendUs({ nodes }: Scenario): number {
  * The time that handlers of several minutes need beyond the cap: for `consumer_timeout` to strike, and for the task
  * and its repetition to end. A run that stops earlier would show neither.
  */
-export function findLongTaskUs({ workloads, nodes }: Scenario): number {
-  const workUs = workloads.reduce((most, each) => Math.max(most, computeLongestWorkUs(each)), 0);
+export function findLongTaskUs({ nodes }: Scenario, workUs: number): number {
   return workUs < CHANNEL_TICK_US
     ? 0
     : Math.min(nodes[0]!.config.consumerTimeoutUs ?? 0, AWAITED_TIMEOUT_MAX_US) + 2 * workUs;

@@ -198,7 +198,6 @@ describe.each([
   const fanOut = SHAPES['fan-out']!;
 
   test.each<[string, SystemShape]>([
-    ['in a fan-out', fanOut],
     ['with a second queue', { ...fanOut, workloads: [consume('post', 'b', { queue: ['a', 'b'] })] }],
     [
       'of an auto-delete exchange',
@@ -209,15 +208,25 @@ describe.each([
     expect(nodes.filter((node) => node.may_have_missed_more)).toMatchObject([{ name: 'post' }]);
   });
 
-  test('a subscriber behind a delay queue does not look complete, even in the headline', () => {
-    const { result } = runShape(
+  test('the subscriber of a fan-out has lost every message', () => {
+    const { nodes, get } = runShape(fanOut, damage);
+    expect(get('post')).toMatchObject({
+      due: get('books').processed,
+      processed: 0,
+      own: [{ outcome: 'lost' }],
+    });
+    expect(nodes.filter((node) => node.may_have_missed_more)).toEqual([]);
+  });
+
+  test('a subscriber behind a delay queue that never got a message does not look complete', () => {
+    const { get } = runShape(
       {
         queues: { a: ['billed'], b: ['billed', { arguments: DELAYED }], c: ['late'] },
         workloads: [consume('books', 'a'), consume('post', 'c')],
       },
       damage,
     );
-    expect(result.answer.statements![0]!.text).toMatch(/"post".* may have missed/);
+    expect(get('post').may_have_missed_more).toBe(true);
   });
 
   test('the subscriber of another key is not charged with the loss', () => {
@@ -226,7 +235,12 @@ describe.each([
       damage,
     );
     expect(get('books')).toMatchObject({ due: 11, processed: 11 });
-    expect(get('post').may_have_missed_more).toBe(true);
+    // A key that was unbound on request, and never used, may be meant for nobody.
+    expect(get('post')).toMatchObject(
+      'queue.delete' in amqp
+        ? { due: 10, own: [{ outcome: 'lost', count: 10 }] }
+        : { may_have_missed_more: true },
+    );
   });
 });
 
