@@ -170,3 +170,80 @@ test('rabbitmq-plugins is refused for any other plugin', () => {
       ),
     ).toHaveLength(1);
 });
+
+function explainWait({ answer }: RunResult): string {
+  const { causes } = answer.problems!.find(({ kind }) => kind === 'wait')!;
+  return (causes.length > 0 ? causes : answer.chain!.links).map(({ text }) => text).join(' ');
+}
+
+/** "planner" publishes through mq1 for 30 s. The queue's leader and its consumer begin on mq2. */
+function runOnThreeNodes(chaos: string, { delayMs = 15_000, leader = 'mq2' } = {}): RunResult {
+  return simulateResult(`rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+net_ticktime: 8s
+exchanges: [{ name: later, type: x-delayed-message, arguments: { x-delayed-type: fanout } }]
+queues: [{ name: reminders, type: quorum, declare_on: ${leader} }]
+bindings: [{ source: later, destination: reminders }]
+workloads:
+  - { name: planner, publish: { exchange: later, via: mq1, rate: 1/s, stop: 30s, confirms: true, headers: { x-delay: ${delayMs} } } }
+  - { name: notifier, consume: { queue: reminders, via: mq2 } }
+chaos: [${chaos}]`);
+}
+
+test.each([
+  [
+    'is down',
+    '{ at: 35s, rolling_restart: mq1, downtime: 60s }',
+    'Delayed messages for queue "reminders" were due, but only mq1 had them',
+  ],
+  ['has lost them', '{ at: 35s, wipe_disk: mq1 }', 'mq1 had lost the delayed messages'],
+  ['is partitioned', '{ at: 41s, partition: [[mq1], [mq2, mq3]], for: 20s }', 'mq1 had no connection to mq2'],
+])('the wait for due messages names their node if it %s', (_, chaos, sentence) => {
+  expect(explainWait(runOnThreeNodes(chaos, { delayMs: 40_000 }))).toContain(sentence);
+});
+
+test("a service's downtime explains the gap that follows it by the delay", () => {
+  const { services, answer } = simulateResult(`rabbitmq: "4.2"
+nodes: [mq1]
+exchanges: [{ name: later, type: x-delayed-message, arguments: { x-delayed-type: fanout } }]
+queues: [{ name: inbox }, { name: reminders }]
+bindings: [{ source: later, destination: reminders }]
+workloads:
+  - { name: planner, publish: { routing_key: inbox, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: relay, service: { queue: inbox, publish: { exchange: later, headers: { x-delay: 60000 } } } }
+  - { name: notifier, consume: { queue: reminders } }
+chaos: [{ at: 5s, crash: relay, for: 20s }]`);
+  expect(services!.nodes.at(-1)!.wait!.from).toBeGreaterThan(60);
+  expect(answer.problems!.find(({ key }) => key === 'wait:notifier')!.parts).toMatchObject([
+    { kind: 'client_started', fault: { time: 5 } },
+  ]);
+});
+
+test('DM-4: a message that a stale leader never commits is lost by the node that held it', () => {
+  const { answer } = runOnThreeNodes('{ at: 18s, partition: [[mq1], [mq2, mq3]], for: 40s }', {
+    leader: 'mq1',
+  });
+  expect(answer.problems![0]!.causes.map(({ kind }) => kind)).toEqual(['found_delay_target_out_of_reach']);
+});
+
+const REDELIVERY = `nodes: [mq1]
+workloads:
+  - { name: shop, publish: { routing_key: orders, start: 1s, messages: 4, confirms: true } }
+  - name: packer
+    consume: { queue: orders, client: masstransit, fail_first: 1, settings: { UseDelayedRedelivery: "Intervals(30s)" } }`;
+
+test.each([
+  ['', []],
+  [DISABLE, ['4 lost packer']],
+])("MassTransit's delayed redelivery waits in the plugin (%s)", (chaos, groups) => {
+  const result = simulateResult(`rabbitmq: "4.2"\n${REDELIVERY}\n${chaos}`);
+  expect(listGroups(result)).toEqual(groups);
+  expect(result.work.processed_once).toBe(groups.length === 0 ? 4 : 0);
+  expect(Object.keys(result.queues)).toEqual(['orders']);
+});
+
+test("MassTransit's delayed redelivery is refused on a release without the plugin", () => {
+  expect(complaintsAbout(`rabbitmq: "4.3"\n${REDELIVERY}`)).toEqual([
+    expect.stringContaining('no release for RabbitMQ 4.3'),
+  ]);
+});

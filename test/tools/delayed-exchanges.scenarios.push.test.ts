@@ -1,15 +1,19 @@
-// No tool passes delayed messages that it cannot judge: it refuses the scenario, or says what it left out.
+// Each tool judges delayed messages, or refuses the scenario.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { listWorkloadGaps } from '../../sim/core/features/survival/workload-gaps.ts';
+import { simulate } from '../../sim/core/engine/simulate.ts';
+import { SurvivalGrid } from '../../sim/core/features/survival/grid.ts';
+import { planDelayQueues } from '../../sim/core/fixes/candidates/delay-queues.ts';
+import { reread } from '../../sim/core/fixes/edits/reread.ts';
 import { loadScenario } from '../../sim/core/inputs/load.ts';
+import { loadText } from '../../sim/core/scenario/load.ts';
 import { exportClusterFiles } from '../../sim/tools/conform/export/cluster-files.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
 import { capacity } from '../../sim/tools/review/capacity/capacity.ts';
 import { describeScenario } from '../../sim/tools/review/rules/cluster/from-scenario.ts';
-import { listUnjudged } from '../../sim/tools/review/rules/index.ts';
+import { planUpgrade } from '../../sim/tools/review/upgrade/plan.ts';
 import { upgrade } from '../../sim/tools/review/upgrade/upgrade.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watership-delayed-'));
@@ -40,23 +44,48 @@ test.each<[string, () => unknown]>([
   });
 });
 
-test.each(['4.2', '4.3'])('an upgrade to %s is not rehearsed, and does not pass', async (to) => {
-  const { passed, findings, data } = await upgrade({ cluster: file, to });
+test('an upgrade beyond the plugin names its users, and is rehearsed with delay queues', () => {
+  const { obstacles, baseline, strategies } = planUpgrade(
+    describeScenario('reminders', scenario),
+    '4.1',
+    '4.3',
+  )!;
+  expect(obstacles.find(({ kind }) => kind === 'delayed_exchange')!.effect).toMatch(
+    /no release for RabbitMQ 4\.3.*"planner"/,
+  );
+  expect(baseline.topology.exchanges.map(({ type }) => type)).toEqual(['fanout', 'headers']);
+  expect(strategies[0]!.whyUntried).toBeUndefined();
+});
+
+test('an upgrade whose delays are unknown is not rehearsed, and does not pass', async () => {
+  const unknown = path.join(folder, 'unknown.yaml');
+  writeFileSync(unknown, scenario.source.text.replace(', headers: { x-delay: 600000 }', ''));
+  const { passed, findings, data } = await upgrade({ cluster: unknown, to: '4.3' });
   expect(findings.map(({ kind }) => kind)).toEqual(
     expect.arrayContaining(['delayed_exchange', 'not_rehearsed']),
   );
-  expect(data.rehearsals).toEqual([]);
-  expect(passed).toBe(false);
+  expect({ passed, rehearsals: data.rehearsals }).toEqual({ passed: false, rehearsals: [] });
 });
 
-test('"survives" counts the exchange as a risk', () => {
-  expect(listWorkloadGaps(scenario, { published: [], consumers: [] })).toMatchObject([
-    { kind: 'risk', subject: 'delayed_exchange:later', line: 4 },
-  ]);
+test('"survives" makes messages due during a fault that is shorter than their delay', () => {
+  const grid = new SurvivalGrid(reread(scenario, [{ path: 'expect', value: { survives: 'any_node' } }]));
+  const { problems } = simulate(grid.stageFault(grid.findFault('isolate:mq1'))).result.answer;
+  expect(problems![0]!.causes[0]).toMatchObject({ hazard: 'D-HAZ-1' });
+  expect(grid.caveats).toContainEqual(expect.stringContaining('"planner" were shortened'));
 });
 
-test('audit says that it has not judged the exchange', () => {
-  expect(listUnjudged(describeScenario('reminders', scenario))).toMatchObject([
-    { message: expect.stringContaining('exchange "later"'), location: { line: 4 } },
-  ]);
-});
+test.each(['{ x-delay: 9000 }', '[{ x-delay: 9000 }, { x-delay: "4000" }, {}]'])(
+  'delay queues keep the delays %s, and the messages that the plugin loses',
+  (headers) => {
+    const overrides = [
+      ['workloads.planner.publish.headers', headers],
+      ['chaos', '[{ at: 7s, wipe_disk: mq1 }]'],
+      ['workloads.notifier.consume.via', 'mq2'],
+    ] as const;
+    const [written] = loadText(file, scenario.source.text, { overrides });
+    expect(simulate(written!).result.work.gone).toBeGreaterThan(0);
+    const { work, by_queue: queues } = simulate(reread(written!, planDelayQueues(written!, 'later'))).result;
+    expect(work).toMatchObject({ gone: 0, processed_once: work.total });
+    expect(queues['reminders']!.end_to_end_latency_max).toBeGreaterThanOrEqual(9);
+  },
+);

@@ -117,6 +117,8 @@ const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   onForgottenNode: null,
   resendNeverConfirmed: null,
   moved: null,
+  delaysOverdue: null,
+  delaysLost: null,
   handoverGap: null,
   waitedForMetadata: outOfContact,
   heldDeliveries: null,

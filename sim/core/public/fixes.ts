@@ -8,6 +8,7 @@
 export { type Change, tryIfValid } from '../fixes/edits/change.ts';
 export { reread } from '../fixes/edits/reread.ts';
 export { listSettingChanges } from '../fixes/candidates/setting-edits.ts';
+export { planDelayQueues } from '../fixes/candidates/delay-queues.ts';
 export { listClassicKeys } from '../fixes/edits/policies.ts';
 export { findPolicy } from '../scenario/queries/queue-policy.ts';
 export { UNSET } from '../scenario/settings/setting.ts';

@@ -24,7 +24,12 @@ export { formatAdvancedTerms, formatConfLines } from '../scenario/generators/for
 // Definitions, and what the model covers of them
 export { readExport } from '../scenario/imports/export-contents.ts';
 export { isEssentialEntry } from '../scenario/imports/left-out.ts';
-export { DELAYED_MESSAGE, isRoutingType } from '../../model/world/rabbitmq/broker/routing/exchange.ts';
+export { DELAY_HEADER } from '../../model/world/rabbitmq/broker/routing/delayed-exchange.ts';
+export {
+  DELAYED_MESSAGE,
+  DELAYED_TYPE,
+  isRoutingType,
+} from '../../model/world/rabbitmq/broker/routing/exchange.ts';
 
 // Routing
 export { readStaticShovel } from '../../model/world/rabbitmq/node/links/shovel-definition.ts';

@@ -48,7 +48,12 @@ export {
 export { isMqtt } from '../../model/world/records/protocols.ts';
 export { PROTOCOL_PORTS, type ProtocolName } from '../../model/world/records/protocols.ts';
 export { enableMqtt, requireAmqp091, usesMqtt } from '../scenario/protocol-support.ts';
-export { listDelayedExchanges, refuseDelayedExchanges } from '../scenario/delayed-exchanges.ts';
+export {
+  listDelayedExchanges,
+  listExchangeUsers,
+  refuseDelayedExchanges,
+  refuseDelayedMessages,
+} from '../scenario/delayed-exchanges.ts';
 export { hasProtocolKey } from '../scenario/protocol-keys.ts';
 export {
   predictHeartbeatIntervalUs,

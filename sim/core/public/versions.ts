@@ -39,7 +39,8 @@ export { findNextSeries, findUpgradePath } from '../../model/catalog/versions/up
 export { findPodRelease, findRelease, listSeries, listSeriesCaveats } from '../scenario/series.ts';
 export { describeSettingFix, findBootRefusals } from '../../model/catalog/versions/boot-refusals.ts';
 export {
-  DELAYS_ARE_UNKNOWN,
+  DELAY_PLUGIN,
+  hasDelayPlugin,
   findPluginsInName,
   MESSAGE_PLUGINS,
 } from '../../model/catalog/versions/plugins.ts';

@@ -63,7 +63,7 @@ export function collectDeclarations(scenario: Scenario): Declarations {
         vhost,
         name: each.exchange,
         type: each.exchangeType,
-        arguments: {},
+        arguments: each.arguments ?? {},
       })),
       bindings: own.bindings.map(({ exchange: source, routingKey }) => ({ vhost, source, routingKey })),
     };

@@ -79,6 +79,8 @@ export interface Scenario {
   readonly statefulSet?: StatefulSet;
   /** True if the nodes run the MQTT plugin for real clients, whatever the workloads speak. */
   readonly servesMqtt?: true;
+  /** Present if real clients must not declare delayed exchanges. Otherwise every release with the plugin has it. */
+  readonly omitsDelayPlugin?: true;
   /** The longest `net_ticktime` of any node, by which every node has noticed a silent peer. */
   readonly netTicktimeUs: number;
   readonly partitionHandling: PartitionHandling;

@@ -60,15 +60,32 @@ test('definitions of 3.8 load, without an exchange of an unmodelled type and its
     global_parameters: [{ name: 'cluster_name', value: 'rabbit@prod' }],
     policies: [],
     queues: [queue, { ...queue, name: 'amq.gen-3vV9' }],
-    exchanges: [delayed],
+    exchanges: [{ ...delayed, type: 'x-random', arguments: {} }],
     bindings: [binding],
   });
   expect(scenario.topology.queues.map(({ name }) => name)).toEqual(['orders', 'amq.gen-3vV9']);
   expect(scenario.topology.bindings).toEqual([]);
   expect(scenario.leftOut).toEqual([
-    { what: 'exchange shop/later', why: expect.stringContaining('do not show how long') },
+    { what: 'exchange shop/later', why: expect.stringContaining('x-random is not modelled') },
   ]);
   expect(simulate(scenario).result.verdict).toBe('passed');
+});
+
+test.each([
+  ['4.2', 1],
+  ['4.3', 0],
+])('a delayed exchange of %s is loaded with its binding if the release has the plugin', (release, rows) => {
+  const { topology, leftOut = [] } = loaded(
+    {
+      vhosts: [{ name: 'shop' }],
+      queues: [queue],
+      exchanges: [delayed],
+      bindings: [binding],
+    },
+    `rabbitmq: "${release}"`,
+  );
+  expect([topology.exchanges.length, topology.bindings.length]).toEqual([rows, rows]);
+  expect(leftOut.some(({ what }) => what === 'exchange shop/later')).toBe(rows === 0);
 });
 
 test('nodes take the name of the cluster from the definitions, unless the scenario has its own', () => {

@@ -24,7 +24,7 @@ import {
   type ScenarioCluster,
   chooseDeclaringNode,
 } from '../../scenario/clusters.ts';
-import { usesDelayPlugin } from '../../scenario/delayed-exchanges.ts';
+import { installsDelayPlugin } from '../../scenario/delayed-exchanges.ts';
 import type { Duration, NodeSpec, Scenario, Topology } from '../../scenario/model.ts';
 import { createProblem, ScenarioError } from '../../scenario/problem.ts';
 import { toQueueKey } from '../../../model/world/records/queue-key.ts';
@@ -178,7 +178,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
       return buildNodeSettings(parts, { ...spec, config, rabbitmq: next }, to);
     },
     mayUpgrade: mayUpgrade(scenario),
-    ...(usesDelayPlugin(scenario) && { usesDelayPlugin: true }),
+    ...(installsDelayPlugin(scenario, version) && { installsDelayPlugin: true }),
     featureFlags: spec.featureFlags ?? scenario.featureFlags ?? listInitialFlags(version),
     name,
     cluster: cluster.key,

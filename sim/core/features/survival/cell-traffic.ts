@@ -1,6 +1,7 @@
 /** Changes a scenario so that a fault meets traffic, unacknowledged deliveries, and waiting messages in every queue. */
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../model/time.ts';
+import { DELAY_HEADER, readDelayMs } from '../../../model/world/rabbitmq/broker/routing/delayed-exchange.ts';
 import {
   DEFAULT_VHOST,
   getVhost,
@@ -11,6 +12,7 @@ import type { Change } from '../../fixes/edits/change.ts';
 import { formatSeconds } from '../../fixes/edits/draft.ts';
 import { findClusterKey } from '../../scenario/clusters.ts';
 import { collectDeclarations, type DeclaredQueue } from '../../scenario/declared.ts';
+import { listDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { listFallbackQueues } from '../../scenario/queries/fallback-queues.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
@@ -21,6 +23,7 @@ import {
   describeRole,
   isOriginator,
   isSubscriber,
+  listOwnHeaders,
 } from '../../scenario/workload-roles.ts';
 
 /** Consumers hang for this long before a fault. Much longer, and the hang would trip heartbeats and TTLs by itself. */
@@ -76,6 +79,25 @@ export function prolongTraffic(
         : []),
     ];
   });
+}
+
+/** The workloads that ask a delayed exchange for more than `maxUs`. */
+export function listLongDelayers(scenario: Scenario, maxUs: number): readonly Workload[] {
+  if (listDelayedExchanges(scenario).length === 0) return [];
+  return scenario.workloads.filter((each) =>
+    listOwnHeaders(each).some((headers) => readDelayMs(headers) * 1_000 > maxUs),
+  );
+}
+
+/** Limits the delays of these workloads, so that messages are due from the beginning of a fault to its end. */
+export function shortenDelays(workloads: readonly Workload[], maxUs: number): readonly Change[] {
+  const maxMs = maxUs / 1_000;
+  return workloads.map((workload) => ({
+    path: `workloads.${workload.name}.${workload.kind === 'service' ? 'service.publish' : workload.kind}.headers`,
+    value: listOwnHeaders(workload).map((headers) =>
+      readDelayMs(headers) > maxMs ? { ...headers, [DELAY_HEADER]: maxMs } : headers,
+    ),
+  }));
 }
 
 /** Reorders the addresses of the clients, so that the consumers try this node first and the publishers last. */

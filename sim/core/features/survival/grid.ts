@@ -27,6 +27,8 @@ import {
   listSlowPublishers,
   probeDeadLetterQueues,
   prolongTraffic,
+  listLongDelayers,
+  shortenDelays,
 } from './cell-traffic.ts';
 import { listMetricLimits } from './metric-limits.ts';
 import { computeReadyUs, listFinalNodes, removeFaults } from './setup-steps.ts';
@@ -87,8 +89,12 @@ export class SurvivalGrid {
     this.workloads = setup.workloads;
     this.running = ending.workloads;
     this.writtenMessages = countPlannedMessages(scenario);
+    const delayers = listLongDelayers(ending, WARM_UP_US);
     this.stage = new Stage(
-      reread(setup, prolongTraffic(this.running, this.hangAtUs, computeDetectionUs(setup))),
+      reread(setup, [
+        ...prolongTraffic(this.running, this.hangAtUs, computeDetectionUs(setup)),
+        ...shortenDelays(delayers, WARM_UP_US),
+      ]),
       this.faults.map(({ fault }) => fault),
     );
     for (const [scope, faults] of groupBy(this.faults, ({ kind }) => findFaultScope(kind))) {
@@ -102,6 +108,7 @@ export class SurvivalGrid {
       ...(retired.length === 0 ? [] : [describeRetired(retired.map(({ name }) => name))]),
       ...(setup.workloads.some(isOriginator) ? [] : ['No client publishes during the added faults.']),
       ...(unprobed.length === 0 ? [] : [describeUnprobed(unprobed)]),
+      ...(delayers.length === 0 ? [] : [describeShortened(delayers.map(({ name }) => name))]),
       ...describeUnconsumedQueues(ending, this.faults),
       ...(groups === null ? [] : [describeGrouping(groups.representatives)]),
       ...(slow.length === 0
@@ -189,6 +196,10 @@ function describeOmitted(lines: readonly number[]): string {
 
 function describeRetired(names: readonly string[]): string {
   return `The added faults begin after ${formatNounWithNames('client', names)} ${chooseVerb(names, 'has', 'have')} stopped.`;
+}
+
+function describeShortened(names: readonly string[]): string {
+  return `The delays of ${formatNounWithNames('client', names)} were shortened to ${WARM_UP_US / SECOND_US} s, so that messages become due during the added faults.`;
 }
 
 function describeUnprobed(queues: readonly string[]): string {

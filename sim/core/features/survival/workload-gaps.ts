@@ -1,4 +1,4 @@
-/** Mistakes in who consumes what, and delays that the added faults can miss. No column has to show them. */
+/** Mistakes in who consumes what. No column has to show them. */
 import { SECOND_US } from '../../../model/time.ts';
 import { createFlowMatcher } from '../../analysis/verdict/index.ts';
 import {
@@ -9,27 +9,12 @@ import {
 } from '../../analysis/result/flows.ts';
 import { listPublishedFlows } from '../../analysis/facts/index.ts';
 import { capitalise, formatNounWithNames, formatNumber, quote } from '../../output/words/phrases.ts';
-import { listDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { takesOverFrom } from '../../scenario/queries/retired-clients.ts';
 import { describeRole, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 
 export function listWorkloadGaps(scenario: Scenario, flows: RunFlows): readonly CoverageGap[] {
-  return [
-    ...listSharedQueues(scenario, flows),
-    ...listSlowConsumers(scenario, flows),
-    ...listDelayRisks(scenario),
-  ];
-}
-
-/** The added faults are not timed to meet the end of a delay, so runs without a loss prove nothing about it. */
-function listDelayRisks(scenario: Scenario): readonly CoverageGap[] {
-  return listDelayedExchanges(scenario).map(({ name, line }) => ({
-    kind: 'risk',
-    subject: `delayed_exchange:${name}`,
-    line,
-    sentence: `Exchange ${quote(name)} loses a delayed message that is due while its queue is unreachable (D-HAZ-1), and the added faults can miss that moment.`,
-  }));
+  return [...listSharedQueues(scenario, flows), ...listSlowConsumers(scenario, flows)];
 }
 
 /**

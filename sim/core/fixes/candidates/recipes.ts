@@ -19,6 +19,7 @@ import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { changeExchangePolicy, changePolicy, type EditChange, locate } from '../edits/policies.ts';
 import { changeArguments, listNamedQueues, type NamedQueue } from '../edits/declarations.ts';
 import { growCluster, growQueue, MAJORITY_NODES } from './cluster-size.ts';
+import { replaceDelayedExchanges } from './delay-queues.ts';
 import { createSettingEdit } from './setting-edits.ts';
 import { listSites } from '../edits/sites.ts';
 import { mustStayClassic, QUEUE_TYPE_KEYS } from './to-quorum.ts';
@@ -506,6 +507,7 @@ const RECIPES: Readonly<Record<RecipeName, FixRecipe>> = {
   pause_minority: ({ scenario }) => [switchStrategy(scenario, 'pause_minority')],
   back_pressure: pushBack,
   dead_letter_queue: parkFailures,
+  delay_queues: ({ scenario }) => [replaceDelayedExchanges(scenario)],
   delivery_limit: limitDeliveries,
   at_least_once: deadLetterAtLeastOnce,
   shovel_source: nameShovelSource,

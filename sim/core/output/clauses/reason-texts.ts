@@ -222,6 +222,10 @@ const TEXTS: StatementTexts<ReasonSubjects> = {
     host.startsWith(CLIENT_HOST_PREFIX)
       ? `Consumer ${nameHost(host)} fell silent, and ${nameQueue(name, type)} requeued its unacknowledged messages only when its connection timed out`
       : `${capitalise(nameQueue(name, type))} requeued the unacknowledged messages of consumers on ${host} only when that node was declared down`,
+  delaysOverdue: (node, queue) =>
+    `Delayed messages for queue "${queue}" were due, but only ${node} had them, and its plugin was not running`,
+  delaysLost: (node, queue) =>
+    `${node} had lost the delayed messages that would have been due for queue "${queue}"`,
   handoverGap: (queue, stopped, started) =>
     `Queue "${queue}" had no consumer between the stop of "${stopped}" and the start of "${started}"`,
   apart: (node, peer) => `${node} had no connection to ${peer}`,

@@ -14,7 +14,6 @@ const BLIND_SPOTS: ReadonlySet<string> = new Set([
   'exceeds_client_limit',
   'boots_as_with_few_queues',
   'quorum_churn',
-  'stand_in',
   'losses_not_traced',
   // Keys without effect.
   'setting_without_effect',

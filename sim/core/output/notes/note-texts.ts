@@ -87,7 +87,7 @@ const sentences: NoteFormatters = {
         `"${queue}", unless a consumer has rejected them since`,
   losses_not_traced: ({ queues }) =>
     `${formatSubject('queue', queues)} ${chooseVerb(queues, 'was', 'were')} down or missing, and may have missed more messages than are counted as lost. ` +
-    'If a service has several routing keys, Watership cannot tell which queues its messages should reach after a delay queue or link',
+    'Where headers decide the route, Watership cannot tell which queues the messages of a handler module should reach after a delay queue or link',
   queue_waits: ({ queues, node }) =>
     `${formatSubject('queue', queues)} ${chooseVerb(queues, 'stays', 'stay')} down until ${node} is back`,
   majority_missing: ({ queues, members, away, needed }) =>
@@ -105,8 +105,6 @@ const sentences: NoteFormatters = {
     `The simulated boot time of ${listFew(nodes, 'nodes')} assumes few queues. With ${formatNumber(queues)} queues, a real node takes longer; set timings.app_boot to match`,
   quorum_churn: ({ queues }) =>
     `Not simulated: the cost of creating and deleting ${formatNumber(queues)} quorum queues. They do not suit churn; use classic queues for short-lived ones`,
-  stand_in: ({ queue, original }) =>
-    `Queue "${queue}" stands in for ${original}, which is not modelled. Both keep a message on one node, but may fail differently`,
   serves_alone: ({ node, sinceUs }) =>
     `${node} is serving clients without a majority despite pause_minority. It started at ${formatMomentUs(sinceUs)} without its peers, and a node pauses only ` +
     'when it sees a peer go down',

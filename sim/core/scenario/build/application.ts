@@ -1,5 +1,7 @@
 /** Builds the parts of an application around its handler. A key that the scenario sets overrides the framework. */
 import { MESSAGE_HANDLING } from '../../../model/catalog/clients/message-handling.ts';
+import { DELAY_PLUGIN, hasDelayPlugin } from '../../../model/catalog/versions/plugins.ts';
+import { planDelayedExchanges } from '../../../model/world/clients/retries.ts';
 import type { ApplicationOptions, RetryPolicy } from '../../../model/world/clients/workload-options.ts';
 import { locatePath } from '../text/document.ts';
 import type { ConsumerParts, Optional } from '../frameworks/framework.ts';
@@ -20,6 +22,16 @@ export function omitUnset<Fields extends object>(fields: Optional<Fields>): Part
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
   ) as Partial<Fields>;
+}
+
+function checkDelayedRedelivery(at: Checker, { queue }: WrittenConsumer): void {
+  const { version } = at.file;
+  if (!hasDelayPlugin(version))
+    at.in('settings').key.problem(
+      `delayed redelivery needs the plugin ${DELAY_PLUGIN}, which has no release for RabbitMQ ${version.name}`,
+      'retry through delay queues instead, with retry: { mode: delay_queue }',
+    );
+  if (queue.includes('')) at.in('queue').problem('delayed redelivery needs a queue with a name');
 }
 
 export function buildApplication(
@@ -43,6 +55,9 @@ export function buildApplication(
     at.in('batch').key.problem('a consumer that polls cannot batch');
   if ((given.channels ?? 1) > 1 && given.exclusive)
     at.in('channels').key.problem('an exclusive consumer can only use one channel');
+  const usesPlugin = !given.retry && (parts.redelivery ?? parts.retry)?.mode === 'delayed_exchange';
+  if (usesPlugin) checkDelayedRedelivery(at, given);
+  const topology = usesPlugin ? planDelayedExchanges(given.queue) : parts.topology;
   return omitUnset<ApplicationOptions>({
     concurrency: concurrency === null ? 0 : (concurrency ?? parts.concurrency),
     channels: given.channels ?? parts.channels,
@@ -74,9 +89,9 @@ export function buildApplication(
     shutdown: mode && { mode, timeoutUs: timeoutUs ?? parts.shutdown?.timeoutUs ?? null },
     pollUs: given.poll ?? parts.pollUs,
     waitsForMissingQueue: parts.waitsForMissingQueue,
-    topology: parts.topology && {
-      ...parts.topology,
-      queues: parts.topology.queues.map(({ queue, ...own }) => ({
+    topology: topology && {
+      ...topology,
+      queues: topology.queues.map(({ queue, ...own }) => ({
         queue,
         ...queues.declare(queue, own, given.vhost),
       })),

@@ -179,8 +179,8 @@ export const massTransit = defineFramework({
   planConsumer(values, { queue }) {
     const keepsFaults = !values.DiscardFaultedMessages && !values.RethrowFaultedMessages;
     const { SetQuorumQueue: replicas, UseMessageRetry: retry, UseDelayedRedelivery: delayed } = values;
-    const standsInFor = 'the delayed message plugin';
-    const redelivery = delayed && ({ ...delayed, mode: 'delay_queue', standsInFor } as const);
+
+    const redelivery = delayed && ({ ...delayed, mode: 'delayed_exchange' } as const);
     const stopUs = Math.min(values.StopTimeout ?? Infinity, values.ConsumerStopTimeout ?? Infinity);
     return {
       declares: {

@@ -3,7 +3,6 @@
  * reported.
  */
 import { isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from 'yaml';
-import { DELAYS_ARE_UNKNOWN } from '../../../model/catalog/versions/plugins.ts';
 import { DELAYED_MESSAGE, isRoutingType } from '../../../model/world/rabbitmq/broker/routing/exchange.ts';
 import { formatDisplayName } from '../../../model/world/records/resource-name.ts';
 import { readKeyText, type Origin, type SourceDocument } from '../text/document.ts';
@@ -139,9 +138,8 @@ export class LeftOut {
       for (const row of rows.items) {
         if (!isMap(row) || !isImported(row)) continue;
         const type: unknown = row.get('type');
-        if (typeof type !== 'string' || isRoutingType(type)) continue;
-        const why =
-          type === DELAYED_MESSAGE ? DELAYS_ARE_UNKNOWN : `the exchange type ${type} is not modelled`;
+        if (typeof type !== 'string' || isRoutingType(type) || type === DELAYED_MESSAGE) continue;
+        const why = `the exchange type ${type} is not modelled`;
         this.rows.add(getStartOffset(row));
         this.note(nameRow(list, row), why);
         this.reasons.set(nameRow(list, row), why);

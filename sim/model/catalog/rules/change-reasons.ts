@@ -364,6 +364,12 @@ const recipeReasons: Readonly<Record<RecipeName, ReasonRow>> = {
   binding: { any: REACH_QUEUE },
   consumer: { any: 'so that it stops growing' },
   dead_letter_queue: { any: KEEP_FAILED },
+  delay_queues: {
+    any: {
+      reason: 'so that waiting messages are replicated',
+      givesUp: 'each length of delay needs a queue of its own',
+    },
+  },
   delivery_limit: {
     type: NEEDS_QUORUM,
     'queue-type': NEEDS_QUORUM,

@@ -30,13 +30,13 @@ export const delayHazards = `
 D-HAZ-1 loss: A delayed message is due while its queue is unreachable
   When: The queue is down, has no leader or is partitioned from the node that holds the message
   What: The message is lost, although it was confirmed, and even if the queue is a quorum queue
-  Prevented by: delay queues of quorum type, with a message TTL and at-least-once dead-lettering, instead of the plugin
+  Prevented by: {delay_queues: delay queues of quorum type, with a message TTL and at-least-once dead-lettering, instead of the plugin}
   Needs: dead-letter-strategy
   Follows from: DM-3 DM-4
 D-HAZ-2 loss: A crash undoes the latest delayed messages
   When: The node that holds delayed messages is killed or loses power
   What: The confirmed messages of up to 2 s are lost, or of about 30 s after a power failure
-  Prevented by: delay queues of quorum type instead of the plugin; stopping nodes gracefully
+  Prevented by: {delay_queues}; stopping nodes gracefully
   Follows from: DM-3 DM-5
 D-HAZ-3 duplicate: A crash brings back delayed messages
   When: A node is killed or loses power just after it has routed delayed messages
@@ -46,6 +46,6 @@ D-HAZ-3 duplicate: A crash brings back delayed messages
 D-HAZ-4 loss: Delayed messages go with their node
   When: The node that holds them does not return, is reset or loses its disk, or the plugin is disabled there
   What: No other node has the messages, whatever the type of their queue
-  Prevented by: delay queues of quorum type instead of the plugin; waiting until the node holds no delayed messages
+  Prevented by: {delay_queues}; waiting until the node holds no delayed messages
   Follows from: DM-2 DM-7
 `;

@@ -8,6 +8,7 @@ export type RecipeName =
   | 'binding'
   | 'consumer'
   | 'dead_letter_queue'
+  | 'delay_queues'
   | 'delivery_limit'
   | 'failover'
   | 'nearest_name'

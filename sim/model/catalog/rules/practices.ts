@@ -174,6 +174,7 @@ const ownPreventions = {
     settings: { pattern: 'any' },
     causes: ['found_unroutable'],
   },
+  delay_queues: { text: 'delay queues of quorum type instead of the plugin', recipes: ['delay_queues'] },
   shovel_queue: {
     text: 'a durable source queue for the shovel',
     recipes: ['shovel_source'],

@@ -7,9 +7,6 @@ import type { Version } from './version.ts';
 
 export const DELAY_PLUGIN = 'rabbitmq_delayed_message_exchange';
 
-/** Why an exchange of this plugin is not taken from definitions. Traffic without delays would hide all of its risks. */
-export const DELAYS_ARE_UNKNOWN = `definitions do not show how long the plugin ${DELAY_PLUGIN} delays messages`;
-
 /** The plugin keeps its messages in Mnesia, and has no release for the versions without it (DM-7). */
 export function hasDelayPlugin(version: Version): boolean {
   return supportsStore(version, 'mnesia');

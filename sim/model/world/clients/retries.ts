@@ -1,6 +1,8 @@
 /** The arithmetic of retries, and the copies that carry a failed job to a delay queue or an error queue. */
 import type { RandomStream } from '../../kernel/random.ts';
 import { type BasicMessage, type FieldTable, isTable } from '../rabbitmq/broker/amqp/basic-message.ts';
+import { DELAY_HEADER } from '../rabbitmq/broker/routing/delayed-exchange.ts';
+import { DELAYED_MESSAGE, DELAYED_TYPE } from '../rabbitmq/broker/routing/exchange.ts';
 import type { Attempt, Publication } from './handler.ts';
 import { DUE, readNumber, removeJobHeaders, RETRIES } from './job-headers.ts';
 import type { ClientTopology, ErrorTarget, RetryPolicy } from './workload-options.ts';
@@ -53,6 +55,11 @@ export function createRetryCopy(
   if (policy.mode === 'countdown')
     return createCopy(message, '', queue, { ...counted, [DUE]: nowUs + delayUs });
   if (delayUs === 0) return createCopy(message, '', queue, counted);
+  if (policy.mode === 'delayed_exchange')
+    return createCopy(message, nameDelayedExchange(queue), '', {
+      ...counted,
+      [DELAY_HEADER]: delayUs / MILLISECOND_US,
+    });
   const { queue: name, ...queueDeclaration } = planDelayQueue(policy, delayUs, '', queue);
   return { ...createCopy(message, '', name, counted), queueDeclaration };
 }
@@ -75,6 +82,25 @@ export function planDelayQueue(
   };
   const queue = [exchange, routingKey, purpose, delayMs].filter((part) => part !== '').join('.');
   return { queue, durable: true, exclusive: false, autoDelete: false, arguments: table };
+}
+
+function nameDelayedExchange(queue: string): string {
+  return `${queue}_delay`;
+}
+
+/** The exchanges through which the mode `delayed_exchange` sends messages back to these queues. */
+export function planDelayedExchanges(queues: readonly string[]): ClientTopology {
+  const kind = { exchangeType: DELAYED_MESSAGE, arguments: { [DELAYED_TYPE]: 'fanout' } };
+  return {
+    exchanges: queues.map((queue) => ({ exchange: nameDelayedExchange(queue), ...kind })),
+    queues: [],
+    bindings: queues.map((queue) => ({
+      queue,
+      exchange: nameDelayedExchange(queue),
+      routingKey: '',
+      arguments: {},
+    })),
+  };
 }
 
 export function createErrorCopy(target: ErrorTarget, message: BasicMessage): Publication {

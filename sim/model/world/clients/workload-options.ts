@@ -63,7 +63,8 @@ export interface PublishOptions {
 
 /** The objects that a framework declares for an application. */
 export interface ClientTopology {
-  readonly exchanges: readonly Pick<ExchangeDeclare, 'exchange' | 'exchangeType'>[];
+  readonly exchanges: readonly (Pick<ExchangeDeclare, 'exchange' | 'exchangeType'> &
+    Partial<Pick<ExchangeDeclare, 'arguments'>>)[];
   readonly queues: readonly (QueueDeclaration & { readonly queue: string })[];
   readonly bindings: readonly (QueueBinding & { readonly queue: string })[];
 }
@@ -211,11 +212,10 @@ export interface RetryPolicy {
   readonly jitter: number | 'full';
   /**
    * Where the message waits. `in_process`: in the handler, unacknowledged. `delay_queue`: as a copy in a queue with a
-   * TTL. `countdown`: as a copy with a due time, which a consumer holds unacknowledged.
+   * TTL. `countdown`: as a copy with a due time, which a consumer holds unacknowledged. `delayed_exchange`: as a copy
+   * that the delayed message plugin holds.
    */
-  readonly mode: 'in_process' | 'delay_queue' | 'countdown';
-  /** What the real application uses instead of delay queues, if that is not modelled. */
-  readonly standsInFor?: string;
+  readonly mode: 'in_process' | 'delay_queue' | 'countdown' | 'delayed_exchange';
   /** An existing queue that decides the delay. Absent: the client declares one for each delay. */
   readonly queue?: string;
   /** True if attempts are read from the broker's `x-death` header. Absent: from a header of the application's own. */

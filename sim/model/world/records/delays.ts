@@ -31,3 +31,7 @@ export const delayStranded = record(
   'message queue from node exchange rule because',
   takes<DelayOrigin>(),
 );
+/** An announcement: `node` has routed a message `elapsed` after it was due, or still had it that late at the end. */
+export const delayOverdue = record('delay_overdue', 'queue node elapsed because');
+/** An announcement that follows `delay_lost`: the message would have been due after `duration`. */
+export const delayMissed = record('delay_missed', 'queue node duration because');

@@ -11,7 +11,7 @@ import {
 } from '../../../core/public/experiments.ts';
 import { readScenario, type SetOptions } from '../../../core/public/files.ts';
 import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
-import { refuseDelayedExchanges, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
+import { refuseDelayedMessages, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
 import { exportClusterFiles } from './cluster-files.ts';
 import { type Exporter, createNdjsonExporter, type Write } from './exporter.ts';
 import { asEdn, asJson } from './jepsen-operation.ts';
@@ -147,7 +147,7 @@ const exportProbe = defineProbe<Export, number | null>('export', async (scenario
       nowMs: Date.now(),
     };
     requireAmqp091(scenario, 'the export of metrics');
-    refuseDelayedExchanges(scenario, 'the export of metrics');
+    refuseDelayedMessages(scenario, 'the export of metrics');
     return runInSlices(writeOpenMetrics(scenario, open(ONLY_FILE), { seed, ...times }), context);
   }
   if (format === 'logs') {

@@ -124,6 +124,7 @@ function loadCluster(
     ...(mqtt || usesMqtt(scenario) ? enableMqtt(scenario) : scenario),
     workloads: [],
     chaos: [],
+    omitsDelayPlugin: true as const,
   };
   // The heap is checked now, because the cluster only forms once the drill is under way.
   requireHeap(bare);

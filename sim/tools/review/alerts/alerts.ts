@@ -18,7 +18,7 @@ import {
 import type { Labels } from '../../../core/public/measurements.ts';
 import { UsageError } from '../../../core/public/parsing.ts';
 import type { Answer, Finding } from '../../../core/public/results.ts';
-import { refuseDelayedExchanges, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
+import { refuseDelayedMessages, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
 import type { AlertsAnswer } from './answer.ts';
 import { buildAlertsData } from './data.ts';
 import { prolongRun } from './long-run.ts';
@@ -81,7 +81,7 @@ async function* tryRules(request: AlertsRequest, session: Session): AsyncFeature
   const scenarios = loadScenarios(files, request);
   for (const scenario of scenarios) {
     requireAmqp091(scenario, 'alerts');
-    refuseDelayedExchanges(scenario, 'alerts');
+    refuseDelayedMessages(scenario, 'alerts');
   }
   const plan = planTrial({
     own,

@@ -4,6 +4,7 @@
  */
 import { assessMemoryLimit } from '../../../core/public/kubernetes.ts';
 import { toList, toMap, UsageError } from '../../../core/public/parsing.ts';
+import { DELAY_HEADER } from '../../../core/public/rabbitmq.ts';
 import {
   computeNodeSizes,
   getWorkloadQueues,
@@ -16,8 +17,9 @@ import {
   listDeclaredTargets,
   type Scenario,
   type Workload,
-  refuseDelayedExchanges,
+  refuseDelayedMessages,
   requireAmqp091,
+  listDelayedExchanges,
 } from '../../../core/public/scenario.ts';
 import { groupBy, SECOND_US } from '../../../core/public/utilities.ts';
 import { capitalise, chooseVerb, formatNounWithNames } from '../../../core/public/wording.ts';
@@ -55,9 +57,10 @@ export interface Setup {
 export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion): Setup {
   const { source, model } = cluster;
   const isQueueAssumed = source === 'files' && assumes(model, 'queues');
-  const given = isQueueAssumed ? renameAssumedQueue(model.load()) : model.load();
+  const loaded = isQueueAssumed ? renameAssumedQueue(model.load()) : model.load();
+  const given = source === 'scenario' ? loaded : omitAssumedDelays(loaded);
   requireAmqp091(given, 'capacity');
-  refuseDelayedExchanges(given, 'capacity');
+  refuseDelayedMessages(given, 'capacity');
   if (listClusters(given.nodes).length > 1)
     throw new UsageError(
       'capacity examines one cluster, but this scenario has several',
@@ -123,6 +126,11 @@ export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion)
       ...(given.workloads.some((each) => isSubscriber(each) && each.handlerModule !== undefined)
         ? ['Handler modules are left out, and so is whatever they publish.']
         : []),
+      ...(source !== 'scenario' && listDelayedExchanges(given).length > 0
+        ? [
+            'The messages that wait in a delayed exchange are left out, so their memory and disk space are not counted.',
+          ]
+        : []),
       ...(parameters.length > 0 || (shovels?.length ?? 0) > 0
         ? ['Shovels and federation links are left out: they neither add nor remove messages.']
         : []),
@@ -132,6 +140,15 @@ export function buildSetup(cluster: ModelledCluster, question: CapacityQuestion)
 
 function assumes({ assumptions }: ClusterModel, kind: string): boolean {
   return assumptions.some((each) => each.kind === kind);
+}
+
+function omitAssumedDelays(scenario: Scenario): Scenario {
+  const workloads = scenario.workloads.map((each) =>
+    isPublisher(each)
+      ? { ...each, headers: each.headers.map(({ [DELAY_HEADER]: _delay, ...others }) => others) }
+      : each,
+  );
+  return { ...scenario, workloads };
 }
 
 const ASSUMED_QUEUE = 'assumed-queue';

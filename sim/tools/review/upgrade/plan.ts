@@ -35,6 +35,8 @@ export interface UpgradePlan {
   readonly baseline: Scenario;
 }
 
+const KEEPS_PLUGIN = 'the scenario does not show what would replace the delayed message plugin';
+
 /** Returns null if no rolling upgrade leads to `to`. Throws ScenarioError if the old version refuses the file. */
 export function planUpgrade(current: ModelledCluster, from: string, to: string): UpgradePlan | null {
   const series = findUpgradePath(from, to);
@@ -53,6 +55,8 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
   const unmigrated = others.length === obstacles.length ? baseline : removeObstacles(start, others);
   const strategies =
     hops.length === 0 ? [] : listStrategies(baseline, unmigrated, { hops, cluster, obstacles, order, pods });
+  const keepsPlugin =
+    obstacles.some(({ kind }) => kind === 'delayed_exchange') && listDelayedExchanges(baseline).length > 0;
   return {
     name: scenario.name,
     from,
@@ -66,12 +70,7 @@ export function planUpgrade(current: ModelledCluster, from: string, to: string):
     strategies: prependFirstSteps(
       earlyHops,
       order,
-      listDelayedExchanges(scenario).length === 0
-        ? strategies
-        : strategies.map((each) => ({
-            ...each,
-            whyUntried: 'a rehearsal does not support delayed messages',
-          })),
+      keepsPlugin ? strategies.map((each) => ({ ...each, whyUntried: KEEPS_PLUGIN })) : strategies,
     ),
     baseline,
   };

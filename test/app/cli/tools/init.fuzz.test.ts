@@ -167,7 +167,7 @@ test('`init` writes a reason that several parts share once', () => {
   #   log.file: "***"
   #   log.console: true
 `);
-  expect(text.match(/how long the plugin rabbitmq_delayed_message_exchange/g)).toHaveLength(1);
+  expect(text.match(/needs the argument x-delayed-type/g)).toHaveLength(1);
   expect(text).toContain('"größe"');
   expect(text).not.toContain('classic_config');
   expect(formatScalar('a\u202eb\u3164')).toBe(String.raw`"a\u202eb\u3164"`);

@@ -51,14 +51,11 @@ test('an alarm blocks a publishing client until the alarm is over', async () => 
   await connection.close();
 });
 
-test('a client can delay a message if the scenario declares a delayed exchange', async () => {
-  const { urls, end } = await serve(
-    'exchanges: [{ name: later, type: x-delayed-message, arguments: { x-delayed-type: fanout } }]',
-    1,
-    'name: cluster\nrabbitmq: "4.2"\nnodes: [rabbit1]\n',
-  );
+test('a client can declare a delayed exchange, and delay a message', async () => {
+  const { urls, end } = await serve('', 1, 'name: cluster\nrabbitmq: "4.2"\nnodes: [rabbit1]\n');
   const connection = await connect(urls[0]!);
   const channel = await connection.createConfirmChannel();
+  await channel.assertExchange('later', 'x-delayed-message', { arguments: { 'x-delayed-type': 'fanout' } });
   await channel.assertQueue('jobs');
   await channel.bindQueue('jobs', 'later', '');
   for (const delayMs of [3_600_000, 300])

@@ -20,7 +20,8 @@ import { survey } from '../../../../sim/tools/review/audit/survey.ts';
 import type { RuleInput } from '../../../../sim/tools/review/rules/catalog/define.ts';
 import { RISK_RULES, RULE_SET } from '../../../../sim/tools/review/rules/catalog/index.ts';
 import { repository } from '../readers/project/repository.ts';
-import { type RuleInputs, SOUND, TRIGGERS } from './triggers.ts';
+import { type RuleInputs, SOUND } from './rule-inputs.ts';
+import { TRIGGERS } from './triggers.ts';
 
 type ByCommand = Readonly<
   Record<string, readonly { kind: string; severity: string; fix: unknown; location: unknown }[]>

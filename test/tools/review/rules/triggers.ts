@@ -1,255 +1,38 @@
-/** A sound cluster in each kind of input, and the changes to it that trigger each rule. */
-import { stringify } from 'yaml';
-import type { DataMap } from '../../../../sim/core/scenario/text/document.ts';
-import type { ManagementSnapshot } from '../../../../sim/tools/review/readers/management/snapshot.ts';
-import type { RiskRuleId } from '../../../../sim/tools/review/rules/catalog/index.ts';
+/** The changes to a sound cluster that trigger each rule. */
+import { NODES, queue } from '../readers/management/snapshots.ts';
+import { compose } from '../readers/project/repository.ts';
 import {
-  buildSnapshot,
-  exchange,
-  node,
-  NODES,
-  queue,
-  type SnapshotClient,
-  type SnapshotParts,
-  stats,
-} from '../readers/management/snapshots.ts';
-import { compose, type Files } from '../readers/project/repository.ts';
+  AMQP_PORT,
+  connect,
+  consume,
+  deadLetterTo,
+  declare,
+  DISCOVERY,
+  execute,
+  HOSTS,
+  inCompose,
+  inDefinitions,
+  inEveryInput,
+  inOperator,
+  inPods,
+  inScenario,
+  inSnapshot,
+  JOBS,
+  LATER,
+  MIRRORED,
+  NEW_OPERATOR,
+  ONE_PER_WORKER,
+  onNodes,
+  PIKA,
+  publish,
+  QUORUM,
+  setPolicy,
+  WORKERS,
+  type RuleTrigger,
+} from './rule-inputs.ts';
+import { RUNNING_TRIGGERS } from './running-triggers.ts';
 
-export interface RuleInputs {
-  readonly scenario?: DataMap;
-  readonly files?: Files;
-  readonly running?: ManagementSnapshot;
-}
-
-type QueueRow = DataMap & { readonly name: string; readonly arguments: DataMap };
-type TopologyRows = { readonly queues?: readonly QueueRow[] } & Partial<
-  Record<'exchanges' | 'bindings' | 'policies' | 'parameters', readonly DataMap[]>
->;
-
-const HOSTS = ['mq1', 'mq2', 'mq3'];
-const QUORUM = { 'x-queue-type': 'quorum' };
-const declare = (name: string, table: DataMap = {}, fields: DataMap = {}): QueueRow => ({
-  name,
-  vhost: '/',
-  durable: true,
-  arguments: table,
-  ...fields,
-});
-const JOBS = declare('jobs', { ...QUORUM, 'x-delivery-limit': -1 });
-const setPolicy = (name: string, pattern: string, definition: DataMap, priority = 0) => ({
-  name,
-  vhost: '/',
-  pattern,
-  definition,
-  priority,
-  'apply-to': 'queues',
-});
-
-const publish = (name: string, keys: DataMap = {}) => ({
-  name,
-  publish: { routing_key: 'jobs', rate: '1/s', stop: '2s', confirms: true, ...keys },
-});
-const consume = (name: string, keys: DataMap = {}) => ({
-  name,
-  consume: { queue: 'jobs', prefetch: 5, ...keys },
-});
-
-function inScenario(keys: DataMap = {}): RuleInputs {
-  return {
-    scenario: {
-      name: 'mill',
-      rabbitmq: '4.3',
-      nodes: HOSTS,
-      queues: [JOBS],
-      expect: { survives: 'any_node' },
-      ...keys,
-    },
-  };
-}
-
-const MOUNTS = [
-  'data:/var/lib/rabbitmq',
-  './rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf',
-  './definitions.json:/etc/rabbitmq/definitions.json',
-];
-
-function inCompose({ rows = {}, conf = '', service = {}, hosts = HOSTS, others = {} } = {}): RuleInputs {
-  const peers = hosts.map(
-    (host, nth) => `cluster_formation.classic_config.nodes.${nth + 1} = rabbit@${host}\n`,
-  );
-  return {
-    files: {
-      'compose.yaml': compose({ volumes: MOUNTS, ...service }, hosts),
-      'rabbitmq.conf': `cluster_formation.peer_discovery_backend = classic_config\n${peers.join('')}load_definitions = /etc/rabbitmq/definitions.json\n${conf}\n`,
-      'definitions.json': { queues: [JOBS], ...rows },
-      ...others,
-    },
-  };
-}
-
-function inSnapshot(
-  parts: Partial<SnapshotParts> = {},
-  replies: Partial<ManagementSnapshot> = {},
-): RuleInputs {
-  return { running: { ...buildSnapshot({ queues: [queue('jobs', 5, JOBS)], ...parts }), ...replies } };
-}
-
-function inDefinitions(rows: TopologyRows, rabbitmq = '4.3'): RuleInputs {
-  return {
-    ...inScenario({ ...rows, rabbitmq }),
-    ...inCompose({ rows, service: { image: `rabbitmq:${rabbitmq}` } }),
-  };
-}
-
-function inEveryInput(rows: TopologyRows): RuleInputs {
-  const queues = (rows.queues ?? [JOBS]).map((row) => {
-    const { 'x-queue-type': type = 'classic', 'x-quorum-initial-group-size': size = 3 } = row.arguments;
-    return queue(row.name, 0, {
-      ...row,
-      type,
-      members: NODES.slice(0, type === 'classic' ? 1 : Number(size)),
-    });
-  });
-  return { ...inDefinitions(rows), ...inSnapshot({ ...rows, queues }) };
-}
-
-function onNodes(count: number): RuleInputs {
-  const [hosts, members] = [HOSTS.slice(0, count), NODES.slice(0, count)];
-  return {
-    ...inScenario({ nodes: hosts }),
-    ...inCompose({ hosts }),
-    ...inSnapshot({ nodes: members.map((name) => node(name)), queues: [queue('jobs', 0, { members })] }),
-  };
-}
-
-const DISCOVERY = 'cluster_formation.peer_discovery_backend = k8s\n';
-
-/** The keys of a set, its pod and its container, which a scenario has side by side. */
-function inPods({
-  set = {},
-  pod = {},
-  container = {},
-  own = {},
-  conf = DISCOVERY,
-  more = {},
-}): Required<Omit<RuleInputs, 'running'>> {
-  const labels = { app: 'mq' };
-  const volumeMounts = [
-    { name: 'data', mountPath: '/var/lib/rabbitmq' },
-    { name: 'conf', mountPath: '/etc/rabbitmq/rabbitmq.conf', subPath: 'rabbitmq.conf' },
-  ];
-  const spec = {
-    replicas: 3,
-    serviceName: 'mq',
-    volumeClaimTemplates: [{ metadata: { name: 'data' } }],
-    template: {
-      metadata: { labels },
-      spec: {
-        containers: [{ name: 'mq', image: 'rabbitmq:4.3', volumeMounts, ...container }],
-        volumes: [{ name: 'conf', configMap: { name: 'mq' } }],
-        ...pod,
-      },
-    },
-    ...set,
-  };
-  const { volumeClaimTemplates: _claims, ...shared } = set as DataMap;
-  return {
-    scenario: inScenario({
-      nodes: { kind: 'StatefulSet', name: 'mq', replicas: 3, ...shared, ...pod, ...container, ...own },
-    }).scenario!,
-    files: writeManifests(
-      { apiVersion: 'apps/v1', kind: 'StatefulSet', spec },
-      { kind: 'Service', spec: { clusterIP: 'None', selector: labels } },
-      { kind: 'ConfigMap', data: { 'rabbitmq.conf': conf, ...more } },
-    ),
-  };
-}
-
-function writeManifests(...objects: readonly object[]): Files {
-  return {
-    'mq.yaml': objects
-      .map((each) => stringify({ apiVersion: 'v1', metadata: { name: 'mq' }, ...each }))
-      .join('---\n'),
-  };
-}
-
-function inOperator(spec: DataMap, conf = '', ...others: readonly object[]): RuleInputs {
-  const cluster = { replicas: 3, image: 'rabbitmq:4.3.1', rabbitmq: { additionalConfig: conf }, ...spec };
-  return {
-    files: writeManifests(
-      { apiVersion: 'rabbitmq.com/v1beta1', kind: 'RabbitmqCluster', spec: cluster },
-      ...others,
-    ),
-  };
-}
-
-const NEW_OPERATOR = {
-  apiVersion: 'apps/v1',
-  kind: 'Deployment',
-  spec: {
-    template: {
-      spec: { containers: [{ name: 'operator', image: 'rabbitmqoperator/cluster-operator:2.22.0' }] },
-    },
-  },
-};
-const WORKERS = ['east', 'west'].map((zone) => ({
-  kind: 'Node',
-  metadata: { name: zone, labels: { 'topology.kubernetes.io/zone': zone } },
-}));
-const ONE_PER_WORKER = {
-  requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname' }],
-};
-const AMQP_PORT = { tcpSocket: { port: 5672 } };
-const execute = (line: string) => ({ exec: { command: line.split(' ') } });
-const deadLetterTo = (name: string, key = 'dead') => ({
-  ...QUORUM,
-  'x-dead-letter-exchange': name,
-  'x-dead-letter-routing-key': key,
-});
-const MIRRORED = { queues: [declare('jobs')], policies: [setPolicy('ha', '^jobs$', { 'ha-mode': 'all' })] };
-
-const varyNodes = (...fields: readonly DataMap[]) => ({
-  nodes: fields.map((own, nth) => node(`rabbit@mq${nth + 1}`, own)),
-});
-const connect = (name: string, fields: Partial<SnapshotClient>): SnapshotClient => ({
-  name,
-  consumes: 'jobs',
-  ...fields,
-});
-const CHURN = {
-  connection_created: 3,
-  connection_closed: 3,
-  channel_created: 9,
-  channel_closed: 9,
-  queue_created: 3,
-  queue_deleted: 3,
-};
-const ownQueue = (name: string, nth: number) =>
-  queue(name, 5, {
-    type: 'classic',
-    exclusive: true,
-    owner_pid_details: { name: `10.0.0.9:${nth} -> 10.0.0.1:5672` },
-  });
-
-const PIKA = `import pika
-channel = pika.BlockingConnection().channel()
-`;
-
-export const SOUND: RuleInputs = {
-  ...inScenario({ workloads: [publish('desk'), consume('press')] }),
-  ...inCompose({
-    others: {
-      'press.py': `${PIKA}def work(channel, method, properties, body):
-    channel.basic_ack(method.delivery_tag)
-channel.basic_qos(prefetch_count=5)
-channel.basic_consume("jobs", work)
-`,
-    },
-  }),
-  ...inSnapshot({ clients: [{ name: 'desk', publishes: 5 }, connect('press', {})] }),
-};
-
-export const TRIGGERS: readonly (readonly [readonly RiskRuleId[], RuleInputs])[] = [
+export const TRIGGERS: readonly RuleTrigger[] = [
   // Queues, policies and links
   [
     [
@@ -306,6 +89,13 @@ export const TRIGGERS: readonly (readonly [readonly RiskRuleId[], RuleInputs])[]
         setPolicy('both', '^(jobs|lettres)$', { 'delivery-limit': 9 }),
       ],
     }),
+  ],
+  [
+    ['delayed_exchange'],
+    {
+      ...inDefinitions({ exchanges: [LATER] }, '4.2'),
+      ...inSnapshot({ exchanges: [LATER], overview: { rabbitmq_version: '4.2.5' } }),
+    },
   ],
   [
     ['unconfirmed_link'],
@@ -700,131 +490,5 @@ channel.basic_consume("jobs", work)
     },
   ],
 
-  // The state of a running cluster
-  [
-    [
-      'node_down',
-      'replicas_offline',
-      'network_partition',
-      'memory_alarm',
-      'disk_alarm',
-      'node_in_maintenance',
-      'even_node_count',
-      'ram_nodes',
-    ],
-    inSnapshot(
-      varyNodes(
-        { partitions: [NODES[1]!] },
-        { mem_alarm: true, disk_free_alarm: true },
-        { running: false },
-        { being_drained: true, type: 'ram' },
-      ),
-    ),
-  ],
-  [
-    [
-      'memory_near_limit',
-      'file_descriptors_near_limit',
-      'sockets_near_limit',
-      'processes_near_limit',
-      'disk_near_limit',
-      'low_disk_free_limit',
-      'mixed_versions',
-    ],
-    inSnapshot(
-      varyNodes(
-        { mem_used: 3.9e9, fd_used: 9, fd_total: 10, rabbitmq_version: '4.3.0' },
-        { sockets_used: 9, sockets_total: 10, proc_used: 9, proc_total: 10 },
-        { disk_free: 6e7, disk_free_limit: 5e7, rabbitmq_version: '4.3.1' },
-      ),
-    ),
-  ],
-  [
-    ['vhost_down', 'disabled_feature_flags', 'deprecated_features'],
-    inSnapshot(
-      {},
-      {
-        vhosts: [{ name: '/', cluster_state: { 'rabbit@mq2': 'stopped' } }],
-        'feature-flags': [{ name: 'rabbitmq_4.3.0', state: 'disabled' }],
-        'deprecated-features/used': [{ name: 'global_qos' }],
-      },
-    ),
-  ],
-  [
-    [
-      'queue_down',
-      'queue_without_consumer',
-      'unread_backlog',
-      'slow_consumer',
-      'standing_backlog',
-      'queue_full',
-      'high_redelivery_rate',
-      'leaders_on_one_node',
-    ],
-    inSnapshot({
-      queues: [
-        queue('down', 0, { state: 'down' }),
-        queue('growing', 5, { consumers: 0, messages: 90 }),
-        queue('unread', 0, { consumers: 0, messages: 90 }),
-        queue('slow', 5, { messages: 900, messages_details: { rate: 4 }, ...stats({ publish: 5, ack: 1 }) }),
-        queue('full', 5, { messages: 900, arguments: { 'x-max-length': 900 } }),
-        queue('looping', 5, stats({ publish: 5, ack: 5, deliver_get: 9, redeliver: 4 })),
-      ],
-    }),
-  ],
-  [
-    [
-      'connection_churn',
-      'channel_churn',
-      'queue_churn',
-      'unroutable_dropped',
-      'unroutable_returned',
-      'transient_exchange',
-      'unseen_publisher_without_confirms',
-    ],
-    inSnapshot(
-      {
-        exchanges: [exchange('brief', 'fanout', 5, { durable: false })],
-        overview: {
-          ...stats({ drop_unroutable: 2, return_unroutable: 2 }),
-          churn_rates: Object.fromEntries(
-            Object.entries(CHURN).map(([name, rate]) => [`${name}_details`, { rate }]),
-          ),
-        },
-      },
-      { vhosts: [{ name: '/', ...stats({ publish: 5, confirm: 0 }) }] },
-    ),
-  ],
-  [
-    [
-      'consumer_never_acknowledges',
-      'polling',
-      'many_channels',
-      'flow_control',
-      'default_user',
-      'idle_connections',
-    ],
-    inSnapshot({
-      clients: [
-        connect('stuck', { channel: { messages_unacknowledged: 10, message_stats: { deliver_get: 10 } } }),
-        {
-          name: 'cron',
-          channel: stats({ get_empty: 4 }),
-          connection: { channels: 300, state: 'flow', user: 'guest' },
-        },
-        ...Array.from({ length: 50 }, () => ({ name: 'leak' })),
-      ],
-    }),
-  ],
-  [
-    ['exclusive_reply_queues', 'exclusive_queues'],
-    inSnapshot({
-      queues: [queue('jobs', 5), ownQueue('amq.gen-replies', 0), ownQueue('news', 1)],
-      clients: [
-        connect('caller', { consumes: 'amq.gen-replies', publishes: 5 }),
-        connect('reader', { consumes: 'news' }),
-        connect('server', { publishes: 5 }),
-      ],
-    }),
-  ],
+  ...RUNNING_TRIGGERS,
 ];

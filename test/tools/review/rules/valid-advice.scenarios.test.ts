@@ -9,7 +9,8 @@ import { survey } from '../../../../sim/tools/review/audit/survey.ts';
 import { deriveScenario } from '../../../../sim/tools/review/readers/management/derive-scenario.ts';
 import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
 import { repository } from '../readers/project/repository.ts';
-import { type RuleInputs, TRIGGERS } from './triggers.ts';
+import type { RuleInputs } from './rule-inputs.ts';
+import { TRIGGERS } from './triggers.ts';
 
 const load = (keys: object) =>
   parseScenario(

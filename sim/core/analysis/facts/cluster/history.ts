@@ -15,6 +15,7 @@ import type { LinkSaturation } from '../../../../model/world/records/link-satura
 import { AlarmHistory } from './alarms.ts';
 import { type ClientHistory, ClientHistories } from './client-history.ts';
 import { DeadLetterRoutes } from './dead-letter-routes.ts';
+import { DelayHistory } from './delay-history.ts';
 import { FactLog, type DecisionMoment, type OtherFact, type StepFact } from './fact.ts';
 import { linkFirstCauses } from './first-causes.ts';
 import { LinkHistories } from './link-history.ts';
@@ -86,6 +87,7 @@ export class History extends FactLog {
   readonly protocols: ProtocolHistory;
   readonly recipients: Recipients;
   readonly deadLetterRoutes: DeadLetterRoutes;
+  readonly delays: DelayHistory;
   readonly removals: Removals;
   readonly missingRoutes: MissingRoutes;
   readonly stoppedMembers: StoppedMembers;
@@ -115,6 +117,7 @@ export class History extends FactLog {
     this.protocols = new ProtocolHistory(journal);
     this.recipients = new Recipients(journal, this.waits);
     this.deadLetterRoutes = new DeadLetterRoutes(journal);
+    this.delays = new DelayHistory(journal);
     this.removals = new Removals(journal, this.records);
     this.missingRoutes = new MissingRoutes(journal, this.records, this.queues, this.removals);
     this.stoppedMembers = new StoppedMembers(journal, this);

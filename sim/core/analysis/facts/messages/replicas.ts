@@ -71,6 +71,9 @@ function watchLosses(journal: Journal, accounts: Accounts): void {
     copies.flags.set(sequence, copies.removed(sequence, word, copies.queue.getSlot(node)));
     // A mirror may lose its copy before it hears that the leader has passed the message on.
     if ((word & (HAD | CopyFlag.passedOn)) !== 0) return;
+    // A publisher would send an uncommitted message again. A delayed one is lost because the plugin does not.
+    const isUncommitted = copies.queue.hasDelayedMessages && (word & CopyFlag.stored) === 0;
+    if (isUncommitted && decisions.at(copies.endDecisions.get(sequence))?.kind === 'delay_ended') return;
     copies.endDecisions.set(
       sequence,
       decisions.add('destroyed', { timeUs, node, queue, rule, because, details: { why } }),

@@ -179,7 +179,7 @@ interface FactsOfRun {
    * `keptIn` keeps them until a target takes them.
    */
   dead_letters_in_circles: { queue: string; keptIn: string | null; messages: number };
-  /** Queues behind a delay queue or link that failed while a service with several routes fed them. */
+  /** Queues behind a delay queue or link that failed while a handler module with unknown routes fed them. */
   losses_not_traced: { queues: readonly string[] };
   /** Queues that stay down until a node comes back. */
   queue_waits: { queues: readonly string[]; node: string };
@@ -333,8 +333,6 @@ interface FactsOfRun {
   boots_as_with_few_queues: { nodes: readonly string[]; queues: number };
   /** Many quorum queues were deleted. */
   quorum_churn: { queues: number };
-  /** Delay queues that the real application does not have. */
-  stand_in: { queue: string; original: string };
   /** A node serves without a majority, although the partition strategy should pause it. */
   serves_alone: { node: string; sinceUs: number };
 }

@@ -7,7 +7,7 @@ import { collectDeclarations } from '../../../scenario/declared.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { createPolicyMatcher, matchesExchange } from '../../../scenario/queries/policies-in-force.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
-import { describeRole, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { describeRole } from '../../../scenario/workload-roles.ts';
 import { INBOUND_BODY_LIMITS } from '../../../../model/catalog/versions/client-limits.ts';
 import { toPlainName } from '../../../../model/world/records/resource-name.ts';
 import type { PerformedChaos } from '../../why/chain/steps.ts';
@@ -73,19 +73,6 @@ export function noteQuorumChurn({ queues: { all } }: History): readonly Note[] {
     0,
   );
   return queues < CHURN_QUEUES_MIN ? [] : [{ kind: 'quorum_churn', queues }];
-}
-
-/** Notes on the delay queues that the run used in place of something else. */
-export function noteStandIns({ workloads }: Scenario, { byQueue }: LedgerMetrics): readonly Note[] {
-  return workloads.filter(isSubscriber).flatMap((workload): readonly Note[] => {
-    const original = (workload.redelivery ?? workload.retry)?.standsInFor;
-    if (original === undefined) return [];
-    const sources = getWorkloadQueues(workload);
-    const queue = [...byQueue.keys()].find((name) =>
-      sources.some((source) => name.includes(`${source}.delay.`)),
-    );
-    return queue === undefined ? [] : [{ kind: 'stand_in', queue, original }];
-  });
 }
 
 export function noteUntracedLosses({ untracedQueues: queues }: LedgerMetrics): readonly Note[] {

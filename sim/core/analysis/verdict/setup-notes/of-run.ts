@@ -11,7 +11,6 @@ import type { PerformedChaos } from '../../why/chain/steps.ts';
 import {
   noteExceededClientLimits,
   noteQuorumChurn,
-  noteStandIns,
   noteUnappliedPolicies,
   noteUntracedLosses,
   noteUntriggeredStrategy,
@@ -80,7 +79,6 @@ export function listRunNotes(
     ...noteMovesTooEarly(metrics),
     ...noteSlowConsumers(scenario, metrics),
     ...noteQuorumChurn(history),
-    ...noteStandIns(scenario, metrics),
     ...noteUntracedLosses(metrics),
     ...noteOverruledPolicies(scenario),
     ...noteDisplacedPolicies(scenario, performed.steps),

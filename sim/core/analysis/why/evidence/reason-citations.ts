@@ -85,6 +85,8 @@ const CITATIONS: {
   deletedUnderConsumer: NONE,
   deliveriesLost: ['HAZ-50', 'QQ-17'],
   heldDeliveries: ['HAZ-45', 'NET-3'],
+  delaysOverdue: ['D-HAZ-4', 'DM-2'],
+  delaysLost: ['', 'DM-2'],
   handoverGap: NONE,
   moved: NONE,
 

@@ -97,6 +97,8 @@ export interface ReasonSubjects {
   deletedUnderConsumer: [queue: string, node: string];
   deliveriesLost: [queue: string, node: string, leader: string];
   heldDeliveries: [queue: QueueWithType, host: string];
+  delaysOverdue: [node: string, queue: string];
+  delaysLost: [node: string, queue: string];
   handoverGap: [queue: string, stopped: string, started: string];
   moved: [clients: readonly string[]];
 

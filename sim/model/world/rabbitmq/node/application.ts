@@ -96,7 +96,7 @@ export class ApplicationMaster {
       router: new Router(vm, database, queueId, owner.settings.missingTopology.formerRoutes),
       serials: owner.settings.serials,
       missingTopology: owner.settings.missingTopology,
-      ...(owner.settings.usesDelayPlugin && { delayedMessages: owner.delayPlugin }),
+      ...(owner.settings.installsDelayPlugin && { delayedMessages: owner.delayPlugin }),
       ...(owner.settings.mayUpgrade && { featureFlags: owner.flags }),
       ...(owner.losesJournals && { losesJournals: true }),
       ...(owner.settings.countsMetrics === true && {

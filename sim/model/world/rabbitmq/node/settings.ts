@@ -45,7 +45,7 @@ export interface NodeSettings {
   /** True: a step of the scenario can change the version of a node, or the nodes start with different versions. */
   readonly mayUpgrade: boolean;
   /** Absent: the delayed message plugin is not installed. */
-  readonly usesDelayPlugin?: true;
+  readonly installsDelayPlugin?: true;
   /** The feature flags that are enabled at the first start. */
   readonly featureFlags: readonly string[];
   readonly name: string;

@@ -1,6 +1,12 @@
 /** The cluster: its nodes, connections, channels, feature flags and definitions. */
+import { DELAYED_MESSAGE } from '../../../../core/public/rabbitmq.ts';
 import { findTicktimeUs } from '../../../../core/public/scenario.ts';
-import { getVersion, listDetectedFeatures, parseMinorVersion } from '../../../../core/public/versions.ts';
+import {
+  getVersion,
+  listDetectedFeatures,
+  parseMinorVersion,
+  hasDelayPlugin,
+} from '../../../../core/public/versions.ts';
 import { badRequest, noContent, notFound, ok } from './answers.ts';
 import { toPermissionRow, toTopicPermissionRow, toUserRow } from './access-routes.ts';
 import { buildChannelRows, listShownConnections } from './client-rows.ts';
@@ -26,12 +32,16 @@ const getOverview: RouteHandler = async (asked) => {
   const connections = listShownConnections(asked);
   const sum = (count: (queue: (typeof queues)[number]) => number | null): number =>
     queues.reduce((total, queue) => total + (count(queue) ?? 0), 0);
+  const model = getVersion(parseMinorVersion(version));
+  const exchangeTypes = ['direct', 'fanout', 'headers', 'topic', 'x-consistent-hash'];
+  if (hasDelayPlugin(model) && cluster.scenario.omitsDelayPlugin !== true)
+    exchangeTypes.push(DELAYED_MESSAGE);
   return ok({
     product_name: 'RabbitMQ',
     product_version: version,
     rabbitmq_version: version,
     management_version: version,
-    erlang_version: getVersion(parseMinorVersion(version)).release.erlang,
+    erlang_version: model.release.erlang,
     cluster_name: cluster.clusterName,
     node: `rabbit@${node}`,
     rates_mode: 'detailed',
@@ -49,10 +59,7 @@ const getOverview: RouteHandler = async (asked) => {
       channels: connections.reduce((total, { channels }) => total + channels.length, 0),
       consumers: sum(({ consumers }) => consumers),
     },
-    exchange_types: ['direct', 'fanout', 'headers', 'topic', 'x-consistent-hash'].map((name) => ({
-      name,
-      enabled: true,
-    })),
+    exchange_types: exchangeTypes.map((name) => ({ name, enabled: true })),
   });
 };
 

@@ -1,6 +1,11 @@
 /** How messages reach the queues of a definitions file. */
 import { toMap } from '../../../../core/public/parsing.ts';
-import { createBindingMatcher } from '../../../../core/public/rabbitmq.ts';
+import {
+  createBindingMatcher,
+  DELAY_HEADER,
+  DELAYED_MESSAGE,
+  DELAYED_TYPE,
+} from '../../../../core/public/rabbitmq.ts';
 import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
 import {
   type DefinitionFields,
@@ -11,6 +16,8 @@ import {
 } from './definitions.ts';
 
 const ROUTING_KEY_BYTES_MAX = 255;
+/** Only publishers know the delays of a delayed exchange. Without any, none of its risks would show. */
+export const ASSUMED_DELAY_S = 5;
 
 const PREDECLARED_TYPES: ReadonlyMap<string, string> = new Map([
   ['amq.direct', 'direct'],
@@ -88,11 +95,17 @@ export class DefinitionRoutes {
   findType(vhost: string, name: string): string {
     if (name === '') return 'direct';
     const [exchange = {}] = this.exchanges.get(toRowKey({ vhost, name }, 'name')) ?? [];
-    return PREDECLARED_TYPES.get(name) ?? readTextField(exchange, 'type');
+    return PREDECLARED_TYPES.get(name) ?? readRoutingType(exchange);
   }
 
   /** Null if the binding does not show plainly what it routes. */
   private toAddress(binding: DefinitionFields): PublishAddress | null {
+    const address = this.toPlainAddress(binding);
+    const isDelayed = this.exchanges.get(toRowKey(binding, 'source'))?.[0]?.['type'] === DELAYED_MESSAGE;
+    return address && isDelayed ? { ...address, headers: addAssumedDelay(address.headers) } : address;
+  }
+
+  private toPlainAddress(binding: DefinitionFields): PublishAddress | null {
     const exchange = readTextField(binding, 'source');
     if (exchange === '') return null;
     const key = readTextField(binding, 'routing_key');
@@ -105,6 +118,16 @@ export class DefinitionRoutes {
     if (type !== 'headers') return null;
     return { exchange, routing_key: '', headers: sampleHeaders(toMap(binding['arguments'])) };
   }
+}
+
+/** The type by which an exchange routes, which for a delayed exchange is in its arguments. */
+export function readRoutingType(exchange: DefinitionFields): string {
+  const type = readTextField(exchange, 'type');
+  return type === DELAYED_MESSAGE ? readTextField(toMap(exchange['arguments']), DELAYED_TYPE) : type;
+}
+
+export function addAssumedDelay(headers: DefinitionFields | null | undefined): DefinitionFields {
+  return { ...headers, [DELAY_HEADER]: ASSUMED_DELAY_S * 1_000 };
 }
 
 /** A routing key that the pattern matches; null if it would be too long. */

@@ -1,9 +1,7 @@
 /** Scenario in the making. Each part that the loader refuses becomes a comment, until nothing is refused. */
 import { inspectText } from '../../../../core/public/files.ts';
 import { type DataMap, type Problem, ScenarioError } from '../../../../core/public/parsing.ts';
-import { DELAYED_MESSAGE } from '../../../../core/public/rabbitmq.ts';
 import { getOrInsert, invariant } from '../../../../core/public/utilities.ts';
-import { DELAYS_ARE_UNKNOWN } from '../../../../core/public/versions.ts';
 import { toPrintable } from '../../../../core/public/wording.ts';
 import type { DraftRow } from './row.ts';
 import { isWithheld } from './allowed-settings.ts';
@@ -69,8 +67,7 @@ export class ScenarioDraft {
   /** Returns the text of a valid scenario. The loop ends, because each round removes something. */
   settle(): string {
     const lists = new Map(this.sections.flatMap(({ key, rows }) => rows.map((row) => [row, key] as const)));
-    for (const [row, list] of lists)
-      if (list === 'exchanges' && row.data['type'] === DELAYED_MESSAGE) row.refuse(0, DELAYS_ARE_UNKNOWN);
+
     for (;;) {
       const text = this.text();
       const problems = findProblems(text);

@@ -1,5 +1,7 @@
 /** What a scenario assumes because a cluster's files do not say it. Commands show these before their results. */
+import { DELAY_HEADER } from '../../../../core/public/rabbitmq.ts';
 import { chooseVerb, formatShortList, quote, formatNounWithNames } from '../../../../core/public/wording.ts';
+import { ASSUMED_DELAY_S } from './definition-routes.ts';
 import { DEAD_LETTER_BACKLOG, isUntested, type QueueUse } from './queue-uses.ts';
 import { parseVersion, formatVersion, type VersionNumber } from './broker-version.ts';
 import { citeLine, type Guess } from './guess.ts';
@@ -161,6 +163,12 @@ function describeUses(uses: readonly QueueUse[]): readonly Guess[] {
       'delayed messages in',
       'Assumed to be a delay queue, in which messages wait',
       'Assumed to be delay queues, in which messages wait',
+    ),
+    ...describe(
+      ({ address }) => address?.headers?.[DELAY_HEADER] !== undefined,
+      `a delay of ${ASSUMED_DELAY_S} s for`,
+      `Assumed to get its messages from a delayed exchange after ${ASSUMED_DELAY_S} s`,
+      `Assumed to get their messages from a delayed exchange after ${ASSUMED_DELAY_S} s`,
     ),
     ...describe(
       ({ backlog }) => backlog > 0,

@@ -1,6 +1,6 @@
 /** The sections of a scenario that loads its definitions file, instead of repeating it. */
 import { isRoutingType } from '../../../../core/public/rabbitmq.ts';
-import { readTextField } from './definitions.ts';
+import { readRoutingType } from './definition-routes.ts';
 import type { DraftSection } from './draft.ts';
 import { DraftRow } from './row.ts';
 
@@ -32,7 +32,7 @@ export function toLoadedSections(
 function shorten(list: string | null, row: DraftRow): readonly DraftRow[] {
   const { data, remarks } = row;
   // Only a scenario's own exchange of a plugin's type gets a stand-in, and only its own virtual host can lack a limit.
-  if (list === 'exchanges' && !isRoutingType(readTextField(data, 'type'))) return [row];
+  if (list === 'exchanges' && !isRoutingType(readRoutingType(data))) return [row];
   if (list === 'vhosts' && remarks.length > 0) return [row];
   if (list !== 'queues') return remarks.map((remark) => DraftRow.comment(remark));
   const pick = (keys: readonly string[]) =>

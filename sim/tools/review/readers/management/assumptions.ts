@@ -1,4 +1,5 @@
 /** Words what a derived scenario assumes, and which clients and queues it leaves out. */
+import { DELAYED_MESSAGE } from '../../../../core/public/rabbitmq.ts';
 import { getVersion } from '../../../../core/public/versions.ts';
 import {
   chooseVerb,
@@ -7,6 +8,7 @@ import {
   formatSubject,
   list,
 } from '../../../../core/public/wording.ts';
+import { ASSUMED_DELAY_S } from '../cluster/definition-routes.ts';
 import type { ClientGroup, ClusterFacts, QueueFacts, SnapshotRemark } from './facts.ts';
 import { chooseSimulatedSeries } from './settings-rows.ts';
 import { sortDistinct } from './snapshot.ts';
@@ -36,6 +38,12 @@ export function listAssumptions(
     ...listBrokerAssumptions(facts),
     ...listClientAssumptions(facts, workloads, assumesLoad, answers),
     ...listQueueAssumptions(facts.queues.filter(isSimulated)),
+    ...remarkOn(
+      'delay',
+      (facts.exchanges ?? []).filter(({ type, rateIn }) => type === DELAYED_MESSAGE && rateIn > 0),
+      (names) =>
+        `The API does not show delays, so ${ASSUMED_DELAY_S} s are assumed for ${formatNounWithNames('exchange', names)}.`,
+    ),
   ];
 }
 

@@ -51,7 +51,10 @@ export function inferFlows({
   };
 
   const busy = exchanges
-    .filter(({ name, type, rateIn }) => name !== '' && rateIn > 0 && isRoutingType(type))
+    .filter(
+      ({ name, type, rateIn }) =>
+        name !== '' && rateIn > 0 && (isRoutingType(type) || routing?.delays(vhost, name) === true),
+    )
     .map((exchange) => ({
       exchange,
       candidates: routing === null ? [] : listCandidates(routing, vhost, exchange.name, byName),

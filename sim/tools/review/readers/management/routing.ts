@@ -1,7 +1,8 @@
 /** The exchanges and bindings of a snapshot. The API shows no routing keys, so each binding suggests one. */
 import { type DataMap, readField } from '../../../../core/public/parsing.ts';
-import { createBindingMatcher } from '../../../../core/public/rabbitmq.ts';
+import { createBindingMatcher, DELAYED_MESSAGE, isRoutingType } from '../../../../core/public/rabbitmq.ts';
 import { getOrInsert, groupBy } from '../../../../core/public/utilities.ts';
+import { addAssumedDelay, readRoutingType } from '../cluster/definition-routes.ts';
 import { sortDistinct, toResourceKey, toRowKey, readTable, readText, readVhost } from './snapshot.ts';
 
 /** What a publisher might send to an exchange. */
@@ -19,6 +20,7 @@ interface RoutingBinding {
 
 interface RoutingExchange {
   readonly type: string;
+  readonly delays: boolean;
   readonly alternate: string | null;
   readonly bindings: readonly RoutingBinding[];
   readonly match: (envelope: Envelope) => readonly RoutingBinding[];
@@ -44,10 +46,12 @@ export class Routing {
     );
     for (const row of exchanges) {
       const policy = definitions.get(toResourceKey(readVhost(row), readText(row, 'policy') ?? ''));
-      const type = readText(row, 'type') ?? 'direct';
+      const routingType = readRoutingType(row);
+      const type = routingType || 'direct';
       const own = (bySource.get(toRowKey(row)) ?? []).map(readBinding);
       this.exchanges.set(toRowKey(row), {
         type,
+        delays: readText(row, 'type') === DELAYED_MESSAGE && isRoutingType(routingType),
         alternate: readText(row['arguments'], 'alternate-exchange') ?? readText(policy, 'alternate-exchange'),
         bindings: own,
         match: createEnvelopeMatcher(type, own),
@@ -84,7 +88,10 @@ export class Routing {
       names.add(alternate);
       add(UNBOUND_KEY);
     }
-    return [...envelopes.values()];
+    const delays = this.delays(vhost, name);
+    return [...envelopes.values()].map((each) =>
+      delays ? { ...each, headers: addAssumedDelay(each.headers) } : each,
+    );
   }
 
   /** The queues that a message reaches. A consistent-hash exchange counts as reaching all of its destinations. */
@@ -102,6 +109,10 @@ export class Routing {
         else queues.push(destination);
     }
     return sortDistinct(queues);
+  }
+
+  delays(vhost: string, name: string): boolean {
+    return this.exchanges.get(toResourceKey(vhost, name))?.delays === true;
   }
 
   /** True if the exchange sends each message to only one of its destinations. */

@@ -26,7 +26,7 @@ export type RiskRuleId = keyof typeof rulesById;
 export const RISK_RULES: Readonly<Record<RiskRuleId, RiskRule>> = rulesById;
 
 /** The newest rule set. */
-export const RULE_SET = 5;
+export const RULE_SET = 6;
 
 export interface Risk extends DetectedRisk {
   /** Only `audit` has risks without a rule: what blocks the next upgrade, and what its simulations find. */

@@ -1,4 +1,5 @@
 /** Rules about policies, routes and links that do not do what they seem to. */
+import { checkDelayedExchanges } from '../messaging/delayed-exchanges.ts';
 import { detect, FIRST_SET, defineRules } from './define.ts';
 import { NODE_FAULTS } from './fault-groups.ts';
 import { TRAFFIC } from './running.ts';
@@ -121,6 +122,15 @@ export const routingRules = {
     fix: 'Check the pattern and the priority, or delete the policy.',
     ...FIRST_SET,
     detectors: [TRAFFIC, MODEL_NOTES],
+  },
+  delayed_exchange: {
+    impact: 'message_loss',
+    damages: ['lost'],
+    severity: 'warning',
+    fix: 'Use a quorum queue for each delay, with a message TTL and at-least-once dead-lettering.',
+    since: 6,
+    detectors: [detect('delayed messages', [], checkDelayedExchanges)],
+    bearsOn: NODE_FAULTS,
   },
   unconfirmed_link: {
     impact: 'message_loss',

@@ -117,6 +117,7 @@ export const RISK_SUMMARIES: Readonly<Record<RiskRuleId, string>> = {
   expiration: 'A publisher gives its messages a TTL',
   queue_limit: 'A queue has a limit, which a baseline tracks',
   unused_policy: 'A policy applies to no queue',
+  delayed_exchange: 'An exchange keeps each delayed message on one node',
   unconfirmed_link: 'A shovel or federation link does not wait for confirms',
   unsynchronised_mirrors: 'No mirror of a classic queue is synchronised',
   transient_messages: 'A durable classic queue receives transient messages, which a restart loses',

@@ -1,6 +1,6 @@
 /** The exchanges, queues and clients that the rules leave out, so that their silence is not taken for an all-clear. */
 import type { FindingLocation } from '../../../../core/public/results.ts';
-import { DELAYED_MESSAGE, formatDisplayName, toResourceName } from '../../../../core/public/rabbitmq.ts';
+import { formatDisplayName, toResourceName } from '../../../../core/public/rabbitmq.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { ClientGroup, ClusterFacts } from '../../readers/management/facts.ts';
 import type { Unchecked } from '../rule.ts';
@@ -24,21 +24,7 @@ function describe(
 
 const isSingleClientsGuess = (who: string): string => `${who}, whose name suggests a single client's queue`;
 
-export function listUnjudged(cluster: Cluster): readonly Unchecked[] {
-  return [...listGuessedExemptions(cluster), ...listDelayedExchanges(cluster)];
-}
-
-function listDelayedExchanges({ definitions }: Cluster): readonly Unchecked[] {
-  return describe(
-    'exchange',
-    definitions.exchanges
-      .filter(({ fields }) => fields['type'] === DELAYED_MESSAGE)
-      .map(({ vhost, name, locate }) => ({ name: formatDisplayName(vhost, name), location: locate('type') })),
-    (who) => `the delayed messages of ${who}, which a crash or a partition can lose (D-HAZ-1, D-HAZ-2)`,
-  );
-}
-
-function listGuessedExemptions({ runtime, definitions, queues }: Cluster): readonly Unchecked[] {
+export function listUnjudged({ runtime, definitions, queues }: Cluster): readonly Unchecked[] {
   if (runtime === null)
     return describe(
       'queue',

@@ -1,10 +1,13 @@
 /** Obstacles in queues and exchanges. */
-import type { Change } from '../../../../core/public/fixes.ts';
+import { type Change, planDelayQueues } from '../../../../core/public/fixes.ts';
 import { type DataMap, toList, toMap } from '../../../../core/public/parsing.ts';
 import { formatDisplayName } from '../../../../core/public/rabbitmq.ts';
+import { listExchangeUsers } from '../../../../core/public/scenario.ts';
 import { groupBy } from '../../../../core/public/utilities.ts';
-import { brings } from '../../../../core/public/versions.ts';
+import { brings, DELAY_PLUGIN, hasDelayPlugin } from '../../../../core/public/versions.ts';
+import { formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { Hop } from '../cluster/hop.ts';
+import { findDelayedExchanges } from '../messaging/delayed-exchanges.ts';
 import { canMigrate, planMigration } from './migration.ts';
 import {
   groupQueueObstacles,
@@ -367,36 +370,48 @@ export const checkRetryQueues: UpgradeCheck = (hop, cluster) => {
 };
 
 /** Types of exchanges from plugins, and what happens to them. */
-export const checkExchangeTypes: UpgradeCheck = (hop, cluster) =>
-  cluster.definitions.exchanges.flatMap((row): CheckOutcome => {
-    const type = row.fields['type'];
-    const about = {
-      place: row.locate('type'),
-      subject: `exchange "${formatDisplayName(row.vhost, row.name)}"`,
-    };
-    return [
-      type === 'x-delayed-message' &&
-        (brings(hop, 'khepriIsStable') || brings(hop, 'mnesiaIsGone')) && {
-          ...about,
-          kind: 'delayed_exchange',
-          weight: 'lost',
-          effect:
-            'stores delayed messages in Mnesia tables, which the migration to Khepri deletes. Without the plugin, every publish to it fails',
-          remedy:
-            'move its publishers to delay queues (a TTL and a dead-letter exchange), wait until its messages are delivered, delete it, then disable the plugin',
-          copy: { place: 'shell', text: 'rabbitmq-plugins disable rabbitmq_delayed_message_exchange' },
-          hazard: 'U-HAZ-10',
-        },
-      type === 'x-modulus-hash' &&
-        brings(hop, 'modulusHashIsNew') && {
-          ...about,
+export const checkExchangeTypes: UpgradeCheck = (hop, cluster) => [
+  ...checkDelayPlugin(hop, cluster),
+  ...(brings(hop, 'modulusHashIsNew') ? cluster.definitions.exchanges : [])
+    .filter(({ fields }) => fields['type'] === 'x-modulus-hash')
+    .map(
+      ({ vhost, name, locate }) =>
+        ({
+          place: locate('type'),
+          subject: `exchange "${formatDisplayName(vhost, name)}"`,
           kind: 'modulus_hash',
           weight: 'changes',
           effect: 'will use a different hash, so the same routing key may go to a different queue',
           remedy: 'if the order matters, pause the publishers until its queues are empty',
-        },
-    ];
+        }) as const,
+    ),
+];
+
+function checkDelayPlugin(hop: Hop, cluster: Cluster): CheckOutcome {
+  if (!brings(hop, 'khepriIsStable') && !brings(hop, 'mnesiaIsGone')) return [];
+
+  return findDelayedExchanges(cluster).map(({ name, location }) => {
+    const users =
+      cluster.scenario === null ? [] : listExchangeUsers(hop.scenario, name).map((each) => each.name);
+    const whose = users.length === 0 ? '' : ` of ${formatNounWithNames('client', users)}`;
+    const afterwards = hasDelayPlugin(hop.target)
+      ? 'Without the plugin, every publish to it fails'
+      : `The plugin has no release for RabbitMQ ${hop.target.name}, where every publish${whose} to it closes its channel`;
+    const changes = planDelayQueues(hop.scenario, name);
+    return {
+      place: location,
+      subject: `exchange "${name}"`,
+      kind: 'delayed_exchange',
+      weight: 'lost',
+      effect: `stores delayed messages in Mnesia tables, which the migration to Khepri deletes. ${afterwards}`,
+      remedy:
+        'move its publishers to delay queues (a TTL and a dead-letter exchange), wait until its messages are delivered, delete it, then disable the plugin',
+      copy: { place: 'shell', text: `rabbitmq-plugins disable ${DELAY_PLUGIN}` },
+      hazard: 'U-HAZ-10',
+      ...(changes.length > 0 && { changes }),
+    };
   });
+}
 
 export const checkStoredMessages: UpgradeCheck = (hop, cluster) => {
   const queues = listKnownQueues(cluster);

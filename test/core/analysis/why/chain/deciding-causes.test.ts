@@ -151,14 +151,6 @@ test('disabled heartbeats are not blamed for a consumer timeout', () => {
 });
 
 describe('caveats', () => {
-  test('a stand-in is named once messages pass through it', () => {
-    const consumer = 'client: masstransit, settings: { UseDelayedRedelivery: "Intervals(5000)" }';
-    expect(listNotes(work(consumer, 'chaos: [{ at: 0s, dependency_down: worker, for: 3s }]'))).toContain(
-      'stand_in',
-    );
-    expect(listNotes(work(consumer, ''))).not.toContain('stand_in');
-  });
-
   test.each(['quorum', 'classic'])('churn of %s queues', (type) => {
     const result = run(`
 vhosts: [{ name: tmp, default_queue_type: ${type} }]

@@ -18,11 +18,18 @@ const bind = (source: string, key: string, destination: string) => ({
   destination_type: 'queue',
 });
 
-function importQueues(queues: readonly object[], bindings: readonly object[] = []) {
+function importQueues(
+  queues: readonly object[],
+  bindings: readonly object[] = [],
+  exchanges: readonly object[] = [],
+) {
   return assembleScenario({
     kubernetes: null,
     settings: [],
-    definitions: { file: 'd.json', text: JSON.stringify({ rabbit_version: '4.2.1', queues, bindings }) },
+    definitions: {
+      file: 'd.json',
+      text: JSON.stringify({ rabbit_version: '4.2.1', queues, bindings, exchanges }),
+    },
     nodes: ['a', 'b', 'c'],
     queues: null,
     name: 'own',
@@ -88,4 +95,22 @@ test.each([
 
 test('the first scenario runs until the cluster is quiet', () => {
   expect(loadText('own.yaml', importQueues([queue('jobs')]).text)[0]!.settlesUntilQuiet).toBe(true);
+});
+
+test('the queue of a delayed exchange gets delayed messages, and the delay is named as a guess', () => {
+  const later = {
+    name: 'later',
+    vhost: '/',
+    type: 'x-delayed-message',
+    durable: true,
+    arguments: { 'x-delayed-type': 'topic' },
+  };
+  const { text, guesses } = importQueues([queue('jobs')], [bind('later', 'due.*', 'jobs')], [later]);
+  const [scenario] = loadText('own.yaml', text);
+  expect(scenario!.workloads[0]).toMatchObject({
+    exchange: 'later',
+    routingKeys: ['due.any'],
+    headers: [{ 'x-delay': 5_000 }],
+  });
+  expect(guesses.map(({ entry }) => entry)).toContain('a delay of 5 s for "jobs"');
 });

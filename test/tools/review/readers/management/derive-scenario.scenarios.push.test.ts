@@ -233,6 +233,20 @@ describe('publishers and their queues', () => {
     expect(derived.skipped.map(({ kind }) => kind)).toEqual(['unmodelled_exchanges', 'unmodelled_bindings']);
   });
 
+  test('a delayed exchange gets a publisher with an assumed delay', () => {
+    const { data, assumed } = deriveWith({
+      overview: { rabbitmq_version: '4.2.5' },
+      queues: [queue('reminders', 2)],
+      exchanges: [exchange('later', 'x-delayed-message', 2, { arguments: { 'x-delayed-type': 'direct' } })],
+      bindings: [binding('later', 'due', 'reminders')],
+      clients: [{ name: 'planner', publishes: 2 }],
+    });
+    expect(findRow(data.workloads, 'planner')).toMatchObject({
+      publish: { exchange: 'later', routing_key: 'due', headers: [{ 'x-delay': 5_000 }] },
+    });
+    expect(assumed.map(({ kind }) => kind)).toContain('delay');
+  });
+
   test('a polling client becomes a get workload, and an idle publisher is named but not simulated', () => {
     const polls = stats({ get: 1, get_empty: 3, ack: 1, deliver_get: 1, publish: 0 });
     const derived = deriveWith({

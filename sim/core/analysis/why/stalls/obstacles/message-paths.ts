@@ -2,6 +2,7 @@
 import { getOrInsert, groupBy } from '../../../../../model/kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
+import type { DelayHistory } from '../../../facts/cluster/delay-history.ts';
 import type { CopyAccount, PublisherAccount } from '../../../facts/messages/accounts.ts';
 import type { QueueUsers } from './identity.ts';
 import type { HeldPeriod } from './obstacle.ts';
@@ -38,6 +39,14 @@ export class MessagePaths {
     return this.listAccounts(workloads)
       .flatMap(({ copyAccounts }) => copyAccounts)
       .flatMap((copies) => (this.listEarlier(copies).length === 0 ? copies.queue.name : []));
+  }
+
+  /** The time for which the delayed message plugin holds every message on its way to the queue; 0 if there is none. */
+  findDelayUs(queue: string, delays: DelayHistory): number {
+    const delaysUs = (this.arrivals.get(queue) ?? []).map(({ copies }) =>
+      delays.findLeastUs(copies.publisher.name),
+    );
+    return delaysUs.reduce((least, us) => Math.min(least, us), delaysUs[0] ?? 0);
   }
 
   listInputs(workload: Workload): readonly string[] {

@@ -15,6 +15,7 @@ import { type AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
 import { ChannelObstacles } from './channel-obstacles.ts';
 import { ClientObstacles } from './client-obstacles.ts';
 import { ClientPhases } from './client-phases.ts';
+import { listBeforeDelay, listDelayObstacles } from './delay-obstacles.ts';
 import type { ObstacleTier } from './divide-wait.ts';
 import type { QueueUsers } from './identity.ts';
 import { listFailingServices, listHandoverGaps, listOwnFailures } from './idle-stages.ts';
@@ -99,7 +100,11 @@ export class ObstacleTiers {
       return [
         ...this.listForReceiver(client, period),
         () => this.replicas.listHeldDeliveries(period.queue, period),
-        () => this.listUpstream(period),
+        () => listDelayObstacles(this.history, this.replicas, period),
+        () =>
+          listBeforeDelay(period, this.paths.findDelayUs(period.queue, this.history.delays), (earlier) =>
+            this.listUpstream(earlier),
+          ),
         // Its own waits come again, now in full: competing consumers may only have been idle because this one held the
         // messages, or was the active consumer.
         () => this.clients.list(client.workload, client.name, period),
@@ -392,6 +397,7 @@ export class ObstacleTiers {
           { ...period, queue, server: '', workload: '' },
         ),
       ),
+      ...upstream.queues.flatMap((queue) => listDelayObstacles(history, this.replicas, { ...period, queue })),
       ...ofSenders,
       ...queues.listFailedRegistrations(period, senders),
     ];

@@ -10,7 +10,7 @@ import type { Version } from '../../../../catalog/versions/versions.ts';
 import type { Simulation } from '../../../../kernel/simulation.ts';
 import { ErlangProcess } from '../../../erlang/erlang-process.ts';
 import type { Vm } from '../../../erlang/vm.ts';
-import { delayBegan, delayLost, delayPending, delayStranded } from '../../../records/delays.ts';
+import { delayBegan, delayLost, delayPending, delayStranded, delayMissed } from '../../../records/delays.ts';
 import { unroutable } from '../../../records/messages.ts';
 import type { NodeName } from '../../../records/names.ts';
 import { toDisplayName } from '../../../records/resource-name.ts';
@@ -31,7 +31,7 @@ import {
 } from '../../broker/routing/delayed-exchange.ts';
 import { DELAYED_MESSAGE } from '../../broker/routing/exchange.ts';
 import { DelayTable, LOG_FLUSH_US } from './delay-table.ts';
-import { type DelayedMessage, findDueRoute, routeDueMessage } from './due-message.ts';
+import { type DelayedMessage, findDueRoute, routeDueMessage, announceIfOverdue } from './due-message.ts';
 
 const { BRK_10, DM_1, DM_2, DM_5, DM_6, DM_7, DM_8 } = rulesByName;
 
@@ -257,13 +257,18 @@ export class DelayPlugin implements DelayPluginPort {
     for (const queue of queues)
       if (this.isRunning) journal.record(delayPending, { ...fields, queue, rule: DM_2 });
       else journal.record(delayStranded, { ...fields, queue, rule: DM_2, because });
+    if (!this.isRunning) announceIfOverdue(this.simulation, this.node, queues, row, because);
   }
 
   /** A message that a crash has restored was routed before, so its loss is none. */
   private recordLoss(row: DelayedMessage, rule: Rule, because: number): void {
     if (row.restoredBy !== 0) return;
+    const { journal, nowUs } = this.simulation;
     for (const queue of row.queues.length > 0 ? row.queues : ([''] as const))
-      this.simulation.journal.record(delayLost, { ...this.describe(row), queue, rule, because });
+      journal.record(delayLost, { ...this.describe(row), queue, rule, because });
+    const durationUs = Math.max(0, row.sinceUs + row.delayUs - nowUs);
+    for (const queue of row.queues)
+      journal.announce(delayMissed, { queue, node: this.node, durationUs, because });
   }
 
   private describe({ message, exchange, source }: DelayedMessage) {

@@ -1,11 +1,13 @@
 /** The single attempt with which the delayed message plugin routes a message that is due (DM-4). */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
+import type { Simulation } from '../../../../kernel/simulation.ts';
+import { SECOND_US } from '../../../../time.ts';
 import type { ErlangProcess } from '../../../erlang/erlang-process.ts';
-import { delayEnded, delayRepeated } from '../../../records/delays.ts';
+import { delayEnded, delayRepeated, delayOverdue } from '../../../records/delays.ts';
 import { linkRouted } from '../../../records/links.ts';
 import { recordRouted } from '../../../records/message-path.ts';
 import { deadLetterRouted, deadLetterUnrouted } from '../../../records/messages.ts';
-import type { QueueId } from '../../../records/names.ts';
+import type { QueueId, NodeId, NodeName } from '../../../records/names.ts';
 import { getVhost, toDisplayName, toPlainName } from '../../../records/resource-name.ts';
 import { BasicMessage, type FieldTable } from '../../broker/amqp/basic-message.ts';
 import type { BrokerNode } from '../../broker/broker-node.ts';
@@ -50,8 +52,22 @@ export function routeDueMessage(broker: BrokerNode, process: ErlangProcess, row:
   const route = findDueRoute(context, row);
   if (route.names.length === 0 && row.restoredBy === 0) recordUnrouted(broker, route, row);
   for (const queue of route.nameIds) recordDue(broker, queue, row);
+  announceIfOverdue(context.vm.simulation, broker.nodeId, route.nameIds, row);
   for (const { queues } of route.groups)
     getQueueType(context, queues[0]!).deliverUntracked(context, process, queues, message);
+}
+
+/** `because` is the record of what keeps the node from routing the message; 0 if it has just done so. */
+export function announceIfOverdue(
+  { journal, nowUs }: Simulation,
+  node: NodeId | NodeName,
+  queues: readonly QueueId[],
+  { sinceUs, delayUs, restoredBy }: DelayedMessage,
+  because = 0,
+): void {
+  const elapsedUs = nowUs - sinceUs - delayUs;
+  if (elapsedUs < SECOND_US || restoredBy !== 0) return;
+  for (const queue of queues) journal.announce(delayOverdue, { queue, node, elapsedUs, because });
 }
 
 function createDueMessage({ serials }: NodeContext, { message, delayUs }: DelayedMessage): BasicMessage {
