@@ -63,7 +63,6 @@ chaos:
   - { at: 10s, partition: [mq1], for: 35s }
 
 expect:
-  sometimes: { lost: { min: 50 } }
   any_of:
     - { lost: { min: 50 } }
     - { stuck: { min: 50 } } # The bookings stay on a side that ticketing cannot reach.

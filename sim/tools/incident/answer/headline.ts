@@ -2,7 +2,8 @@
 import { noteLacking } from '../../../core/public/versions.ts';
 import type { IncidentHeadline } from './report-data.ts';
 import { formatCounted, formatSeconds } from '../../../core/public/wording.ts';
-import { suggestFollowUp, advise, isOver } from './advice.ts';
+import { suggestFollowUp, advise } from './advice.ts';
+import { isOver } from '../faults/open-matters.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { LogExamination } from '../examination.ts';
 import { formatCause } from '../diagnoses/diagnosis.ts';

@@ -1,6 +1,6 @@
 /** Orders diagnoses: the most pressing problem first, and each root cause before its consequences. */
 import type { Severity } from '../../../core/public/results.ts';
-import { isOver } from '../answer/advice.ts';
+import { isOver } from '../faults/open-matters.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { InferredFault } from '../faults/fault.ts';
 import type { IncidentKind } from '../faults/summary.ts';
