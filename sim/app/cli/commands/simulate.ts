@@ -25,7 +25,7 @@ const runOptions = {
     'Measure how often the scenario goes wrong: run at least 100 seeds by default, and report on all of them',
   ),
   matrix: flag(
-    'Recommend a configuration of the matrix: run at least 20 seeds of each by default, and report to FILE-matrix.html',
+    'Compare the configurations of the matrix as written: run at least 20 seeds of each by default, and report to FILE-matrix.html',
   ),
   ...scenarioOptions,
   runbook: inputPath(

@@ -24,7 +24,7 @@ export const describeCheckRemark = createDescriber<CheckRemarkSubjects>({
   waitingTwice: () =>
     'Republished messages still wait twice in a queue. The run has to last until a consumer skips the copies.',
   mayHaveMissedMore: () =>
-    'The run cannot show all that was due to it, as happens behind a handler module, several routing keys, a loop or a missing queue, or if it reads only part of a stream.',
+    'The run cannot show all that was due to it, as happens behind a handler module, routing keys with different subscribers, a loop or a missing queue, or if it reads only part of a stream.',
   mayHaveRepeatedMore: () =>
     'A handler module upstream repeated work, and those outputs cannot be told from new ones.',
   waitBegan: (fromSeconds) => `The wait began at ${formatMoment(fromSeconds)}.`,

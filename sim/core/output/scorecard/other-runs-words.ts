@@ -35,7 +35,7 @@ export function summariseOtherRuns(others: OtherRuns, left: readonly string[] = 
   const [lead, ...rest] = rows.filter(({ before }) => before.value !== 0);
   const isLeft = ({ columns, after }: OtherRunsRow): boolean =>
     after.value !== 0 && left.includes(columns[0]!);
-  const first = lead === undefined ? 'none loses messages' : describeRow(lead);
+  const first = lead === undefined ? 'none lost messages as written' : describeRow(lead);
   const costs = COLUMNS.flatMap((column) => describeCost(others, column));
   return [
     `Of ${formatCounted(runs.length, 'other run')}, ${first}.`,

@@ -16,7 +16,7 @@ import type { RecordedCause } from '../../analysis/why/chain/cause-list.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
 
 /** The headline that the problems of messages and clients give. */
-type Opening = Pick<Answer, 'gravity' | 'tone' | 'statements'>;
+type HeadlineOfProblems = Pick<Answer, 'gravity' | 'tone' | 'statements'>;
 
 export interface ShortageLead {
   /** The headline, the citations and the advice, as far as the shortage decides them. */
@@ -30,7 +30,7 @@ export interface ShortageLead {
  * no shortage belongs at the top of the answer.
  */
 export function describeShortageLead(
-  opening: Opening,
+  opening: HeadlineOfProblems,
   cause: RecordedCause | undefined,
   facts: ShortageFacts,
   statesCrash: boolean,
@@ -51,7 +51,7 @@ export function describeShortageLead(
 
 /** Opens with the crash from which the impact follows. A loss of messages keeps the first place. */
 function buildCrashHeadline(
-  opening: Opening,
+  opening: HeadlineOfProblems,
   crash: Shortage,
   facts: ShortageFacts,
   statesCrash: boolean,
@@ -69,7 +69,7 @@ function buildCrashHeadline(
   return openWith(opening, label, sentence);
 }
 
-function openWith(opening: Opening, label: string, sentence: string): Partial<Answer> {
+function openWith(opening: HeadlineOfProblems, label: string, sentence: string): Partial<Answer> {
   return {
     label,
     ...stateAll([{ text: sentence }, ...(opening.statements ?? [])]),
@@ -94,7 +94,11 @@ export function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
 }
 
 /** The headline of a run in which clients hardly noticed that a node raised an alarm or exceeded its limit. */
-function describeWarning(opening: Opening, shortage: Shortage, facts: ShortageFacts): Partial<Answer> {
+function describeWarning(
+  opening: HeadlineOfProblems,
+  shortage: Shortage,
+  facts: ShortageFacts,
+): Partial<Answer> {
   const { node, resource, effect, owner } = shortage;
   const warning = (sentence: string, advice: string): Partial<Answer> => ({
     ...openWith(opening, SPECIFIC_LABELS.atRisk, sentence),

@@ -29,7 +29,7 @@ function checkDelayedRedelivery(at: Checker, { queue }: WrittenConsumer): void {
   if (!hasDelayPlugin(version))
     at.in('settings').key.problem(
       `delayed redelivery needs the plugin ${DELAY_PLUGIN}, which has no release for RabbitMQ ${version.name}`,
-      'retry through delay queues instead, with retry: { mode: delay_queue }',
+      'retry through delay queues instead, with your intervals: retry: { mode: delay_queue, attempts: 3, delay: [5m, 1h] }',
     );
   if (queue.includes('')) at.in('queue').problem('delayed redelivery needs a queue with a name');
 }

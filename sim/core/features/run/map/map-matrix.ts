@@ -39,6 +39,7 @@ import {
   rankMapOutcome,
   toMapContender,
 } from '../../../output/index.ts';
+import { requireOtherLengths } from '../withhold-choice.ts';
 
 /** A column of the map, with a sample for each configuration. */
 interface SampledColumn {
@@ -86,7 +87,7 @@ export async function* mapMatrix(
 
   const [choice, other] = sweep.recommendations;
   if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
-  if (isInconclusive(sweep)) return sweep;
+  if (isInconclusive(requireOtherLengths(sweep, sets, true))) return sweep;
   const row = sweep.answer.length_map?.rows[choice.cell];
   const best = sets[choice.cell]!;
   const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
