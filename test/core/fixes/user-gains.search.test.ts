@@ -23,14 +23,16 @@ workloads:
   expect(omitWaivedTimeouts(gains, fixed)).toEqual([gains[1]]);
 });
 
-test('planned retry delays get no advice', () => {
+test.each(['mode: delay_queue, delay: 15s', 'queue: later'])('retries with %s get no advice', (retry) => {
   const advice = advise(`nodes: [n1]
-queues: [{ name: q }]
+queues:
+  - { name: q }
+  - { name: later, arguments: { x-message-ttl: 15000, x-dead-letter-exchange: "", x-dead-letter-routing-key: q } }
 workloads:
   - { name: shop, publish: { routing_key: q, rate: 1/s, stop: 40s, confirms: true } }
   - name: till
     consume: { queue: q, prefetch: 10, processing_time: 150ms, fail: 20%, error_queue: failed,
-      retry: { mode: delay_queue, delay: 15s, attempts: 6 } }`);
+      retry: { ${retry}, attempts: 6 } }`);
   expect(advice?.set ?? []).toEqual([]);
 });
 
