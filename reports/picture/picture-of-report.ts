@@ -16,7 +16,7 @@ import { type Blocks, flatten, selectBlocks, stripStyles } from '../../sim/core/
 import type { Block, TimelineBlock } from '../../sim/core/document/document.ts';
 import { describeHeadline, describeReasons } from '../../sim/core/document/run-answer.ts';
 import { describeRunNotes } from '../../sim/core/document/run-notes.ts';
-import { wordAdvice } from '../../sim/core/output/words/worded-advice.ts';
+import { wordAdvice } from '../../sim/core/output/fix-text/worded-advice.ts';
 import { nameChangedRun } from '../sections/changed-run.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */

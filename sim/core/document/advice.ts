@@ -23,7 +23,7 @@ import { describeRecovery } from './recovery.ts';
 import { describeLines } from './tried-changes.ts';
 import { describeSteps, describeOpen, describeStep } from './steps.ts';
 import { describeCaveats } from './caveats.ts';
-import { wordAdvice, wordChoice } from '../output/words/worded-advice.ts';
+import { wordAdvice, wordChoice } from '../output/fix-text/worded-advice.ts';
 import { parseOverride } from '../scenario/settings/overrides.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;

@@ -1,7 +1,7 @@
 /** "Do this", with what each step gains and costs, and what remains. */
 import { type ChangeLine, groupByRun } from '../output/words/change-lines.ts';
 import { capitalise } from '../output/words/phrases.ts';
-import type { WordedAction, WordedAdvice, WordedStep } from '../output/words/worded-advice.ts';
+import type { WordedAction, WordedAdvice, WordedStep } from '../output/fix-text/worded-advice.ts';
 import { type Blocks, code, column, item, only, prose, table, tint, topic, IN_FULL } from './blocks.ts';
 import type { Block, Inline } from './document.ts';
 

@@ -11,7 +11,7 @@ import {
   type WhyBlock,
   type WhyBlocks,
 } from '../output/words/why-blocks.ts';
-import { formatBlock } from '../output/words/worded-advice.ts';
+import { formatBlock } from '../output/fix-text/worded-advice.ts';
 import { type Blocks, flatten, item, only, prose, topic } from './blocks.ts';
 import type { Block, Medium, TimelineBlockEvent } from './document.ts';
 

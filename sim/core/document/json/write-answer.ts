@@ -11,7 +11,7 @@ import type {
 } from '../../analysis/result/json-result.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import { formatAssumed } from '../../output/words/assumed.ts';
-import { wordAdvice } from '../../output/words/worded-advice.ts';
+import { wordAdvice } from '../../output/fix-text/worded-advice.ts';
 import { omitRecovery } from '../advice-steps.ts';
 import { listAdviceCaveats } from '../advice.ts';
 import { listRemains } from '../comparison.ts';

@@ -2,7 +2,7 @@
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { ScorecardColumn } from '../../analysis/verdict/index.ts';
 import { list } from '../../output/words/phrases.ts';
-import { wordAdvice } from '../../output/words/worded-advice.ts';
+import { wordAdvice } from '../../output/fix-text/worded-advice.ts';
 import { formatSteps } from '../../document/advice-steps.ts';
 import { listAdviceCaveats } from '../../document/advice.ts';
 import {

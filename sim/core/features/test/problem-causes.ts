@@ -3,7 +3,7 @@ import { isBadEnding, measureProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { findPublisherWords } from '../../output/words/vocabulary.ts';
 import { explainProblems } from '../../output/words/why-blocks.ts';
-import { formatBlock } from '../../output/words/worded-advice.ts';
+import { formatBlock } from '../../output/fix-text/worded-advice.ts';
 import type { CaseReport } from './report.ts';
 import { identifyProblem } from './stored-problems.ts';
 

@@ -7,7 +7,7 @@ import { groupBy } from '../../../../core/public/utilities.ts';
 import { brings, DELAY_PLUGIN, hasDelayPlugin } from '../../../../core/public/versions.ts';
 import { formatNounWithNames } from '../../../../core/public/wording.ts';
 import type { Hop } from '../cluster/hop.ts';
-import { findDelayedExchanges } from '../messaging/delayed-exchanges.ts';
+import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
 import { canMigrate, planMigration } from './migration.ts';
 import {
   groupQueueObstacles,

@@ -7,7 +7,7 @@ import { parse } from '../../../../../sim/core/inputs/load.ts';
 import type { ProblemCause, RunProblem } from '../../../../../sim/core/analysis/result/problems.ts';
 import { isLongWait, isSystem } from '../../../../../sim/core/analysis/result/service-tree.ts';
 import { arrangeWhy, type WhyAnswer } from '../../../../../sim/core/output/words/why-blocks.ts';
-import { formatBlock } from '../../../../../sim/core/output/words/worded-advice.ts';
+import { formatBlock } from '../../../../../sim/core/output/fix-text/worded-advice.ts';
 import { listCauses } from '../../problem-causes.ts';
 
 /** The blocks of "Why" beside that of the chain, each on one line. */

@@ -5,17 +5,17 @@ import type { Advice, AdviceLine } from '../../analysis/result/answer.ts';
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { measureProblem, type ProblemChange, isBadEnding } from '../../analysis/result/problems.ts';
 import { summariseOtherRuns } from '../scorecard/other-runs-words.ts';
-import { type ChangeLine, groupAlike, groupByWording, listChangeLines } from './change-lines.ts';
-import { formatShortList, list, quote } from './phrases.ts';
+import { type ChangeLine, groupAlike, groupByWording, listChangeLines } from '../words/change-lines.ts';
+import { formatShortList, list, quote } from '../words/phrases.ts';
 import {
   formatProblemSizes,
   identifyWording,
   labelProblems,
   nameProblems,
   describeProblemChange,
-} from './problem-words.ts';
-import { readVocabulary, type Vocabulary, AMQP_091_WORDS } from './vocabulary.ts';
-import { explainProblems, type WhyBlock } from './why-blocks.ts';
+} from '../words/problem-words.ts';
+import { readVocabulary, type Vocabulary, AMQP_091_WORDS } from '../words/vocabulary.ts';
+import { explainProblems, type WhyBlock } from '../words/why-blocks.ts';
 
 export interface WordedAction {
   readonly text: string;
