@@ -240,7 +240,7 @@ describe('notes', () => {
 
   test('a guess always shows, but limits of the model are left to --details beside a loss', () => {
     const { result, screen, details } = answer({ ...old, ...outage });
-    expect(screen).toContain('\nCaveats\n  Assumed: The rate.\n\n');
+    expect(screen).toMatch(/\nCaveats\n {2}Assumed: The rate\.\n$/);
     expect(result.answer.limits!.length).toBeGreaterThan(0);
     for (const { text } of result.answer.limits!) expect(details).toContain(text);
   });
