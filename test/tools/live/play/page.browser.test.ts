@@ -683,7 +683,7 @@ chaos:
   });
 
   test('a played page judges expectations only for the experiment of the file', async () => {
-    const expected = `${SMALL}expect: { messages: { confirmed_lost: { min: 1 } } }\n`;
+    const expected = `${SMALL}expect: { messages: { confirmed_lost: { min: 1 } }, other_damage: any }\n`;
     const { page } = await opener!.open(renderPage(expected));
     await page.locator('.expected', { hasText: '1 expectation passed' }).waitFor(PATIENT);
     await page.getByRole('button', { name: /^quorum/ }).click();
