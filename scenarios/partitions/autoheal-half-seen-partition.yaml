@@ -46,6 +46,8 @@ expect:
       messages: { unreachable: 0 }
     # Every operation on the queue hangs, and its messages are unreachable.
     - at: [{ time: end, queues: { ha.q: { state: [down, stopped] } } }]
+      stuck: any
+      not_recovered: any
   sometimes:
     timeline: [{ event: autoheal_winner, count: { min: 2 } }]
   ends: [healthy, partitioned, queue_down]

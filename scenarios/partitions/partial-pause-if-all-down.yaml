@@ -69,6 +69,9 @@ expect:
     # (MIR-15), so there are two leaders. The first of them to stop deletes the ring (MIR-21, MIR-26), which leaves the
     # queue without a leader.
     - at: [{ time: end, queues: { ha.q: { state: [down, stopped] } } }]
+      ends: queue_down
+      unconfirmed: any
+      not_recovered: any
       timeline:
         - { event: node_paused, node: rabbit3, never: true }
         - { event: queue_promoted, node: rabbit3, before: 14.4s }
