@@ -63,7 +63,9 @@ export function sortByProblem<Name extends string>(
   names: readonly Name[],
   findKind: (name: Name) => ProblemKind | null,
 ): readonly Name[] {
-  return names.toSorted((a, b) => rankKind(findKind(a)) - rankKind(findKind(b)));
+  // This runs while a page's script loads, before it can tell a browser without `toSorted` that it is too old.
+  // oxlint-disable-next-line unicorn/no-array-sort
+  return [...names].sort((a, b) => rankKind(findKind(a)) - rankKind(findKind(b)));
 }
 
 /** Undefined for a kind that no total counts, such as an interrupted handler. */

@@ -20,6 +20,7 @@ import { getEnding } from '../../analysis/verdict/expectations/expect-columns.ts
 import { isFlowCheck } from '../../analysis/verdict/expectations/expect-flows.ts';
 import type { Judgement } from '../../analysis/verdict/expectations/expectations.ts';
 import { groupBy } from '../../../model/kernel/get-or-insert.ts';
+import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listFailedServices, type MeasuredService } from '../../analysis/result/checked-expectation.ts';
 
@@ -129,7 +130,8 @@ function formatExpectEntry(key: string, value: unknown): string {
     },
   });
   const text = document.toString({ collectionStyle: 'flow', lineWidth: 0, doubleQuotedAsJSON: true });
-  return toPrintable(`${key}: ${text.trimEnd()}`);
+  // An expected command can hold a password.
+  return toPrintable(redactScenarioText(`${key}: ${text.trimEnd()}`));
 }
 
 /** `written` with a higher limit in place of each exceeded one. A limit on a latency without end is removed. */
