@@ -128,6 +128,7 @@ export const routingRules = {
     damages: ['lost'],
     severity: 'warning',
     fix: 'Use a quorum queue for each delay, with a message TTL and at-least-once dead-lettering.',
+    fixNeeds: ['quorum queues', 'dead-letter-strategy'],
     since: 6,
     detectors: [detect('delayed messages', [], checkDelayedExchanges)],
     bearsOn: NODE_FAULTS,
