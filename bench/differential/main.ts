@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- differential VERSION SEED COUNT` runs COUNT random client programs on a real broker and in the
- * simulator, and shrinks each divergence. docs/internals/validation-methods.md explains the method.
+ * simulator, and shrinks each divergence. bench/validation-methods.md explains the method.
  *
  * - `--broker FOLDER` uses this broker. One from docs/install-broker.sh needs root.
  * - `--clusters` draws cluster experiments instead, and runs them as `conform` does.

@@ -19,6 +19,8 @@ export const pages: readonly string[] = [
   'CHANGELOG.md',
   CONTENTS_PAGE,
   ...manualPages,
+  'bench/README.md',
+  'bench/validation-methods.md',
 ];
 
 export interface ManualSection {

@@ -53,7 +53,7 @@ function listAnchors(page: string): readonly string[] {
   return [...prose.matchAll(/^#+ (.*)$|<a id="(.+?)">/gm)].map(([, heading, id]) => toAnchor(heading ?? id!));
 }
 
-test.each([...pages, 'bench/README.md'])('the links of %s lead to existing files and headings', (page) => {
+test.each(pages)('the links of %s lead to existing files and headings', (page) => {
   const broken: string[] = [];
   mapLinks(page, readFileSync(page, 'utf8'), (file, hash) => {
     if (!existsSync(file) || (hash !== '' && !listAnchors(file).includes(hash))) broken.push(file + hash);
@@ -84,7 +84,7 @@ test('the pages and headings of the manual that the program names exist', () => 
   ).toEqual([]);
 });
 
-test.each([...pages, 'bench/README.md'])('the source files that %s names exist', (page) => {
+test.each(pages)('the source files that %s names exist', (page) => {
   const named = readFileSync(page, 'utf8').matchAll(/`((?:sim|reports|test|bench)\/[a-z][a-z\d./-]*)`/g);
   const files = [...named].map(([, file = '']) => file).filter((file) => !file.startsWith('reports/out/'));
   expect(files.filter((file) => !existsSync(file))).toEqual([]);

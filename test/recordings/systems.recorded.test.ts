@@ -13,7 +13,7 @@ import { describeTimelines, summariseTimelines } from '../../sim/tools/conform/t
 
 const FOLDER = 'test/recordings/systems';
 const SPLIT_BRAIN = 'y1-mirrored-partition';
-/** The known differences, which docs/internals/validation-methods.md describes. */
+/** The known differences, which bench/validation-methods.md describes. */
 const UNLIKELY = new Set([
   'z02-pause-minority-partition-delay',
   'z03-autoheal-partition-proxy',
