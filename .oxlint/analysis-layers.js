@@ -1,9 +1,4 @@
-// The three stages of the analysis, and the order of their folders. Imports of types count, too.
-
-import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
-
-const STAGES = ['facts', 'why', 'verdict'];
+// The order of the folders of the analysis. Imports of types count, too.
 
 /** From the bottom up. A folder may import itself and those before it. A file belongs to the longest match. */
 const LAYERS = [
@@ -20,46 +15,27 @@ const LAYERS = [
   'facts/gather-facts.ts',
 
   // What caused it?
-  'why/evidence', // the shape of an explanation, what each record means, and the search for records
+  'causes/evidence', // the shape of an explanation, what each record means, and the search for records
 
-  'why/message-fates', // why messages were lost, duplicated, reordered or stuck
-  'why/stalls/obstacles', // what a client waited for
-  'why/stalls', // what stopped working
+  'causes/messages', // why messages were lost, duplicated, reordered or stuck
+  'causes/waits/obstacles', // what a client waited for
+  'causes/waits', // what stopped working
 
-  'why/wait-ledger.ts', // measures the waits of a run, and finds its stalls
-  'why/ledger.ts', // collects the facts of a run, and gives each message and stall its cause
-  'why/chain', // the chain behind "Why"
-  'why/factors', // the settings that let those events do damage
-  'why/settle-facts.ts',
+  'causes/wait-ledger.ts', // measures the waits of a run
+  'causes/ledger.ts', // collects the facts of a run, and gives each message and wait its cause
+  'causes/chain', // the chain behind "Why"
+  'causes/factors', // the settings that let those events do damage
+  'causes/settle-facts.ts',
 
   // How bad is it, and does it pass?
-  'verdict/scorecard', // a run as one row of figures, and the comparison of two runs
-  'verdict/notes', // the kinds of notes and gaps, and what each is about
-  'verdict/expectations', // `expect` and strict checks
-  'verdict/problems', // the one list of what went wrong, which answers and features read
-  'verdict/sweep', // statistics of many runs
-  'verdict/setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
-  'verdict/reach-verdict.ts',
-
-  // Only for code outside the analysis, so that they cause no cycle within it
-  ...STAGES.map((stage) => `${stage}/index.ts`),
+  'scorecard', // a run as one row of figures, and the comparison of two runs
+  'notes', // the kinds of notes and gaps, and what each is about
+  'checks', // `expect` and strict checks
+  'problems', // the one list of what went wrong, which answers and features read
+  'sweep', // statistics of many runs
+  'setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
+  'reach-verdict.ts',
 ];
-
-/** The module of exports through which the file `from` has to reach the file `to`; undefined if it needs none. */
-export function findStageIndex(from, to) {
-  if (/^sim\/core\/(?:analysis|output)\//.test(from)) return undefined;
-  if (/^sim\/core\/output\/(?!words\/)/.test(to)) return 'sim/core/output/index.ts';
-  const stage = STAGES.find((each) => to.startsWith(`sim/core/analysis/${each}/`));
-  return stage && `sim/core/analysis/${stage}/index.ts`;
-}
-
-/** The file from which a module of exports takes a name. */
-export function findOrigin(index, name) {
-  const source = readFileSync(new URL(`../${index}`, import.meta.url), 'utf8');
-  const [, specifier = 'index.ts'] =
-    new RegExp(`\\{[^}]*\\b${name}\\b[^}]*\\} from '(.+)'`).exec(source) ?? [];
-  return posix.join(index, '..', specifier);
-}
 
 /** Why one file of the analysis may not import another, which are paths below sim/; undefined if it may. */
 export function analysisLayerError(userPath, usedPath) {
@@ -73,6 +49,6 @@ export function analysisLayerError(userPath, usedPath) {
 }
 
 function findLayer(path) {
-  const matches = LAYERS.filter((layer) => `${path}/`.startsWith(`core/analysis/${layer}/`));
+  const matches = LAYERS.filter((layer) => `${path}/`.startsWith(`analysis/${layer}/`));
   return matches.toSorted((a, b) => b.length - a.length)[0];
 }

@@ -2,7 +2,7 @@
 // answers questions about processes and nodes. Names such as `lostBecause` or `whyLost` would be further names for it.
 
 /** The code that writes or follows records. Elsewhere `why` may name a sentence. */
-const CHECKED = /^sim\/(?:model\/(?:kernel|world)|core\/(?:analysis\/facts\/cluster|engine\/run))\//;
+const CHECKED = /^sim\/(?:kernel|world|rabbitmq|clients|kubernetes|analysis\/facts\/cluster|engine\/run)\//;
 
 const SECOND_NAME = /[a-z]Because|^(because|why)[A-Z]/;
 
@@ -18,7 +18,7 @@ export function oneNameForWhy(relativePath) {
         reported.add(node.name);
         context.report({
           node,
-          message: `instead of '${node.name}', use a field such as 'loss.because', or ask vm.why (sim/model/world/erlang/why.ts)`,
+          message: `instead of '${node.name}', use a field such as 'loss.because', or ask vm.why (sim/world/erlang/why.ts)`,
         });
       };
       return { Identifier: check, PrivateIdentifier: check };

@@ -1,10 +1,10 @@
 // A replaced leader can run on for minutes, so the nodes that claim to lead a queue are not its leaders. What people
 // see of leaders comes from facts/cluster/states.ts.
 
-const CHECKED = /^(?:sim\/(?:core|tools|app)|reports)\//;
+const CHECKED = /^(?:sim(?!\/(?:world|rabbitmq)\/)|reports)\//;
 
-/** `facts/` derives the states, and `why/` explains what a stale leader did to messages. */
-const ALLOWED = /^sim\/core\/analysis\/(?:facts|why)\//;
+/** `facts/` derives the states, and `causes/` explains what a stale leader did to messages. */
+const ALLOWED = /^sim\/analysis\/(?:facts|causes)\//;
 
 /** Makes the lint rule. `relativePath` gives the path of a file relative to the repository. */
 export function leadersComeFromStates(relativePath) {

@@ -4,7 +4,7 @@
 // last bit of `**` and Math.pow. log, exp and sqrt agree; only one module uses them, so that a test can watch them.
 // The other modules do not touch the host at all: no process, no console, no module of Node.
 
-const ARITHMETIC = 'sim/model/kernel/arithmetic.ts';
+const ARITHMETIC = 'sim/kernel/arithmetic.ts';
 /** The only module that may use `Date`, to convert the timestamps of logs. */
 const CALENDAR = 'sim/tools/incident/logs/calendar.ts';
 
@@ -34,22 +34,22 @@ const BANNED_GLOBALS = new Map([
 const HOST_GLOBALS = new Set(['process', 'console', 'fetch', 'require']);
 /** Code that reads files or starts other programs. It still may not use clocks or chance. */
 const READERS = [
-  'sim/core/scenario/',
-  'sim/core/inputs/',
-  'sim/tools/review/readers/',
+  'sim/scenario/',
+  'sim/inputs/',
+  'sim/tools/readers/',
   'sim/tools/incident/logs/',
-  'sim/core/document/terminal/width.ts',
-  'sim/core/engine/heap-check.ts',
-  'sim/core/engine/package.ts',
-  'sim/core/engine/run/handler-module.ts',
-  'sim/tools/review/alerts/alerts.ts',
-  'sim/tools/review/alerts/promtool.ts',
-  'sim/core/features/explain/',
-  'sim/core/features/gallery/hazard-demos.ts',
-  'sim/core/features/run/set-names.ts',
-  'sim/core/features/test/baseline-file.ts',
-  'sim/core/features/test/find-files.ts',
-  'sim/core/features/verify/subject.ts',
+  'sim/output/document/terminal/width.ts',
+  'sim/engine/heap-check.ts',
+  'sim/engine/package.ts',
+  'sim/engine/run/handler-module.ts',
+  'sim/tools/alerts/alerts.ts',
+  'sim/tools/alerts/promtool.ts',
+  'sim/commands/explain/',
+  'sim/commands/gallery/hazard-demos.ts',
+  'sim/commands/run/set-names.ts',
+  'sim/commands/test/baseline-file.ts',
+  'sim/commands/test/find-files.ts',
+  'sim/commands/verify/subject.ts',
   'sim/app/api/vitest.ts',
 ];
 
@@ -63,11 +63,11 @@ export function determinism(relativePath) {
         'sim/app/cli/',
         'sim/app/shared/',
         'sim/app/packaging/',
-        'sim/tools/live/serve/',
-        'sim/tools/live/drill/',
+        'sim/tools/serve/',
+        'sim/tools/drill/',
         'sim/tools/conform/',
-        'sim/core/experiments/',
-        'sim/tools/live/play/page/',
+        'sim/runs/',
+        'sim/tools/play/page/',
       ].some((folder) => file.startsWith(folder));
       const inEngine = file.startsWith('sim/') && !ofTheHost;
       if (!inEngine && !file.startsWith('reports/')) return {};

@@ -4,12 +4,11 @@
 // unique. Paths are relative to the working directory, so start `oxlint` at the top of the repository.
 
 import path from 'node:path';
-import { findOrigin, findStageIndex } from './analysis-layers.js';
 import { oneNameForWhy } from './because.js';
 import { leadersComeFromStates } from './claimants.js';
 import { determinism } from './determinism.js';
 import { runsAreForgotten } from './memory.js';
-import { importError, isPublicModule, locateModule, unknownFolder } from './layers.js';
+import { importError, locateModule, unknownFolder } from './layers.js';
 import { functionsAreVerbs, typeNamesAreUnique } from './names.js';
 import { featuresNotNames } from './versions.js';
 
@@ -31,20 +30,14 @@ const importsFollowLayers = {
           context.report({ node, message: 'bench/ may not import test/: move what both need to bench/' });
         return;
       }
-      const index = findStageIndex(from, to);
-      const message = index ? stageError(from, to, index, node) : importError(from, to, typeOnly);
+      const message = importError(from, to, typeOnly);
       if (message !== undefined) context.report({ node, message });
-      else if (isPublicModule(to) && !namesWhatItTakes(node))
-        context.report({
-          node,
-          message: 'name what you take from a public module, so that knip sees the rest',
-        });
     }
 
     return {
       // The library's options carry the host, and with it the engine.
       'Identifier[name="loadEngine"]'(node) {
-        if (from.startsWith('sim/tools/'))
+        if (from.startsWith('sim/tools/') && place.module !== 'tools/adapters')
           context.report({
             node,
             message: 'a tool does not load the engine: yield a round, or define a probe',
@@ -68,25 +61,6 @@ const importsFollowLayers = {
     };
   },
 };
-
-/** A name from a stage of the analysis is subject to the rules of the file that declares it. */
-function stageError(from, to, index, node) {
-  if (to !== index || !namesWhatItTakes(node))
-    return (
-      importError(from, to, true) ??
-      `'${to}' is internal to its stage: import names from ${index}, and export there what you need`
-    );
-  const isType = ({ importKind, exportKind }) => (importKind ?? exportKind) === 'type';
-  return node.specifiers
-    .map((each) =>
-      importError(from, findOrigin(index, (each.imported ?? each.local).name), [node, each].some(isType)),
-    )
-    .find((message) => message !== undefined);
-}
-
-function namesWhatItTakes({ specifiers }) {
-  return specifiers?.every(({ type }) => type !== 'ImportNamespaceSpecifier') === true;
-}
 
 function allTypes(specifiers, kind) {
   return specifiers.length > 0 && specifiers.every((specifier) => specifier[kind] === 'type');

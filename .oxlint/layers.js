@@ -1,108 +1,100 @@
-// The modules of sim/ (docs/internals/architecture.md) and the imports that are allowed between them.
+// The modules of sim/ (sim/README.md) and the imports that are allowed between them.
 
 import { analysisLayerError } from './analysis-layers.js';
 
 /**
  * From the bottom up. A module may import itself and those before it. A file belongs to the longest match.
  *
- * @public A test compares this list with the README of each part.
+ * @public A test compares this list with sim/README.md.
  */
 export const MODULES = [
-  'model/time.ts',
-  'model/catalog/versions',
-  'model/catalog/rules',
-  'model/catalog/clients',
-  'model/kernel',
-  'model/world/records',
-  'model/world/network',
-  'model/world/erlang',
-  'model/world/raft',
-  'model/world/rabbitmq/metadata',
-  'model/world/rabbitmq/broker',
-  'model/world/rabbitmq/queues',
-  'model/world/rabbitmq/protocols',
-  'model/world/rabbitmq/node',
-  'model/world/clients',
-  'model/world/kubernetes',
-  'core/scenario',
-  'core/analysis/facts/cluster',
-  'core/analysis',
-  'core/output',
-  'core/document',
-  // The top-level folder reports/, which belongs to the core.
+  'time.ts',
+  'catalog/versions',
+  'catalog/rules',
+  'catalog/clients',
+  'kernel',
+  'world/records',
+  'world/network',
+  'world/erlang',
+  'world/raft',
+  'rabbitmq/metadata',
+  'rabbitmq/partitions',
+  'rabbitmq/broker',
+  'rabbitmq/queues',
+  'rabbitmq/protocols',
+  'rabbitmq/node',
+  'clients',
+  'kubernetes',
+  'scenario',
+  'analysis/facts/cluster',
+  'analysis',
+  'output',
+  'output/document',
+  // The top-level folder reports/.
   'reports',
-  'core/engine/run',
-  'core/engine/metrics',
-  'core/engine',
-  'core/inputs',
-  'core/faults',
-  'core/experiments',
-  'core/fixes',
-  'core/features',
-  'core/adapters',
-  'core/public',
-  'tools/review/readers',
+  'engine/run',
+  'engine/metrics',
+  'engine',
+  'inputs',
+  'faults',
+  'runs',
+  'fixes',
+  'commands',
+  'tools/adapters',
+  'tools/readers',
+  'tools/rules',
   'tools/review',
   'tools/incident/logs',
-  'tools/incident',
-  'tools/conform',
-  'tools/live',
+  'tools',
   'app/shared',
   'app/api',
   'app/cli',
   'app/packaging',
 ];
 
-/** Every module but the tools may import the unit of time and the table of versions. */
-const EVERYWHERE = ['model/time.ts', 'model/catalog/versions'];
+/** Every module may import the unit of time and the table of versions. */
+const EVERYWHERE = ['time.ts', 'catalog/versions'];
 
-const CATALOG = 'model/catalog';
-const PUBLIC = 'core/public';
+const CATALOG = 'catalog';
+const MODEL = ['kernel', 'world', 'rabbitmq', 'clients', 'kubernetes'];
 
 /** Modules that may import only these paths, although more modules come before them. */
 const ONLY = {
-  'model/kernel': [CATALOG],
-  'core/analysis/facts/cluster': [CATALOG, 'model/kernel', 'model/world/records'],
-  'core/analysis': [
-    CATALOG,
-    'model/kernel',
-    'model/world/records',
-    'model/world/rabbitmq/broker/amqp',
-    'core/scenario',
-    'core/analysis',
-  ],
-  'core/output': [
-    CATALOG,
-    'model/kernel',
-    'model/world/records',
-    'model/world/rabbitmq/broker/amqp',
-    'core/scenario',
-    'core/analysis',
-  ],
-  'core/document': [CATALOG, 'core/scenario', 'core/analysis', 'core/output'],
-  reports: [
-    CATALOG,
-    'model/kernel/get-or-insert.ts',
-    'core/scenario',
-    'core/analysis',
-    'core/output',
-    'core/document',
-  ],
-  'core/engine/run': ['model', 'core/scenario'],
-  'core/engine/metrics': ['model', 'core/scenario', 'core/engine/run'],
-  'tools/review/readers': [PUBLIC],
-  'tools/review': [PUBLIC, 'tools/review/readers'],
-  'tools/incident/logs': [PUBLIC],
-  'tools/incident': [PUBLIC, 'tools/review/readers', 'tools/incident/logs'],
-  'tools/conform': [PUBLIC, 'tools/incident/logs'],
-  'tools/live': [PUBLIC],
+  kernel: [CATALOG],
+  'analysis/facts/cluster': [CATALOG, 'kernel', 'world/records'],
+  analysis: [CATALOG, 'kernel', 'world/records', 'rabbitmq/broker/amqp', 'scenario', 'analysis'],
+  output: [CATALOG, 'kernel', 'world/records', 'rabbitmq/broker/amqp', 'scenario', 'analysis'],
+  'output/document': [CATALOG, 'scenario', 'analysis', 'output'],
+  reports: [CATALOG, 'kernel/get-or-insert.ts', 'scenario', 'analysis', 'output', 'output/document'],
+  'engine/run': [CATALOG, ...MODEL, 'scenario'],
+  'engine/metrics': [CATALOG, ...MODEL, 'scenario', 'engine/run'],
 };
 
-/** The public modules that reach into the model, each with the only tool that may import it. */
-const RESERVED = {
-  'core/public/broker.ts': 'tools/live',
-  'core/public/clients.ts': 'tools/conform',
-};
+const ADAPTERS = 'tools/adapters';
+
+/** The code of a running simulation. Tools may import its types, and reach the rest through the adapters. */
+const SIMULATION = [...MODEL, 'engine/run'];
+
+/** The parts of that code which have no state of a run, so that tools may call them. */
+const STATELESS = [
+  'kernel/arithmetic.ts',
+  'kernel/digest.ts',
+  'kernel/get-or-insert.ts',
+  'kernel/invariant.ts',
+  'kernel/ring-queue.ts',
+  'world/records',
+  'rabbitmq/broker/amqp',
+  'rabbitmq/broker/routing/delayed-exchange.ts',
+  'rabbitmq/broker/routing/exchange.ts',
+  'rabbitmq/node/links/parameter-values.ts',
+  'rabbitmq/node/links/parameters.ts',
+  'rabbitmq/node/links/shovel-definition.ts',
+  'rabbitmq/protocols/mqtt/packets.ts',
+  'kubernetes/version-order.ts',
+  'engine/run/schedule.ts',
+  'engine/run/topology.ts',
+  'engine/run/workloads.ts',
+];
 
 /** The files that register the tools. The rest of the app knows them only in its `tools/` folders. */
 const REGISTERS_TOOLS = [
@@ -115,7 +107,7 @@ const REGISTERS_TOOLS = [
   'app/shared/rules-hook.ts',
 ];
 
-const QUEUES = 'model/world/rabbitmq/queues';
+const QUEUES = 'rabbitmq/queues';
 
 /**
  * Modules whose folders are independent of each other, apart from the imports listed here. Outside the model, such an
@@ -128,38 +120,33 @@ const PARTS = {
     quorum: ['shared'],
     stream: ['shared'],
   },
-  'core/features': {
+  commands: {
     survival: ['find'],
     run: ['find', 'survival'],
     test: ['run', 'survival'],
     verify: ['run', 'survival'],
   },
-  'tools/review': {
-    upgrade: ['rules'],
-    capacity: ['rules'],
-    check: ['rules'],
-    init: ['rules'],
-    audit: ['alerts', 'capacity', 'check', 'rules'],
-  },
-  'tools/live': {
+  tools: {
+    audit: ['alerts', 'capacity', 'check'],
     drill: ['serve'],
   },
 };
 
 /** The folders of the analysis and the output that need no journal. Pages may run them, and not only take types. */
 const RUN_BY_PAGES = [
-  'core/analysis/result',
-  'core/analysis/verdict/scorecard',
-  'core/analysis/verdict/sweep',
-  'core/output/words',
-  'core/output/scorecard',
-  'core/output/sweep',
-  'core/output/report-data/format',
+  'analysis/result',
+  'analysis/scorecard',
+  'analysis/sweep',
+  'output/words',
+  'output/fix-text',
+  'output/scorecard',
+  'output/sweep',
+  'output/report-data/format',
 ];
 
 /**
- * Where a path of the repository belongs: `sim/model/world/rabbitmq/queues/mirrored/gm.ts` is in the module
- * `model/world/rabbitmq/queues`, part `mirrored`. `module` is undefined in an unknown folder of sim/. The result is
+ * Where a path of the repository belongs: `sim/rabbitmq/queues/mirrored/gm.ts` is in the module
+ * `rabbitmq/queues`, part `mirrored`. `module` is undefined in an unknown folder of sim/. The result is
  * undefined for tests, benchmarks and tooling.
  */
 export function locateModule(file) {
@@ -169,10 +156,6 @@ export function locateModule(file) {
   const [module] = MODULES.filter((each) => isIn(path, each)).toSorted((a, b) => b.length - a.length);
   const [part, ...rest] = path.slice((module?.length ?? 0) + 1).split('/');
   return { path, module, part: rest.length === 0 ? undefined : part };
-}
-
-export function isPublicModule(file) {
-  return locateModule(file)?.module === PUBLIC;
 }
 
 export function unknownFolder(file) {
@@ -189,10 +172,10 @@ export function importError(from, to, typeOnly) {
   const used = locateModule(to);
   if (used === undefined) return `'${to}' is not shipped, so shipped code may not import it`;
   if (used.module === undefined) return unknownFolder(to);
-  const crossing = boundaryError(user, used);
+  const crossing = boundaryError(user, used, typeOnly);
   if (crossing !== undefined) return crossing;
   if (EVERYWHERE.includes(used.module)) return undefined;
-  if (user.module === 'core/analysis' && isIn(used.path, 'core/analysis'))
+  if (user.module === 'analysis' && isIn(used.path, 'analysis'))
     return analysisLayerError(user.path, used.path);
   if (used.module === user.module) return partError(user, used);
   const only = ONLY[user.module];
@@ -207,23 +190,22 @@ export function importError(from, to, typeOnly) {
 }
 
 /** The boundary between the simulator and its tools. */
-function boundaryError(user, used) {
-  const owner = RESERVED[used.path];
-  if (owner !== undefined && user.module !== owner) return `only '${owner}' may import '${used.path}'`;
-  const isInternal =
-    ['model', 'core', 'reports'].some((part) => isIn(used.path, part)) && used.module !== PUBLIC;
-  if (isIn(user.path, 'tools') && isInternal)
-    return `'${used.path}' is internal to the simulator: import a module of ${PUBLIC}, and export there what you need`;
+function boundaryError(user, used, typeOnly) {
+  const isUsedIn = (paths) => paths.some((each) => isIn(used.path, each));
+  const isTool = isIn(user.path, 'tools') && user.module !== ADAPTERS;
+  if (isTool && !typeOnly && isUsedIn(SIMULATION) && !isUsedIn(STATELESS))
+    return `'${used.path}' is internal to the simulation: use an operation of ${ADAPTERS}, or add one`;
   if (isIn(user.path, 'app') && isOfTools(used) && !isOfTools(user) && !REGISTERS_TOOLS.includes(user.path))
     return `'${used.path}' belongs to a tool: use it from app/cli/tools or app/api/tools`;
   return undefined;
 }
 
 function isOfAccount({ path }) {
-  return isIn(path, 'core/analysis') || isIn(path, 'core/output');
+  return isIn(path, 'analysis') || (isIn(path, 'output') && !isIn(path, 'output/document'));
 }
 
 function isOfTools({ path }) {
+  if (isIn(path, ADAPTERS)) return false;
   return ['tools', 'app/api/tools', 'app/cli/tools'].some((folder) => isIn(path, folder));
 }
 
@@ -234,7 +216,7 @@ function partError({ module, part: user }, { part: used, path }) {
     return `part '${user}' of '${module}' may not import part '${used}'`;
   const index = `${module}/${used}/index.ts`;
   if (module === QUEUES || path === index) return undefined;
-  return `'${path}' is internal to its feature: import ${index}, and export there what you need`;
+  return `'${path}' is internal to its command: import ${index}, and export there what you need`;
 }
 
 function isIn(path, folder) {

@@ -3,7 +3,8 @@
 // then keep everything that the function refers to: the whole run. This costs a tenth of the time of a short run.
 
 /** The code that exists while a run does. */
-const CHECKED = /^sim\/(?:model|core\/(?:scenario|analysis|engine|features\/find))\//;
+const CHECKED =
+  /^sim\/(?:catalog|kernel|world|rabbitmq|clients|kubernetes|scenario|analysis|engine|commands\/find)\//;
 
 /** Makes the lint rule. `relativePath` gives the path of a file relative to the repository. */
 export function runsAreForgotten(relativePath) {

@@ -1,7 +1,7 @@
 // Code asks for features of RabbitMQ, not for versions. Outside of the table of versions, code that compares a
 // version's name goes wrong with the next version.
 
-const TABLE = 'sim/model/catalog/versions/';
+const TABLE = 'sim/catalog/versions/';
 
 /** A version such as `4.3`, or the beginning `4.` of a version. */
 const VERSION = /^[34]\.\d*$/;

@@ -1,5 +1,5 @@
 /** Draws a run for the played page: the answer and the charts during a drag, and the details after it. */
-import type { RunReport } from '../sim/core/output/index.ts';
+import type { RunReport } from '../sim/output/report-data/format/run-report.ts';
 import { html } from './page/markup.ts';
 import { chooseTextColour } from './page/palette.ts';
 import { shortenNames } from './data/short-names.ts';
@@ -12,7 +12,7 @@ import { renderKeyEvents } from './sections/key-events.ts';
 import { type PlayedAnswer, renderPlayedHeadline, renderPlayedReasons } from './sections/played-answer.ts';
 import { type ChartData, buildChartData } from './views/chart-data.ts';
 import { frameWholeRun } from './views/scene.ts';
-import { describeHeadline } from '../sim/core/document/run-answer.ts';
+import { describeHeadline } from '../sim/output/document/run-answer.ts';
 import { renderServiceGraph } from './services/graph-section.ts';
 
 const GRAPH_WIDTH = 900;

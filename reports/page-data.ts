@@ -1,5 +1,10 @@
 /** The data that the script of a report reads. Program and script share these types. */
-import type { ClusterMoment, EventRows, NodeSnapshot, RunReport } from '../sim/core/output/index.ts';
+import type {
+  ClusterMoment,
+  EventRows,
+  NodeSnapshot,
+  RunReport,
+} from '../sim/output/report-data/format/run-report.ts';
 import { type FlowHead, packIdRanges } from './data/flow.ts';
 import { buildServiceData, type ServiceData } from './services/service-data.ts';
 

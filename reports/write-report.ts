@@ -1,5 +1,5 @@
 /** Writes the report of a run, one HTML file that needs no network. Equal reports give equal bytes. */
-import type { FixedRunReport, RunReport } from '../sim/core/output/index.ts';
+import type { FixedRunReport, RunReport } from '../sim/output/report-data/format/run-report.ts';
 import { packRows } from './data/rows.ts';
 import { shortenNames } from './data/short-names.ts';
 import { toExperiment } from './page/experiment.ts';
@@ -27,20 +27,20 @@ import { renderStackSection } from './sections/stack.ts';
 import { renderRulesSection } from './sections/rules.ts';
 import { renderKeyEvents } from './sections/key-events.ts';
 import { buildChartData } from './views/chart-data.ts';
-import { DEFAULT_VERSION } from '../sim/model/catalog/versions/versions.ts';
+import { DEFAULT_VERSION } from '../sim/catalog/versions/versions.ts';
 import { formatVersions } from './data/versions.ts';
 import { type PageLinks, renderMomentLink } from './page/links.ts';
 import { REPORT_STYLE } from './page/style.ts';
 import { formatAnswer } from './sections/answer-as-text.ts';
 import { renderReplaySection, REPLAY_STYLE } from './sections/replay.ts';
-import { describeHeadline } from '../sim/core/document/run-answer.ts';
-import type { SweepReport } from '../sim/core/analysis/verdict/index.ts';
+import { describeHeadline } from '../sim/output/document/run-answer.ts';
+import type { SweepReport } from '../sim/analysis/sweep/sweep.ts';
 import { SEED_TALLY_STYLE, renderSeedTally } from './sections/seed-tally.ts';
 import { nameChangedRun } from './sections/changed-run.ts';
 import { listRunFigures } from './sections/run-metrics.ts';
 import { renderServiceGraph } from './services/graph-section.ts';
 import { trimGraph } from './services/service-data.ts';
-import { isSystem } from '../sim/core/analysis/result/service-tree.ts';
+import { isSystem } from '../sim/analysis/result/service-tree.ts';
 import { SERVICE_GRAPH_STYLE } from './page/graph-style.ts';
 
 /** The views that repeat the headline in a line above them. */

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { onTestFinished } from 'vitest';
-import { listen } from '../sim/tools/live/serve/ports.ts';
+import { listen } from '../sim/tools/serve/ports.ts';
 import { WatchedProcess } from '../bench/shared/processes.ts';
 
 async function run(command: readonly string[], env: NodeJS.ProcessEnv): Promise<string> {

@@ -1,9 +1,9 @@
 /** The scenarios whose answers `main.ts` checks. */
 import { readdirSync } from 'node:fs';
 import { stringify } from 'yaml';
-import { SurvivalGrid } from '../../sim/core/features/survival/grid.ts';
-import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { SurvivalGrid } from '../../sim/commands/survival/grid.ts';
+import { loadFile, loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { drawPairCases } from '../pairs/cases.ts';
 import { SetupDice } from '../planted/dice.ts';
 import { drawSystem } from '../systems/draw-system.ts';

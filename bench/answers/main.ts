@@ -7,8 +7,8 @@
  */
 import { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { listFaults } from '../../sim/core/experiments/fault-lengths.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { listFaults } from '../../sim/runs/fault-lengths.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { checkAdvised, checkRun } from '../checker/check.ts';
 import { adviseWithCommands } from '../checker/commands.ts';
 import { RunRecording } from '../checker/recording.ts';

@@ -10,11 +10,11 @@
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
-import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
-import { describeOutcome } from '../../sim/core/document/run-answer.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
+import { describeOutcome } from '../../sim/output/document/run-answer.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkListedProblems } from '../checker/check-listed-problems.ts';
 import { checkShownAdvice } from '../checker/check-shown-advice.ts';
 import { checkSteps } from '../checker/check-steps.ts';

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { AdviceDiff } from '../../sim/core/analysis/result/answer.ts';
+import type { AdviceDiff } from '../../sim/analysis/result/answer.ts';
 
 export class Checkout {
   /** Holds nothing but the copy. */

@@ -1,5 +1,5 @@
 /** What the line that a finding cites has to say. */
-import type { AuditFinding } from '../../sim/tools/review/audit/audit-finding.ts';
+import type { AuditFinding } from '../../sim/tools/audit/audit-finding.ts';
 
 /** Something that is missing is cited at the start of the block, the image or the command in which it belongs. */
 const OPENS_BLOCK =

@@ -1,6 +1,6 @@
 /** Follows the advice for application code literally, at the line that a finding cites. */
 import path from 'node:path';
-import type { FindingLocation } from '../../sim/core/analysis/result/finding.ts';
+import type { FindingLocation } from '../../sim/analysis/result/finding.ts';
 import type { Checkout } from './checkout.ts';
 
 /** Gets the text from the start of the cited line, and the part of the advice that its pattern captured. */

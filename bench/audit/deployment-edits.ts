@@ -1,9 +1,9 @@
 /** Applies the advice for Compose files, manifests, Helm values and `rabbitmq.conf` where a finding points. */
 import path from 'node:path';
 import { type Document, isMap, isScalar, isSeq, parse, parseAllDocuments, visit, type YAMLMap } from 'yaml';
-import type { FindingLocation } from '../../sim/core/analysis/result/finding.ts';
-import type { AuditedCluster, AuditFinding } from '../../sim/tools/review/audit/audit-finding.ts';
-import { type Data, type DataMap, isDataMap } from '../../sim/core/scenario/text/document.ts';
+import type { FindingLocation } from '../../sim/analysis/result/finding.ts';
+import type { AuditedCluster, AuditFinding } from '../../sim/tools/audit/audit-finding.ts';
+import { type Data, type DataMap, isDataMap } from '../../sim/scenario/text/document.ts';
 import type { Checkout } from './checkout.ts';
 
 type KeyPath = readonly (string | number)[];

@@ -1,7 +1,7 @@
 /** Changes to a repository that must not change any finding. */
 import path from 'node:path';
 import { parseAllDocuments, stringify } from 'yaml';
-import type { AuditedCluster } from '../../sim/tools/review/audit/audit-finding.ts';
+import type { AuditedCluster } from '../../sim/tools/audit/audit-finding.ts';
 import type { Checkout } from './checkout.ts';
 
 const YAML = /\.ya?ml$/;

@@ -1,10 +1,10 @@
 /** Checks the invariants of `audit` on one repository. */
 import path from 'node:path';
-import type { FindingLocation } from '../../sim/core/analysis/result/finding.ts';
-import { audit } from '../../sim/tools/review/audit/audit.ts';
-import type { AuditData } from '../../sim/tools/review/audit/audit-data.ts';
-import type { JudgedFinding } from '../../sim/tools/review/audit/gate/gate.ts';
-import { UsageError } from '../../sim/core/inputs/usage-error.ts';
+import type { FindingLocation } from '../../sim/analysis/result/finding.ts';
+import { audit } from '../../sim/tools/audit/audit.ts';
+import type { AuditData } from '../../sim/tools/audit/audit-data.ts';
+import type { JudgedFinding } from '../../sim/tools/audit/gate/gate.ts';
+import { UsageError } from '../../sim/inputs/usage-error.ts';
 import { Checkout } from './checkout.ts';
 import { supports } from './citations.ts';
 import { editCode } from './code-edits.ts';

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { parse } from 'yaml';
-import type { AuditedCluster } from '../../sim/tools/review/audit/audit-finding.ts';
+import type { AuditedCluster } from '../../sim/tools/audit/audit-finding.ts';
 
 /** Without these, Bitnami's chart renders other random secrets each time. */
 const FIXED_SECRETS = ['--set', 'auth.password=a,auth.erlangCookie=b'];

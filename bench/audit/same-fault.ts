@@ -1,15 +1,15 @@
 /** Puts one setup through the grid of `test` and the general failure tests of `audit`, for the same faults. */
-import { runFeature } from '../../sim/core/experiments/runner.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/core/features/survival/index.ts';
-import { GridCell } from '../../sim/core/features/survival/grid-cell.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { Allowance } from '../../sim/tools/review/audit/allowance.ts';
-import type { TriedFailure } from '../../sim/tools/review/audit/audit-finding.ts';
-import { survey } from '../../sim/tools/review/audit/survey.ts';
-import { createGrid } from '../../sim/tools/review/audit/sweep/setup.ts';
-import { runCells } from '../../sim/tools/review/audit/sweep/sweep.ts';
-import { requireModel } from '../../sim/tools/review/rules/index.ts';
+import { runFeature } from '../../sim/runs/runner.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/commands/survival/index.ts';
+import { GridCell } from '../../sim/commands/survival/grid-cell.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { Allowance } from '../../sim/tools/audit/allowance.ts';
+import type { TriedFailure } from '../../sim/tools/audit/audit-finding.ts';
+import { survey } from '../../sim/tools/audit/survey.ts';
+import { createGrid } from '../../sim/tools/audit/sweep/setup.ts';
+import { runCells } from '../../sim/tools/audit/sweep/sweep.ts';
+import { requireModel } from '../../sim/tools/rules/index.ts';
 import { SetupDice } from '../planted/dice.ts';
 import { drawIncident } from '../laws/incidents/draw.ts';
 import { formatIncident } from '../laws/incidents/incident.ts';

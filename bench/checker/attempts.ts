@@ -1,10 +1,10 @@
 /** Replays what consumers did with each copy, and where each copy moved. Independent of the ledger of jobs. */
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import type { Journal } from '../../sim/model/kernel/journal.ts';
-import * as applications from '../../sim/model/world/records/applications.ts';
-import { bulkDelivered } from '../../sim/model/world/records/bulk.ts';
-import { linkRouted } from '../../sim/model/world/records/links.ts';
-import * as records from '../../sim/model/world/records/messages.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
+import * as applications from '../../sim/world/records/applications.ts';
+import { bulkDelivered } from '../../sim/world/records/bulk.ts';
+import { linkRouted } from '../../sim/world/records/links.ts';
+import * as records from '../../sim/world/records/messages.ts';
 import type { TrackedCopy, TrackedMessage } from './recording.ts';
 
 /** The records of consumers about one copy, in order. */

@@ -1,10 +1,10 @@
 /** Checks on fresh runs that advice wins on its own figures. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/core/analysis/result/claim.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { findLongestWait, measureSeconds } from '../../sim/core/analysis/result/waits.ts';
-import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
+import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/analysis/result/claim.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { findLongestWait, measureSeconds } from '../../sim/analysis/result/waits.ts';
+import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { readMetric } from './check-claims.ts';
 import type { CommandRunner } from './commands.ts';
 import { largest, type Violation } from './violation.ts';

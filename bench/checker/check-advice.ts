@@ -1,8 +1,8 @@
 /** Checks that advice can be applied, and that it changes the scenario. `checkSteps` repeats its runs. */
-import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import { getVersion } from '../../sim/model/catalog/versions/versions.ts';
+import { tryIfValid } from '../../sim/fixes/edits/change.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import { getVersion } from '../../sim/catalog/versions/versions.ts';
 import { applySettings } from './variants.ts';
 import type { Violation } from './violation.ts';
 

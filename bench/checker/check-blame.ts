@@ -10,18 +10,18 @@ import {
   listStalls,
   listStalledWorkloads,
   getPeriod,
-} from '../../sim/core/analysis/result/stall.ts';
-import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
-import { confirmBlame } from '../../sim/core/experiments/confirm-blame.ts';
-import type { CauseSummary, RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { ChaosRow } from '../../sim/core/scenario/model.ts';
+} from '../../sim/analysis/result/stall.ts';
+import { tryIfValid } from '../../sim/fixes/edits/change.ts';
+import { confirmBlame } from '../../sim/runs/confirm-blame.ts';
+import type { CauseSummary, RunResult } from '../../sim/analysis/result/result.ts';
+import type { ChaosRow } from '../../sim/scenario/model.ts';
 import { counters, duplicated, buildScope, wholeRun, countByFate } from './counts.ts';
 import { fatesOf, isServing, measureDepth } from './fates.ts';
 import { type TrackedMessage, RunRecording } from './recording.ts';
 import { measureSpan, spansOf, type UncertainSpan, waitKinds } from './spans.ts';
 import { largest, type Violation } from './violation.ts';
 import { replaceSteps } from './variants.ts';
-import { findHeadlineEntry } from '../../sim/core/analysis/why/chain/blame.ts';
+import { findHeadlineEntry } from '../../sim/analysis/causes/chain/blame.ts';
 
 /** An effect that a result attributes to a step. */
 interface Blame {

@@ -1,8 +1,8 @@
 /** Checks that no loss precedes its publish, and that every view has the times and counts of `series`. */
 import { buildReplay } from '../../reports/replay/build-replay.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
-import type { BurstSpan } from '../../sim/core/analysis/result/bursts.ts';
-import type { RunResult, SeriesPoint } from '../../sim/core/analysis/result/result.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { BurstSpan } from '../../sim/analysis/result/bursts.ts';
+import type { RunResult, SeriesPoint } from '../../sim/analysis/result/result.ts';
 import type { RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
 

@@ -1,12 +1,12 @@
 /** Checks each link of a causal chain against the journal, and each of its settings against the scenario's file. */
-import type { Chain, ChainLink } from '../../sim/core/analysis/result/chain.ts';
+import type { Chain, ChainLink } from '../../sim/analysis/result/chain.ts';
 import type { JournalEvent, RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { sumCounts } from '../../sim/core/analysis/result/damage-shares.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { sumCounts } from '../../sim/analysis/result/damage-shares.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { isSystem } from '../../sim/analysis/result/service-tree.ts';
+import type { ServiceGraph } from '../../sim/analysis/result/services.ts';
 
 const KEY_LINKS_MAX = 5;
 

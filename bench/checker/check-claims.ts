@@ -1,11 +1,11 @@
 /** Runs every command behind `Worse`, `Checked`, `Remains` and a possible loss, and compares it with the claim. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { Claim, ClaimedMeasure } from '../../sim/core/analysis/result/claim.ts';
-import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { formatNumber, formatSeconds } from '../../sim/core/output/words/phrases.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { Claim, ClaimedMeasure } from '../../sim/analysis/result/claim.ts';
+import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import { formatNumber, formatSeconds } from '../../sim/output/words/phrases.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 
 /** What a variation may change beside the advice: steps, traffic, the clients' nodes, and the end of the run. */
 const VARIED =

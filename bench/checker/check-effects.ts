@@ -2,10 +2,10 @@
  * Checks each figure under a step, in the last table and of the worse run, by repeating its run. It reads the rerun's
  * service graph, and so does not rely on the code that lists and compares problems for the advice.
  */
-import type { StepEffect, StepTable } from '../../sim/core/analysis/result/advice-steps.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { ProblemChange, ProblemSize } from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { StepEffect, StepTable } from '../../sim/analysis/result/advice-steps.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { ProblemChange, ProblemSize } from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import type { Violation } from './violation.ts';
 

@@ -1,5 +1,5 @@
 /** Checks what an answer says about processing as a whole: the rates behind a backlog, and that only poison is left. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { jobsOf } from './jobs.ts';
 import type { RunRecording } from './recording.ts';
 import { largest, type Violation } from './violation.ts';

@@ -1,7 +1,7 @@
 /** Checks that an answer omits no impact, and that it begins with the worst. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { StallKind } from '../../sim/core/analysis/result/result.ts';
-import type { JobGroup } from '../../sim/core/analysis/result/work.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { StallKind } from '../../sim/analysis/result/result.ts';
+import type { JobGroup } from '../../sim/analysis/result/work.ts';
 import { countJobs } from './check-work.ts';
 import type { RunRecording } from './recording.ts';
 import { type UncertainSpan, spansOf } from './spans.ts';

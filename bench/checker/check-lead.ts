@@ -1,9 +1,9 @@
 /** Checks that the headline, the first block of "Why" and the first problem in JSON are about the same problem. */
-import { needsAttention } from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import { arrangeWhy } from '../../sim/core/output/words/why-blocks.ts';
-import { writeProblems } from '../../sim/core/document/json/write-answer.ts';
+import { needsAttention } from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { isSystem } from '../../sim/analysis/result/service-tree.ts';
+import { arrangeWhy } from '../../sim/output/words/why-blocks.ts';
+import { writeProblems } from '../../sim/output/document/json/write-answer.ts';
 import type { Violation } from './violation.ts';
 
 export function checkLead({ answer, services, failures }: RunResult): readonly Violation[] {

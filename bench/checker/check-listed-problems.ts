@@ -1,11 +1,11 @@
 /** Checks that the terminal and the page both state each substantial problem of the JSON, with its size. */
 import { renderHtml } from '../../reports/page/render-html.ts';
-import { needsCause, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { flatten, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
-import type { Block, Medium } from '../../sim/core/document/document.ts';
-import { describeReasons } from '../../sim/core/document/run-answer.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
+import { needsCause, type RunProblem } from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { flatten, selectBlocks, stripStyles } from '../../sim/output/document/blocks.ts';
+import type { Block, Medium } from '../../sim/output/document/document.ts';
+import { describeReasons } from '../../sim/output/document/run-answer.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
 import type { Violation } from './violation.ts';
 
 export function checkListedProblems(result: RunResult): readonly Violation[] {

@@ -2,8 +2,8 @@
  * What a headline adds about the reach of its damage. No record counts an output that never existed, so these sentences
  * are compared with the service graph, which `bench systems` compares with runs without faults.
  */
-import { wasHit } from '../../sim/core/analysis/result/service-tree.ts';
-import { countUnprocessed, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { wasHit } from '../../sim/analysis/result/service-tree.ts';
+import { countUnprocessed, type ServiceGraph } from '../../sim/analysis/result/services.ts';
 import type { Violation } from './violation.ts';
 
 const TOTAL = / In all, (?:"(.+?)" missed )?(?:at least )?([\d,]+) of ([\d,]*\d)(?: did not get through)?\./;

@@ -1,12 +1,12 @@
 /** The first screen of a run: its timeline fits, agrees with the scorecard, and leaves no damage out of sight. */
-import type { FinalCondition } from '../../sim/core/analysis/result/answer.ts';
-import type { DamageLane } from '../../sim/core/analysis/result/lanes.ts';
-import type { BadEnding } from '../../sim/core/analysis/result/measured-run.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { type CountColumn, countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { buildServiceTree, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import { drawLanes } from '../../sim/core/document/terminal/draw-lanes.ts';
-import { measureText } from '../../sim/core/document/terminal/lines.ts';
+import type { FinalCondition } from '../../sim/analysis/result/answer.ts';
+import type { DamageLane } from '../../sim/analysis/result/lanes.ts';
+import type { BadEnding } from '../../sim/analysis/result/measured-run.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { type CountColumn, countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { buildServiceTree, isSystem } from '../../sim/analysis/result/service-tree.ts';
+import { drawLanes } from '../../sim/output/document/terminal/draw-lanes.ts';
+import { measureText } from '../../sim/output/document/terminal/lines.ts';
 
 const SHOWN_AS: Readonly<Record<CountColumn, readonly (DamageLane['outcome'] | FinalCondition['kind'])[]>> = {
   lost: ['lost'],

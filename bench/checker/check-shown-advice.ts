@@ -1,7 +1,7 @@
 /** Checks that the first screen has each step of the patch, and each substantial cost of the fix. */
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { ScorecardColumn } from '../../sim/analysis/result/scorecard-columns.ts';
 import { readMetric } from './check-claims.ts';
 import { findSize, listGrown, readSizes } from './check-effects.ts';
 import type { CommandRunner } from './commands.ts';

@@ -1,8 +1,8 @@
 /** Repeats each row of "Do this", and each of its other runs. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
-import type { StepRun } from '../../sim/core/analysis/result/advice-steps.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { OtherRuns } from '../../sim/core/analysis/result/other-runs.ts';
+import type { StepRun } from '../../sim/analysis/result/advice-steps.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { OtherRuns } from '../../sim/analysis/result/other-runs.ts';
 import { readMetric } from './check-claims.ts';
 import { checkEffects } from './check-effects.ts';
 import { type CommandRunner, readFlag } from './commands.ts';

@@ -1,5 +1,5 @@
 /** Checks that every message that a client published is processed, still queued, or in a column of the scorecard. */
-import type { JobReason } from '../../sim/core/analysis/result/work.ts';
+import type { JobReason } from '../../sim/analysis/result/work.ts';
 import { streamsOf } from './fates.ts';
 import type { RunRecording, TrackedMessage } from './recording.ts';
 import type { Violation } from './violation.ts';

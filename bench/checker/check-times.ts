@@ -1,5 +1,5 @@
 /** Checks each duration and each moment in a sentence against the spans of the run. */
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TrackedMessage, RunRecording } from './recording.ts';
 import { namesOf, namesWithin, type StatedQuantity, type Sentence } from './sentences.ts';
 import { settingsOf } from './settings.ts';

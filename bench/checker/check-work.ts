@@ -1,7 +1,7 @@
 /** Checks `result.work`, and the numbers that the answer states about jobs, against the recomputed jobs. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { Work } from '../../sim/core/analysis/result/work.ts';
-import { type JobState, jobStates } from '../../sim/core/scenario/results.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { Work } from '../../sim/analysis/result/work.ts';
+import { type JobState, jobStates } from '../../sim/scenario/results.ts';
 import { counters, wholeRun } from './counts.ts';
 import { type CheckedJob, jobsOf } from './jobs.ts';
 import type { RunRecording } from './recording.ts';

@@ -1,8 +1,8 @@
 /** The answer checker: verifies the claims of an answer against the journal of its run. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listDoubts } from '../../sim/core/analysis/result/services.ts';
-import { isSameWorkDoubt } from '../../sim/core/analysis/verdict/expectations/doubts.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { listDoubts } from '../../sim/analysis/result/services.ts';
+import { isSameWorkDoubt } from '../../sim/analysis/checks/doubts.ts';
 import { checkAcceptance } from './check-acceptance.ts';
 import { checkAdvice } from './check-advice.ts';
 import { checkConfirmedBlame } from './check-blame.ts';
@@ -27,7 +27,7 @@ import type { Violation } from './violation.ts';
 import { checkChain, checkPlaces, checkShare, isRecorded } from './check-chain.ts';
 import { checkReach, omitReach } from './check-reach.ts';
 import { checkSteps } from './check-steps.ts';
-import { describeSameWorkDoubt } from '../../sim/core/output/checks/describe-doubt.ts';
+import { describeSameWorkDoubt } from '../../sim/output/checks/describe-doubt.ts';
 
 /** The checks that need further runs. */
 export interface Depth {

@@ -1,6 +1,6 @@
 /** The runs that an advice cites for its whole fix. */
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import type { BeforeAndAfter } from '../../sim/core/analysis/result/claim.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import type { BeforeAndAfter } from '../../sim/analysis/result/claim.ts';
 
 /** The run of the steps comes first. Empty without a tested change. */
 export function listComparedRuns(advice: Advice | null): readonly BeforeAndAfter[] {

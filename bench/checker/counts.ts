@@ -1,7 +1,7 @@
 /** Counts messages by what happened to them, for the whole run or for the clients and queues that a sentence names. */
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import type { Workload } from '../../sim/core/scenario/model.ts';
-import { computeLongestWorkUs, isCaller, isOriginator } from '../../sim/core/scenario/workload-roles.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
+import type { Workload } from '../../sim/scenario/model.ts';
+import { computeLongestWorkUs, isCaller, isOriginator } from '../../sim/scenario/workload-roles.ts';
 import { type Fate, fatesOf, streamsOf } from './fates.ts';
 import { jobsOf } from './jobs.ts';
 import type { TrackedCopy, TrackedMessage, RunRecording } from './recording.ts';

@@ -1,5 +1,5 @@
 /** What became of each message and each copy, decided one by one from the recording. */
-import type { QueueAtEnd } from '../../sim/core/analysis/result/result.ts';
+import type { QueueAtEnd } from '../../sim/analysis/result/result.ts';
 import { type TrackedCopy, type TrackedMessage, perRecording, type RunRecording } from './recording.ts';
 
 /**

@@ -2,11 +2,11 @@
  * Recomputes the jobs of a run from its recording, one message at a time. Where the records do not say whether anybody
  * wanted a message, the job is optional, and the counts become ranges.
  */
-import { getOrInsert, groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import type { Workload } from '../../sim/core/scenario/model.ts';
-import type { JobState } from '../../sim/core/scenario/results.ts';
-import { getWorkloadQueues } from '../../sim/core/scenario/workload-clients.ts';
-import { DEAD_LETTER_PROBE } from '../../sim/core/scenario/workload-roles.ts';
+import { getOrInsert, groupBy } from '../../sim/kernel/get-or-insert.ts';
+import type { Workload } from '../../sim/scenario/model.ts';
+import type { JobState } from '../../sim/scenario/results.ts';
+import { getWorkloadQueues } from '../../sim/scenario/workload-clients.ts';
+import { DEAD_LETTER_PROBE } from '../../sim/scenario/workload-roles.ts';
 import { type Fate, fateOfHeld, fatesOf, streamsOf, wasInFlightAtEnd } from './fates.ts';
 import { type TrackedCopy, type TrackedMessage, perRecording, type RunRecording } from './recording.ts';
 

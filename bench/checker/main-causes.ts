@@ -1,9 +1,9 @@
-import { findMainCause } from '../../sim/core/output/words/main-cause.ts';
-import type { ProblemCause } from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { scorecardColumns, type ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { isNoticeable } from '../../sim/core/analysis/result/key-metrics.ts';
-import { hasImpact } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
+import { findMainCause } from '../../sim/output/words/main-cause.ts';
+import type { ProblemCause } from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { scorecardColumns, type ScorecardColumn } from '../../sim/analysis/result/scorecard-columns.ts';
+import { isNoticeable } from '../../sim/analysis/result/key-metrics.ts';
+import { hasImpact } from '../../sim/analysis/scorecard/scorecard.ts';
 
 /** The main cause of each column of a run's scorecard that is not zero. */
 

@@ -6,13 +6,13 @@ import { describeRow } from '../../reports/trace/row-words.ts';
 import { buildTrace, listTraceRows } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { chartStalls } from '../../reports/views/stall-data.ts';
-import { getPeriod } from '../../sim/core/analysis/result/stall.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
+import { getPeriod } from '../../sim/analysis/result/stall.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
-import { jobOutcomes, countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { toTimelineKind } from '../../sim/core/output/index.ts';
+import { jobOutcomes, countMessages } from '../../sim/analysis/result/job-outcomes.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
 import { countRows, NO_FILTER } from '../../reports/outcomes/select.ts';
-import { groupByCause } from '../../sim/core/output/report-data/format/fate-events.ts';
+import { groupByCause } from '../../sim/output/report-data/format/fate-events.ts';
 
 const ROWS_MAX = 25;
 const ORIGINS: readonly string[] = ['published', 'bulk_published', 'followed', 'republished'];

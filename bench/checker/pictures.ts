@@ -5,9 +5,9 @@
  */
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import type { Replay } from '../../reports/replay/replay.ts';
-import type { MessageTimelines, RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import type { simulate } from '../../sim/core/engine/simulate.ts';
+import type { MessageTimelines, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import type { simulate } from '../../sim/engine/simulate.ts';
 import { fateViolations, frameViolations, worstMomentViolations } from './pictures/frames.ts';
 import { type ReportLanes, laneViolations } from './pictures/lanes.ts';
 import { Truth, type PictureViolation } from './pictures/truth.ts';

@@ -2,20 +2,20 @@
  * Runs a scenario and keeps its journal: every message with its copies, and every other record. The checker judges
  * answers by this alone, and by the final state of nodes and queues. It uses neither the ledger nor the history.
  */
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import type { Journal } from '../../sim/model/kernel/journal.ts';
-import { type RenderedRecord, renderRecord } from '../../sim/model/kernel/journal-text.ts';
-import * as bulk from '../../sim/model/world/records/bulk.ts';
-import { queueDepth } from '../../sim/model/world/records/cluster.ts';
-import { delayBegan, delayPending, delayStranded } from '../../sim/model/world/records/delays.ts';
-import { forwarded, linkRouted } from '../../sim/model/world/records/links.ts';
-import * as records from '../../sim/model/world/records/messages.ts';
-import type { Scenario, Workload } from '../../sim/core/scenario/model.ts';
-import { getWorkloadClients } from '../../sim/core/scenario/workload-clients.ts';
-import type { RunWithHistory } from '../../sim/core/engine/scenario-run.ts';
-import type { HeardRecord } from '../../sim/model/world/records/record.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
+import { type RenderedRecord, renderRecord } from '../../sim/kernel/journal-text.ts';
+import * as bulk from '../../sim/world/records/bulk.ts';
+import { queueDepth } from '../../sim/world/records/cluster.ts';
+import { delayBegan, delayPending, delayStranded } from '../../sim/world/records/delays.ts';
+import { forwarded, linkRouted } from '../../sim/world/records/links.ts';
+import * as records from '../../sim/world/records/messages.ts';
+import type { Scenario, Workload } from '../../sim/scenario/model.ts';
+import { getWorkloadClients } from '../../sim/scenario/workload-clients.ts';
+import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
+import type { HeardRecord } from '../../sim/world/records/record.ts';
 import { createAttempts, listenToAttempts } from './attempts.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 
 export interface TrackedMessage {
   readonly client: string;

@@ -1,15 +1,15 @@
 /** The periods of a run in which a client waited, a fault lasted, or a node or queue was down. */
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { OUTAGE_MIN_SECONDS } from '../../sim/core/analysis/result/ordering.ts';
-import { isStaging } from '../../sim/core/scenario/chaos/clients.ts';
-import { listClusters } from '../../sim/core/scenario/clusters.ts';
-import type { Workload } from '../../sim/core/scenario/model.ts';
-import { getWorkloadQueues } from '../../sim/core/scenario/workload-clients.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
+import { OUTAGE_MIN_SECONDS } from '../../sim/analysis/result/ordering.ts';
+import { isStaging } from '../../sim/scenario/chaos/clients.ts';
+import { listClusters } from '../../sim/scenario/clusters.ts';
+import type { Workload } from '../../sim/scenario/model.ts';
+import { getWorkloadQueues } from '../../sim/scenario/workload-clients.ts';
 import { fatesOf, streamsOf } from './fates.ts';
 import { type TrackedDelivery, type JournalEvent, perRecording, type RunRecording } from './recording.ts';
 import { largest, type AllowedRange } from './violation.ts';
-import { describeRole, isOriginator } from '../../sim/core/scenario/workload-roles.ts';
-import { findLastTurnUs } from '../../sim/core/scenario/queries/planned-size.ts';
+import { describeRole, isOriginator } from '../../sim/scenario/workload-roles.ts';
+import { findLastTurnUs } from '../../sim/scenario/queries/planned-size.ts';
 
 export type WaitKind = 'confirm' | 'publish' | 'blocked' | 'delivery' | 'request';
 export type SpanKind = WaitKind | 'fault' | 'outage' | 'failover';

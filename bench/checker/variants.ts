@@ -1,10 +1,10 @@
 /** Variants of a scenario that the checker runs: with fewer steps, with advised settings, with a longer fault. */
 import { parse } from 'yaml';
-import { toOverrides, toRereadOptions } from '../../sim/core/fixes/edits/change.ts';
-import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { ChaosRow, FieldValue, Scenario } from '../../sim/core/scenario/model.ts';
-import { UNSET } from '../../sim/core/scenario/settings/setting.ts';
+import { toOverrides, toRereadOptions } from '../../sim/fixes/edits/change.ts';
+import { fixEnd } from '../../sim/engine/run/schedule.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { ChaosRow, FieldValue, Scenario } from '../../sim/scenario/model.ts';
+import { UNSET } from '../../sim/scenario/settings/setting.ts';
 
 /** The scenario with only these steps. It ends at `endUs`, unless a step that waits for an event moves the end. */
 export function replaceSteps(scenario: Scenario, chaos: readonly ChaosRow[], endUs: number): Scenario {

@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { describeVerdict } from '../../sim/core/features/test/baseline-verdict.ts';
+import { describeVerdict } from '../../sim/commands/test/baseline-verdict.ts';
 import { runCase, saveBaseline } from '../edits/trial.ts';
 import { SetupDice } from '../planted/dice.ts';
 import {

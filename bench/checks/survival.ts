@@ -1,9 +1,9 @@
 /** Checks that the verdict of `survives` depends neither on unrelated clients nor on the message rate. */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/core/features/survival/index.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/commands/survival/index.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { runCase } from '../edits/trial.ts';
 import { type IndependentSetup, joinSetups, setPublishRate } from './draw-setups.ts';
 

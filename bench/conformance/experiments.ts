@@ -12,9 +12,9 @@ import {
   type Notes,
   type ConformanceRecording,
 } from '../../sim/tools/conform/conformance/recording.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { ScenarioError } from '../../sim/core/scenario/problem.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { FOLDERS } from './experiment-files.ts';
 
 export interface RecordedExperiment {

@@ -1,13 +1,13 @@
 /** Asks for the advice on an incident, as a plain `run` does. */
 import { cpuUsage } from 'node:process';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { describeChange } from '../../sim/core/document/advice.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { applyAdvice } from '../../sim/core/features/run/apply-advice.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { describeChange } from '../../sim/output/document/advice.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { applyAdvice } from '../../sim/commands/run/apply-advice.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 export interface CureScore {
   /** Null if the measure does not apply to the incident. */

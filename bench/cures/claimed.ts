@@ -1,11 +1,11 @@
 /**
  * A damage that the table shows as gone has to stay away with fresh seeds, unless `Remains` cites a run that has it.
  */
-import type { Scorecard } from '../../sim/core/analysis/result/measured-run.ts';
-import { type ScorecardColumn, scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { Scorecard } from '../../sim/analysis/result/measured-run.ts';
+import { type ScorecardColumn, scorecardColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { isSubstantial } from '../../sim/analysis/result/substantial.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { readMetric } from '../checker/check-claims.ts';
 import { askForCure, type CureScore } from './ask.ts';
 

@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
 import type { CureScore } from './ask.ts';
 import { scoreClaimedCures } from './claimed.ts';

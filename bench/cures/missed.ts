@@ -3,13 +3,13 @@
  * column of five or more, and adds no other damage. The advice misses a cure if the patched scenario still has one, or
  * if it migrates queues or adds nodes without naming one.
  */
-import type { Scorecard } from '../../sim/core/analysis/result/measured-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { type Change, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
-import { reread } from '../../sim/core/fixes/edits/reread.ts';
-import { fingerprint } from '../../sim/core/fixes/trials/trials.ts';
-import type { FieldValue, Scenario, Workload } from '../../sim/core/scenario/model.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import type { Scorecard } from '../../sim/analysis/result/measured-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { type Change, tryIfValid } from '../../sim/fixes/edits/change.ts';
+import { reread } from '../../sim/fixes/edits/reread.ts';
+import { fingerprint } from '../../sim/fixes/trials/trials.ts';
+import type { FieldValue, Scenario, Workload } from '../../sim/scenario/model.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { askForCure, type CureScore } from './ask.ts';
 
 interface OrdinarySetting {

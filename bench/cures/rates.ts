@@ -1,11 +1,11 @@
 /** Asks about an incident at its own rate and at a production rate, and lists what the second answer lacks. */
-import type { Change } from '../../sim/core/fixes/edits/change.ts';
-import { readRows } from '../../sim/core/fixes/edits/draft.ts';
-import { reread, toScenarioData } from '../../sim/core/fixes/edits/reread.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { toMap } from '../../sim/core/scenario/text/document.ts';
-import { parseQuantity, time } from '../../sim/core/scenario/units.ts';
-import { isPublisher } from '../../sim/core/scenario/workload-roles.ts';
+import type { Change } from '../../sim/fixes/edits/change.ts';
+import { readRows } from '../../sim/fixes/edits/draft.ts';
+import { reread, toScenarioData } from '../../sim/fixes/edits/reread.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { toMap } from '../../sim/scenario/text/document.ts';
+import { parseQuantity, time } from '../../sim/scenario/units.ts';
+import { isPublisher } from '../../sim/scenario/workload-roles.ts';
 import { askForCure, type CureScore } from './ask.ts';
 
 const MESSAGES_PER_SECOND = 500;

@@ -1,5 +1,5 @@
 /** What a running program needs from a broker, real or simulated. */
-import { parseMinorVersion, getVersion } from '../../sim/model/catalog/versions/versions.ts';
+import { parseMinorVersion, getVersion } from '../../sim/catalog/versions/versions.ts';
 import { NEVER_MS, type OperatorStep } from './program.ts';
 
 /** The settings of both sides. Debian's package permits transient queues where RabbitMQ itself denies them. */

@@ -18,7 +18,7 @@ import {
 } from '../../sim/tools/conform/installed-broker.ts';
 import { fillPluginFolder } from '../../sim/tools/conform/plugin-folder.ts';
 import { thisComputer } from '../../sim/tools/conform/this-computer.ts';
-import { listen } from '../../sim/tools/live/serve/ports.ts';
+import { listen } from '../../sim/tools/serve/ports.ts';
 import { ADVANCED_SETTINGS, chooseSettings } from './broker-access.ts';
 
 export const LOOPBACK = '127.0.0.1';

@@ -2,13 +2,13 @@
  * A minimal AMQP client. Client libraries refuse or repair the invalid methods that programs send on purpose, and they
  * hide the order of frames.
  */
-import { BASIC_CLASS } from '../../sim/tools/live/serve/protocol/message-frames.ts';
+import { BASIC_CLASS } from '../../sim/tools/serve/protocol/message-frames.ts';
 import {
   toNamedProperties,
   type NamedProperties,
   readContentHeader,
   writeNamed,
-} from '../../sim/tools/live/serve/protocol/content.ts';
+} from '../../sim/tools/serve/protocol/content.ts';
 import {
   encodeBodyFrames,
   type Frame,
@@ -17,13 +17,13 @@ import {
   FrameType,
   encodeMethodFrame,
   PROTOCOL_HEADER,
-} from '../../sim/tools/live/serve/protocol/frames.ts';
+} from '../../sim/tools/serve/protocol/frames.ts';
 import {
   type GivenFields,
   type MethodName,
   readMethod,
   type WireMethod,
-} from '../../sim/tools/live/serve/protocol/methods.ts';
+} from '../../sim/tools/serve/protocol/methods.ts';
 import type { BrokerAccess, ProgramSocket } from './broker-access.ts';
 
 const FRAME_MAX_BYTES = 131_072;

@@ -1,5 +1,5 @@
 /** Compares two traces of a program. */
-import type { FieldValue } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { FieldValue } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import { isTable, type ProgramTrace, serialize, sortUnique, type StepTrace } from './program.ts';
 
 /**

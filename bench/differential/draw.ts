@@ -1,5 +1,5 @@
 /** Random choices for generators. */
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 
 export class ProgramDice extends RandomStream {
   between(lowest: number, highest: number): number {

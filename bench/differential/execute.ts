@@ -1,5 +1,5 @@
 /** Runs a program on a broker. After each step it waits until the broker is idle, and then inspects every queue. */
-import type { FieldValue } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { FieldValue } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import type { BrokerAccess } from './broker-access.ts';
 import { NoReply, type RawChannel, RawConnection } from './client.ts';
 import { describeError, ObservedChannel, type TraceWriter } from './observed-channel.ts';

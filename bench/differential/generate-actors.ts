@@ -1,5 +1,5 @@
 /** The scripts of the clients and operators in a program. Actors share channels, so they get in each other's way. */
-import type { FieldTable } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { FieldTable } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import { compact, type ProgramDice } from './draw.ts';
 import type { PlannedQueue, ProgramTopology } from './generate-topology.ts';
 import { NEVER_MS, type Program, type ProgramStep } from './program.ts';

@@ -1,5 +1,5 @@
 /** Turns a seed into a short scenario: three nodes, one queue with its clients, and one to three faults. */
-import { getVersion } from '../../sim/model/catalog/versions/versions.ts';
+import { getVersion } from '../../sim/catalog/versions/versions.ts';
 import { compact, ProgramDice } from './draw.ts';
 
 const NODES = ['rabbit1', 'rabbit2', 'rabbit3'];

@@ -1,5 +1,5 @@
 /** Adds invalid and unusual requests to a program, by copying some of its steps and altering the copies. */
-import type { FieldValue } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { FieldValue } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import type { ProgramDice } from './draw.ts';
 import { isTable, NEVER_MS, type Program, type ProgramStep } from './program.ts';
 

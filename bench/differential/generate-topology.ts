@@ -1,6 +1,6 @@
 /** The queues, exchanges and bindings of a program, and the messages and settings that suit them. */
-import type { NamedProperties } from '../../sim/tools/live/serve/protocol/content.ts';
-import type { FieldTable } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { NamedProperties } from '../../sim/tools/serve/protocol/content.ts';
+import type { FieldTable } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import { compact, type ProgramDice } from './draw.ts';
 import { NEVER_MS, type Program, type StepNamed } from './program.ts';
 

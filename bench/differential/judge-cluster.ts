@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, type ConformanceRow } from '../../sim/tools/conform/conformance/judge.ts';
 import {
@@ -14,8 +14,8 @@ import {
 import { sumPublishingRate } from '../../sim/tools/conform/conformance/tolerance.ts';
 import { recordOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { formatRecording } from '../../sim/tools/conform/recording.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import type { ClusterExperiment } from './generate-cluster.ts';
 import { measureTimings } from './measured-timings.ts';
 

@@ -16,7 +16,7 @@ import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import pMap from 'p-map';
-import { names } from '../../sim/model/catalog/versions/version.ts';
+import { names } from '../../sim/catalog/versions/version.ts';
 import { findBrokers, type InstalledBroker } from '../../sim/tools/conform/installed-broker.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { thisComputer } from '../../sim/tools/conform/this-computer.ts';

@@ -1,5 +1,5 @@
 /** A channel of a program. It keeps the books that a client keeps, and reports what the broker sends. */
-import type { FieldValue } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { FieldValue } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import type { RawChannel, RawConnection, ReceivedMethod } from './client.ts';
 import { isTable, type MethodStep } from './program.ts';
 

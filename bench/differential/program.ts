@@ -1,8 +1,8 @@
 /** A client program as data, and what a client observes while it runs. */
 import { createHash } from 'node:crypto';
-import type { NamedProperties } from '../../sim/tools/live/serve/protocol/content.ts';
-import type { GivenFields, MethodName } from '../../sim/tools/live/serve/protocol/methods.ts';
-import type { FieldTable, FieldValue } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
+import type { NamedProperties } from '../../sim/tools/serve/protocol/content.ts';
+import type { GivenFields, MethodName } from '../../sim/tools/serve/protocol/methods.ts';
+import type { FieldTable, FieldValue } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
 
 /** Starts the name of a queue, exchange, policy or shovel. A run replaces it with the program's prefix. */
 export const NAME_MARK = '@';

@@ -1,12 +1,12 @@
 /** Runs a program on the node that `watership serve` would offer, in this process and on virtual time. */
-import { BrokerCluster, type ClusterStarter } from '../../sim/core/adapters/broker/broker-cluster.ts';
-import { OpenRun } from '../../sim/core/engine/run-to-verdict.ts';
-import { LiveCluster } from '../../sim/tools/live/serve/live-cluster.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import { Priority, type Simulation } from '../../sim/model/kernel/simulation.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { operator } from '../../sim/model/world/records/cluster.ts';
+import { BrokerCluster, type ClusterStarter } from '../../sim/tools/adapters/broker/broker-cluster.ts';
+import { OpenRun } from '../../sim/engine/run-to-verdict.ts';
+import { LiveCluster } from '../../sim/tools/serve/live-cluster.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import { Priority, type Simulation } from '../../sim/kernel/virtual-clock.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { operator } from '../../sim/world/records/cluster.ts';
 import {
   ADVANCED_SETTINGS,
   type BrokerAccess,

@@ -2,10 +2,10 @@
  * The replay as an animated SVG, for the manual. It is a row
  * of frames, each visible for its time. Where reduced motion is asked for, only the worst moment is shown.
  */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { wrapLines } from '../../reports/page/format.ts';
 import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
-import { formatMoment } from '../../sim/core/output/words/phrases.ts';
+import { formatMoment } from '../../sim/output/words/phrases.ts';
 import { measurePictureHeight } from '../../reports/replay/cluster-picture.ts';
 import { getClusterAt, drawFrame } from '../../reports/replay/frame.ts';
 import { drawText } from '../../reports/replay/svg.ts';

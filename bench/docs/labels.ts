@@ -1,7 +1,7 @@
 /** What each label of a run means. The types require an entry for every kind and label that the analysis has. */
-import { headlineKinds } from '../../sim/core/analysis/result/headlines.ts';
-import type { HeadlineKind } from '../../sim/core/analysis/result/result.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../../sim/core/output/words/headline-labels.ts';
+import { headlineKinds } from '../../sim/analysis/result/headlines.ts';
+import type { HeadlineKind } from '../../sim/analysis/result/result.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../../sim/output/words/headline-labels.ts';
 
 const KIND_MEANINGS: Readonly<Record<HeadlineKind, string>> = {
   confirmed_lost: 'A failure destroyed confirmed messages before they were processed.',

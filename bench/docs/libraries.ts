@@ -1,11 +1,8 @@
 /** The manual's comparison of what the client libraries and frameworks do with messages. */
-import type {
-  HandlingQuestion,
-  MessageHandling,
-} from '../../sim/model/catalog/clients/handling-questions.ts';
-import { MESSAGE_HANDLING } from '../../sim/model/catalog/clients/message-handling.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import type { HandlingQuestion, MessageHandling } from '../../sim/catalog/clients/handling-questions.ts';
+import { MESSAGE_HANDLING } from '../../sim/catalog/clients/message-handling.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../sim/time.ts';
 
 type Answer = MessageHandling[HandlingQuestion];
 

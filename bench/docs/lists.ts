@@ -1,8 +1,8 @@
 /** Fills the manual's lists from the source's tables. Each stands between `<!-- list: NAME -->` and `<!-- end -->`. */
-import { modelledSettings } from '../../sim/core/scenario/build/config.ts';
-import { policyKeyNames, queueArguments } from '../../sim/core/scenario/checks/arguments.ts';
-import { notModelledYet } from '../../sim/core/scenario/checks/not-modelled.ts';
-import { advancedConfigSettings } from '../../sim/core/scenario/settings/conf-keys.ts';
+import { modelledSettings } from '../../sim/scenario/build/config.ts';
+import { policyKeyNames, queueArguments } from '../../sim/scenario/checks/arguments.ts';
+import { notModelledYet } from '../../sim/scenario/checks/not-modelled.ts';
+import { advancedConfigSettings } from '../../sim/scenario/settings/conf-keys.ts';
 import { formatOutcomes, formatSpecificLabels } from './labels.ts';
 import { formatLibraries } from './libraries.ts';
 

@@ -1,9 +1,9 @@
 /** The pictures of `conform` for the recordings in `docs/recordings/`, in the reader's colour scheme. */
 import { addColourSchemes } from '../../reports/picture/colours.ts';
 import { drawComparisonPicture } from '../../reports/picture/comparison-picture.ts';
-import { readPackageVersion } from '../../sim/core/engine/package.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import { fail } from '../../sim/model/kernel/invariant.ts';
+import { readPackageVersion } from '../../sim/engine/package.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import { fail } from '../../sim/kernel/invariant.ts';
 import { pairTimelines } from '../../sim/tools/conform/compared-lanes.ts';
 import { DEFAULT_SEEDS, endAsPlanned, simulateSeeds } from '../../sim/tools/conform/simulate-seeds.ts';
 import { readRecording } from '../../sim/tools/conform/stored-recording.ts';

@@ -1,8 +1,8 @@
 /** Judges an edit by what clients sent and acknowledged. It reads neither the ledger nor the scorecard. */
-import { watchWorkloads } from '../../sim/core/adapters/events/workload-events.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import type { Journal } from '../../sim/model/kernel/journal.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { watchWorkloads } from '../../sim/tools/adapters/events/workload-events.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { DEAD_LETTERS } from './service-setups.ts';
 
 export interface ClientHistoryCounts {

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process, { argv, stdout } from 'node:process';
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { SetupDice } from '../planted/dice.ts';
 import { riskyEdits, routineEdits } from './edits.ts';
 import { drawSoundSetup } from './setups.ts';

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import { stdout } from 'node:process';
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { SetupDice } from '../planted/dice.ts';
 import { DEAD_LETTERS, drawServiceSetup, growingEdits, slowingEdits } from './service-setups.ts';
 import { runCase, saveBaseline } from './trial.ts';

@@ -2,17 +2,17 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
-import { readPackageVersion } from '../../sim/core/engine/package.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { Baseline, parseFailOn } from '../../sim/core/features/test/baseline.ts';
-import { CaseTally } from '../../sim/core/features/test/case-tally.ts';
-import type { CaseReport } from '../../sim/core/features/test/report.ts';
-import { readScorecard } from '../../sim/core/features/test/stored-scorecard.ts';
-import { planTests } from '../../sim/core/features/test/test-plan.ts';
-import { toReaderOptions } from '../../sim/core/inputs/load-options.ts';
-import { loadFiles } from '../../sim/core/inputs/scenario-files.ts';
-import { ExpectationPlaces } from '../../sim/core/scenario/queries/expectation-place.ts';
-import { findSetupRisks } from '../../sim/tools/review/rules/setup-risks.ts';
+import { readPackageVersion } from '../../sim/engine/package.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { Baseline, parseFailOn } from '../../sim/commands/test/baseline.ts';
+import { CaseTally } from '../../sim/commands/test/case-tally.ts';
+import type { CaseReport } from '../../sim/commands/test/report.ts';
+import { readScorecard } from '../../sim/commands/test/stored-scorecard.ts';
+import { planTests } from '../../sim/commands/test/test-plan.ts';
+import { toReaderOptions } from '../../sim/inputs/load-options.ts';
+import { loadFiles } from '../../sim/inputs/scenario-files.ts';
+import { ExpectationPlaces } from '../../sim/scenario/queries/expectation-place.ts';
+import { findSetupRisks } from '../../sim/tools/rules/setup-risks.ts';
 import { type ClientHistoryCounts, isSoundRun, judgeEdit, watchClients } from './client-history.ts';
 import type { EditedSetup } from './setups.ts';
 

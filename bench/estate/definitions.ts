@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { init } from '../../sim/tools/review/init/init.ts';
+import { init } from '../../sim/tools/init/init.ts';
 
 const VHOSTS = ['shop', 'billing', 'logistics', 'notify'];
 

@@ -1,7 +1,7 @@
 /** Reads "Why" of a drawn fan-out as an operator would: which queues does it name? */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { arrangeWhy } from '../../sim/core/output/words/why-blocks.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import { arrangeWhy } from '../../sim/output/words/why-blocks.ts';
 import { drawFanOut } from './draw-fan-out.ts';
 
 /** A healthy queue may be named as a victim: after the culprit, in the same line. */

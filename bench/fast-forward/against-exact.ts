@@ -1,6 +1,6 @@
 /** Compares fast-forwarded runs with exact ones, for the tests and for `npm run bench -- fast-forward`. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { Scenario, Workload } from '../../sim/core/scenario/model.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { Scenario, Workload } from '../../sim/scenario/model.ts';
 
 const TOTALS = ['published', 'confirmed', 'delivered_unique', 'acked', 'drained'] as const;
 const EFFECTS = [

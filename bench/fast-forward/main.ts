@@ -9,12 +9,12 @@
  */
 import process, { argv, cpuUsage } from 'node:process';
 import fc from 'fast-check';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { load } from '../../sim/core/inputs/load.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { ScenarioError } from '../../sim/core/scenario/problem.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { load } from '../../sim/inputs/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { deviations, stretched } from './against-exact.ts';
 import { compareGraphs, drawSteadySystem } from './systems.ts';
 import { randomExperiment } from '../random/random-experiment.ts';

@@ -1,13 +1,13 @@
 /** Draws chains of services with streams, retries and crashes, and compares them with and without fast-forward. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import {
   countDuplicates,
   countUnprocessed,
   listSubscribers,
   type ServiceNode,
-} from '../../sim/core/analysis/result/services.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { parseScenario } from '../../sim/core/inputs/load.ts';
+} from '../../sim/analysis/result/services.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { parseScenario } from '../../sim/inputs/load.ts';
 import { SetupDice } from '../planted/dice.ts';
 
 const SERVICES = ['biller', 'packer', 'mailer'];

@@ -3,9 +3,9 @@
  * each one ended, and its seeds run the commands just as late.
  */
 import { parse } from 'yaml';
-import type { TimelineEvent } from '../../sim/core/public/results.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { TimelineEvent } from '../../sim/analysis/result/result.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 
 const USUAL_COMMAND_MS = 1_000;

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { DEAD_SUFFIX } from './draw.ts';
 

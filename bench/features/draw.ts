@@ -2,7 +2,7 @@
  * Draws scenarios in which 36 queues with random features meet the same two failures, so that one real run tests 36
  * combinations. Nothing is published during a failure, so most counts do not depend on timing.
  */
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 import type { RaceFile } from '../races/folder.ts';
 
 export const DEAD_SUFFIX = '.dead';

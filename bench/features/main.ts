@@ -12,7 +12,7 @@
 import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { ScenarioError } from '../../sim/core/public/parsing.ts';
+import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 import { readRaces, writeScenarios } from '../races/folder.ts';
 import { LABORATORIES_MAX, readNumber } from '../shared/laboratories.ts';

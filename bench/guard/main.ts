@@ -11,7 +11,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process, { argv, stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 import {
   type GuardCase,
   listAdviceCases,

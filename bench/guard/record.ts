@@ -4,10 +4,10 @@ import path from 'node:path';
 import process from 'node:process';
 import type { Terminal } from '../../sim/app/cli/terminal.ts';
 import { watership } from '../../sim/app/cli/watership.ts';
-import type { RunWithHistory } from '../../sim/core/engine/scenario-run.ts';
-import type { Simulate } from '../../sim/core/experiments/engine-types.ts';
-import { importEngine } from '../../sim/core/experiments/engine.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
+import type { Simulate } from '../../sim/runs/engine-types.ts';
+import { importEngine } from '../../sim/runs/engine.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { type GuardCase, OUTPUT_FOLDER } from './cases.ts';
 
 export async function recordCase({ commandLines, sharesRuns }: GuardCase): Promise<string> {

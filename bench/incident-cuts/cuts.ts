@@ -8,7 +8,7 @@ import { collectFacts, type LoggedFact } from '../../sim/tools/incident/evidence
 import { examine } from '../../sim/tools/incident/examination.ts';
 import { chooseHeadline } from '../../sim/tools/incident/answer/headline.ts';
 import { LogBook } from '../../sim/tools/incident/logs/log-book.ts';
-import type { RandomStream } from '../../sim/model/kernel/random.ts';
+import type { RandomStream } from '../../sim/kernel/random.ts';
 
 export interface LogSet {
   readonly name: string;

@@ -6,9 +6,9 @@
 import { readdirSync } from 'node:fs';
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import { RandomStream } from '../../sim/model/kernel/random.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
 import { type LogSet, prepareCuts, readRecordedLogs } from './cuts.ts';
 import { simulateLogs } from './read-back.ts';
 

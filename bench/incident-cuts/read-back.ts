@@ -1,15 +1,15 @@
 /** Writes the logs of a simulated run, reads them, and compares the faults that were found with those of the run. */
-import type { Journal } from '../../sim/model/kernel/journal.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
 import { LogBook } from '../../sim/tools/incident/logs/log-book.ts';
-import * as records from '../../sim/model/world/records/cluster.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import * as records from '../../sim/world/records/cluster.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { NodeLogs } from '../../sim/tools/conform/export/node-logs.ts';
 import type { InferredFault } from '../../sim/tools/incident/faults/fault.ts';
 import { buildFaultRows } from '../../sim/tools/incident/faults/fault-rows.ts';
 import { deriveFindings } from '../../sim/tools/incident/faults/findings.ts';
 import { createNameShortener } from '../../sim/tools/incident/node-names.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { watchNodes } from '../../sim/core/adapters/events/node-events.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { watchNodes } from '../../sim/tools/adapters/events/node-events.ts';
 
 export interface ReadBack {
   readonly right: readonly string[];

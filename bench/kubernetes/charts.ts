@@ -7,12 +7,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { parseAllDocuments } from 'yaml';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
-import { type Data, readField, toList } from '../../sim/core/scenario/text/document.ts';
-import { isFrom } from '../../sim/model/world/kubernetes/version-order.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import { type Data, readField, toList } from '../../sim/scenario/text/document.ts';
+import { isFrom } from '../../sim/kubernetes/version-order.ts';
 import { runProgram } from '../shared/run-program.ts';
 
-const TARGET = 'sim/core/scenario/kubernetes/chart-table.ts';
+const TARGET = 'sim/scenario/kubernetes/chart-table.ts';
 const PROBE = { tcpSocket: { port: 1 } };
 /** Without these, each rendering has other random values. */
 const FIXED = {

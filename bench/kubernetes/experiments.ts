@@ -1,5 +1,5 @@
 /**
- * Experiments with Kubernetes controllers. The real ones are recorded, and `sim/model/world/kubernetes` has to do the
+ * Experiments with Kubernetes controllers. The real ones are recorded, and `sim/kubernetes` has to do the
  * same.
  */
 

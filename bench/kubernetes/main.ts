@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- kubernetes [NAME ...]` repeats experiments with the real controllers of Kubernetes, and writes what
- * they do with the pods into `test/model/world/kubernetes/recorded.json`. It needs `etcd`, `kube-apiserver`,
+ * they do with the pods into `test/kubernetes/recorded.json`. It needs `etcd`, `kube-apiserver`,
  * `kube-controller-manager` and `kube-scheduler`: Debian has etcd-server, conda-forge has kubernetes-server.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { ControlPlane } from './control-plane.ts';
 import { kubernetesExperiments } from './experiments.ts';
 import { Machines, type RecordedPodEvent } from './machines.ts';
 
-const WRITTEN = 'test/model/world/kubernetes/recorded.json';
+const WRITTEN = 'test/kubernetes/recorded.json';
 const AT_A_TIME = 8;
 
 interface Recordings {

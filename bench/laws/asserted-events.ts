@@ -1,7 +1,7 @@
 /** A cause is a conclusion, and has no record of its own. These are the records that its kind or hazard presupposes. */
-import { listStalls } from '../../sim/core/analysis/result/stall.ts';
+import { listStalls } from '../../sim/analysis/result/stall.ts';
 import type { CauseKind } from '../checker/witness-table.ts';
-import type { OutageKind } from '../../sim/model/world/records/cluster.ts';
+import type { OutageKind } from '../../sim/world/records/cluster.ts';
 import type { JournalEvent, RunRecording } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 

@@ -1,6 +1,6 @@
 /** The law Bystander: a fault that delays work by less than a second must not be named as the cause of a long wait. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { listDamage } from './damage.ts';
 import { formatIncident, type IncidentKeys } from './incidents/incident.ts';
 import type { AnswerLaw } from './law.ts';

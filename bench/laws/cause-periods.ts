@@ -1,5 +1,5 @@
 /** Part of Sound: a cause holds during the effect that it is given for. */
-import { listStalls, getPeriod, lastsToEnd } from '../../sim/core/analysis/result/stall.ts';
+import { listStalls, getPeriod, lastsToEnd } from '../../sim/analysis/result/stall.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerTrial } from './trial.ts';
 

@@ -1,6 +1,6 @@
 /** Complete: each step that the damage needs is in "Why". Damage that needs a step is never of unknown cause. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { ChaosRow } from '../../sim/core/scenario/model.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { ChaosRow } from '../../sim/scenario/model.ts';
 import type { Violation } from '../checker/violation.ts';
 import { type ExplainedDamage, isNamed, listDamage, listSteps } from './damage.ts';
 import type { AnswerLaw } from './law.ts';

@@ -1,5 +1,5 @@
 /** Observed: what the consumers miss against the same scenario without faults is in the counts and the waits. */
-import { isFinalConsumer, isPublisher } from '../../sim/core/scenario/workload-roles.ts';
+import { isFinalConsumer, isPublisher } from '../../sim/scenario/workload-roles.ts';
 import { checkAgainstControl } from '../checker/control/check-against-control.ts';
 import { recordControl } from '../checker/control/pair.ts';
 import type { AnswerLaw } from './law.ts';

@@ -1,5 +1,5 @@
 /** Measures how many of the long waits the records explain. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { formatPeriod, listLongWaits, measureSeconds, listDividedWaits } from './long-waits.ts';
 import type { LawFindings } from './laws.ts';
 

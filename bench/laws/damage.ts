@@ -1,9 +1,9 @@
 /** The damage that an answer explains, and the steps that it could be due to. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { ScorecardColumn } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { getVerb } from '../../sim/core/scenario/chaos/verbs.ts';
-import type { ChaosRow, Scenario } from '../../sim/core/scenario/model.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { ScorecardColumn } from '../../sim/analysis/result/scorecard-columns.ts';
+import { getVerb } from '../../sim/scenario/chaos/verbs.ts';
+import type { ChaosRow, Scenario } from '../../sim/scenario/model.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { listMainCauses } from '../checker/main-causes.ts';
 
 export interface ExplainedDamage {

@@ -1,5 +1,5 @@
 /** Part of Witnessed: a cause was a fact at the time that it is given for. */
-import { SECOND_US } from '../../sim/model/time.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import { seconds } from '../checker/pictures/truth.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerTrial } from './trial.ts';

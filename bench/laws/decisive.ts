@@ -2,20 +2,20 @@
  * Decisive: giving a setting that "Why" blames its safe value reduces that damage, unless "Why" also names a cause that
  * suffices alone.
  */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { ChainSetting } from '../../sim/core/analysis/result/chain.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { ChainSetting } from '../../sim/analysis/result/chain.ts';
 import {
   measureProblem,
   needsAttention,
   type ProblemCause,
   type RunProblem,
-} from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listShownLinks } from '../../sim/core/analysis/why/chain/shorten.ts';
-import type { Change } from '../../sim/core/fixes/edits/change.ts';
-import { listShownSettings } from '../../sim/core/output/words/why-lines.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { isSubscriber } from '../../sim/core/scenario/workload-roles.ts';
+} from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { listShownLinks } from '../../sim/analysis/causes/chain/shorten.ts';
+import type { Change } from '../../sim/fixes/edits/change.ts';
+import { listShownSettings } from '../../sim/output/words/why-lines.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { isSubscriber } from '../../sim/scenario/workload-roles.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';

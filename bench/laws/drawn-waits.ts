@@ -1,6 +1,6 @@
 /** Part of Observed: each bar that the page draws for a client is a wait of that client. */
 import { chartStalls } from '../../reports/views/stall-data.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import { seconds } from '../checker/pictures/truth.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';

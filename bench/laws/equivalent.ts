@@ -1,7 +1,7 @@
 /** Equivalent: another spelling of a scenario, or a bystander, changes the answer no more than another seed does. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { listStalls, listStalledWorkloads } from '../../sim/core/analysis/result/stall.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { listStalls, listStalledWorkloads } from '../../sim/analysis/result/stall.ts';
 import { listMainCauses } from '../checker/main-causes.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { IncidentData } from './incidents/incident.ts';

@@ -1,8 +1,8 @@
 /** The waits that the laws about waits look at. */
-import type { LanePeriod, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { WaitDivision } from '../../sim/core/analysis/result/wait-parts.ts';
-import { compareWaits } from '../../sim/core/analysis/result/waits.ts';
+import type { LanePeriod, LaneWait } from '../../sim/analysis/result/lanes.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { WaitDivision } from '../../sim/analysis/result/wait-parts.ts';
+import { compareWaits } from '../../sim/analysis/result/waits.ts';
 
 export const LONG_WAIT_SECONDS = 10;
 

@@ -1,8 +1,8 @@
 /** A consumer that got every message of a routing key before the first step wants the later ones, too. */
-import { isPublisher, isSubscriber } from '../../sim/core/scenario/workload-roles.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { omitCluster } from '../../sim/model/world/records/queue-key.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import { isPublisher, isSubscriber } from '../../sim/scenario/workload-roles.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
+import { omitCluster } from '../../sim/world/records/queue-key.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import type { RunRecording, TrackedMessage } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 

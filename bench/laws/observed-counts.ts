@@ -1,11 +1,11 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
-import { countJobOutcomes, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { sumMessages } from '../../sim/core/analysis/why/chain/impact-tracer.ts';
-import { splitLoss } from '../../sim/core/output/words/delivery-counts.ts';
-import { hasFanOut } from '../../sim/core/output/words/job-table.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
+import { countJobOutcomes, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { sumMessages } from '../../sim/analysis/causes/chain/impact-tracer.ts';
+import { splitLoss } from '../../sim/output/words/delivery-counts.ts';
+import { hasFanOut } from '../../sim/output/words/job-table.ts';
+import { measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
 import { checkBursts } from '../checker/check-bursts.ts';
 import { checkSum } from '../checker/check-sum.ts';
 import { checkJobEffects, checkWork } from '../checker/check-work.ts';

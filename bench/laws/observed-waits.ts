@@ -1,8 +1,8 @@
 /** Observed: waits equal those that follow from what the clients themselves sent and received. */
-import type { Workload } from '../../sim/core/scenario/model.ts';
-import { computeLongestWorkUs, isPublisher } from '../../sim/core/scenario/workload-roles.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import type { Workload } from '../../sim/scenario/model.ts';
+import { computeLongestWorkUs, isPublisher } from '../../sim/scenario/workload-roles.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import { findOriginal } from '../checker/control/pair.ts';
 import type { RunRecording, TrackedMessage } from '../checker/recording.ts';
 import { type AllowedRange, contains, largest, nearestText, type Violation } from '../checker/violation.ts';

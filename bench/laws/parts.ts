@@ -1,8 +1,8 @@
 /** Parts: the parts of a wait add up to it, and the timers and faults that they name decide their lengths. */
-import type { ChainSetting } from '../../sim/core/analysis/result/chain.ts';
-import type { LanePeriod } from '../../sim/core/analysis/result/lanes.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
+import type { ChainSetting } from '../../sim/analysis/result/chain.ts';
+import type { LanePeriod } from '../../sim/analysis/result/lanes.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
 import type { Violation } from '../checker/violation.ts';
 import { runBystanders } from './bystander.ts';
 import { type AnswerLaw, joinLaws } from './law.ts';

@@ -1,8 +1,8 @@
 /** Settled: a longer `settle` changes no outage that has ended, and a stated time to clear a backlog is true. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { fixEnd } from '../../sim/engine/run/schedule.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';

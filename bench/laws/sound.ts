@@ -1,6 +1,6 @@
 /** Sound: what is named as a cause matters. Taken out or made safe, alone or with others, it shrinks the effect. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { ChaosRow } from '../../sim/core/scenario/model.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { ChaosRow } from '../../sim/scenario/model.ts';
 import type { Violation } from '../checker/violation.ts';
 import { checkDeletedQueue, checkStallBeginning } from './cause-periods.ts';
 import { type ExplainedDamage, isNamed, listDamage, listSteps } from './damage.ts';

@@ -1,7 +1,7 @@
 /** Timed: a timer explains no more of a wait than it can last, and no time in which the cluster was down. */
-import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { isOriginator } from '../../sim/core/scenario/workload-roles.ts';
+import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { isOriginator } from '../../sim/scenario/workload-roles.ts';
 import type { RunRecording } from '../checker/recording.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';

@@ -1,7 +1,7 @@
 /** Witnessed: each event, state or place that an answer or its page names has its record in the journal. */
 import { listAffectedMessages } from '../../reports/replay/affected.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { checkChain } from '../checker/check-chain.ts';
 import { checkPictures } from '../checker/pictures.ts';
 import { seconds, within } from '../checker/pictures/truth.ts';

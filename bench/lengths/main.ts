@@ -6,9 +6,9 @@
  */
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
 import { drawLengthsCase } from './draw.ts';
 import { type LossSearch, searchAsRun, searchAsTest, SWEEP_RUNS, sweepWindow } from './score.ts';

@@ -1,11 +1,11 @@
 /** Measures one case: with a dense sweep that knows nothing of reactions, and with the variations of the product. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Rounds } from '../../sim/core/experiments/rounds.ts';
-import { planVariedRuns } from '../../sim/core/features/test/varied-faults.ts';
-import type { MadeTrials } from '../../sim/core/fixes/trials/trials.ts';
-import { addRemedies } from '../../sim/core/fixes/with-remedies.ts';
-import { parse } from '../../sim/core/inputs/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Rounds } from '../../sim/runs/rounds.ts';
+import { planVariedRuns } from '../../sim/commands/test/varied-faults.ts';
+import type { MadeTrials } from '../../sim/fixes/trials/trials.ts';
+import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import type { LengthsCase } from './draw.ts';
 
 export const SWEEP_RUNS = 80;

@@ -1,6 +1,6 @@
 /** The scenarios in which real client libraries are compared with their models. Each library has a queue of its own. */
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 export const LIBRARY_NAMES = ['amqplib', 'java', 'pika', 'go', 'bunny'] as const;
 export type RealLibrary = (typeof LIBRARY_NAMES)[number];

@@ -17,7 +17,7 @@ const notAsked = [
   'test/**/*.{program,real}{,.push}.test.ts',
   'test/reports/report.browser.test.ts',
   'test/repository/lint-rules.test.ts',
-  'test/model/catalog/rules/**',
+  'test/catalog/rules/**',
   'test/app/cli/**',
 ];
 

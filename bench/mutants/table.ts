@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
+import { idPattern } from '../../sim/catalog/rules/registry.ts';
 
 const mutantFolder = 'test/mutants';
 

@@ -14,7 +14,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import process, { argv, stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 import { bundledPaths } from '../shared/bundled-file.ts';
 import { listCases, type NetCase } from './cases.ts';
 import { compareRecords, differenceKinds, formatValue, type NetRecord, type RunRecord } from './compare.ts';

@@ -1,14 +1,14 @@
 /** Makes the run of a case, and reads it. Only this file knows the internal result and the search for a fix. */
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { runFeature } from '../../sim/core/experiments/runner.ts';
-import { checkBlame } from '../../sim/core/features/run/check-blame.ts';
-import { addFix } from '../../sim/core/features/run/with-fix.ts';
-import { applyStrict } from '../../sim/core/inputs/load-options.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import type { Journal } from '../../sim/model/kernel/journal.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { runFeature } from '../../sim/runs/runner.ts';
+import { checkBlame } from '../../sim/commands/run/check-blame.ts';
+import { addFix } from '../../sim/commands/run/with-fix.ts';
+import { applyStrict } from '../../sim/inputs/load-options.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
 import type { NetCase } from './cases.ts';
 import type { RunRecord } from './compare.ts';
 

@@ -2,9 +2,9 @@
  * Experiments whose outage is known beforehand. Without a fault, nobody waits. If the only path stops while work is
  * pending, its consumer waits for about as long, and at that time, whatever its prefetch.
  */
-import { toLaneWait } from '../../sim/core/analysis/result/waits.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { parseScenario } from '../../sim/core/inputs/load.ts';
+import { toLaneWait } from '../../sim/analysis/result/waits.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { parseScenario } from '../../sim/inputs/load.ts';
 
 interface OutageSetup {
   /** Keys of the scenario, of its publisher and of its consumer. */

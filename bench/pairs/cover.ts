@@ -1,5 +1,5 @@
 /** Chooses combinations of features so that every valid pair of values occurs in one of them. */
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 import { type FeatureName, type Features, featureValues, isAllowed } from './features.ts';
 
 type Choice = Partial<Features>;

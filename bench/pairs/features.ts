@@ -1,5 +1,5 @@
 /** The features that the benchmark combines, and the combinations of which no sound setup exists. */
-import { frameworkNames } from '../../sim/core/scenario/frameworks/frameworks.ts';
+import { frameworkNames } from '../../sim/scenario/frameworks/frameworks.ts';
 
 /** The first value of each feature goes with the most others. */
 export const featureValues = {

@@ -1,7 +1,7 @@
 /** Follows the orders of a setup from end to end, without the ledger, to tell a false verdict from a true one. */
-import type { Journal } from '../../sim/model/kernel/journal.ts';
-import * as applications from '../../sim/model/world/records/applications.ts';
-import * as messages from '../../sim/model/world/records/messages.ts';
+import type { Journal } from '../../sim/kernel/journal.ts';
+import * as applications from '../../sim/world/records/applications.ts';
+import * as messages from '../../sim/world/records/messages.ts';
 
 export interface OrderCounts {
   /** Healthy, confirmed orders that the last consumer never finished. */

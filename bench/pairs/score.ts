@@ -1,12 +1,12 @@
 /** Judges both setups of a case as `watership test` does, without its search for fixes and its repeats. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { planRuns } from '../../sim/core/experiments/plan.ts';
-import { formatFaultId } from '../../sim/core/features/survival/index.ts';
-import { CaseTally, type TestJob } from '../../sim/core/features/test/case-tally.ts';
-import { toReaderOptions } from '../../sim/core/inputs/load-options.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { ExpectationPlaces } from '../../sim/core/scenario/queries/expectation-place.ts';
-import { findSetupRisks } from '../../sim/tools/review/rules/setup-risks.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { planRuns } from '../../sim/runs/plan.ts';
+import { formatFaultId } from '../../sim/commands/survival/index.ts';
+import { CaseTally, type TestJob } from '../../sim/commands/test/case-tally.ts';
+import { toReaderOptions } from '../../sim/inputs/load-options.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { ExpectationPlaces } from '../../sim/scenario/queries/expectation-place.ts';
+import { findSetupRisks } from '../../sim/tools/rules/setup-risks.ts';
 import type { PairCase } from './cases.ts';
 import { type OrderCounts, watchOrders } from './orders.ts';
 

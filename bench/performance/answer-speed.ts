@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { findPackageRoot } from '../../sim/core/engine/package.ts';
+import { findPackageRoot } from '../../sim/engine/package.ts';
 import { median } from './calibration.ts';
 import { type CommandUsage, measure, program, programIn } from '../shared/measure-command.ts';
 import type { BenchmarkRow } from './row.ts';

@@ -7,15 +7,15 @@
  * ten seconds of virtual time in which publishers and consumers work at the same rate. The result is one line of JSON.
  */
 import process, { argv, stdout } from 'node:process';
-import { Ledger } from '../../sim/core/analysis/why/ledger.ts';
-import type { Simulation } from '../../sim/model/kernel/simulation.ts';
-import { Priority } from '../../sim/model/kernel/simulation.ts';
-import { perform, wait, type Task } from '../../sim/model/kernel/task.ts';
-import { phase, queueDepth } from '../../sim/model/world/records/cluster.ts';
-import { acked } from '../../sim/model/world/records/messages.ts';
-import { createCluster } from '../../sim/core/engine/run/create-cluster.ts';
-import { runExperiment } from '../../sim/core/engine/run/experiment.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { Ledger } from '../../sim/analysis/causes/ledger.ts';
+import type { Simulation } from '../../sim/kernel/virtual-clock.ts';
+import { Priority } from '../../sim/kernel/virtual-clock.ts';
+import { perform, wait, type Task } from '../../sim/kernel/task.ts';
+import { phase, queueDepth } from '../../sim/world/records/cluster.ts';
+import { acked } from '../../sim/world/records/messages.ts';
+import { createCluster } from '../../sim/engine/run/create-cluster.ts';
+import { runExperiment } from '../../sim/engine/run/experiment.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 
 /**
  * The rate at which the queue is filled before the measurement. The model's queue process takes some 9,000 messages a

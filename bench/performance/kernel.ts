@@ -8,8 +8,8 @@
  * numbers.
  */
 import { argv, cpuUsage, exit, stdout } from 'node:process';
-import { Priority, Simulation } from '../../sim/model/kernel/simulation.ts';
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { Priority, Simulation } from '../../sim/kernel/virtual-clock.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 import { ReferenceSimulation } from './reference-heap.ts';
 
 interface Engine<Handle> {

@@ -1,5 +1,5 @@
 /** Measures how many times faster fast-forward makes a long run with two faults, through the whole command. */
-import { fail } from '../../sim/model/kernel/invariant.ts';
+import { fail } from '../../sim/kernel/invariant.ts';
 import { listLongRuns } from './fast-forward-scenarios.ts';
 import { measure, program, programIn } from '../shared/measure-command.ts';
 import type { BenchmarkRow } from './row.ts';

@@ -6,8 +6,8 @@
 import { argv, stdout } from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { readExperiment } from '../../sim/app/cli/tools/live/play-scenario.ts';
-import { readPackageVersion } from '../../sim/core/engine/package.ts';
-import { renderPlay } from '../../sim/tools/live/play/write-page.ts';
+import { readPackageVersion } from '../../sim/engine/package.ts';
+import { renderPlay } from '../../sim/tools/play/write-page.ts';
 import { launchChromium } from '../shared/chromium.ts';
 import { Opener } from '../shared/opened.ts';
 

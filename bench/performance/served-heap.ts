@@ -5,8 +5,8 @@
  */
 import process, { argv, stdout } from 'node:process';
 import { connect } from 'amqplib';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { rehearse } from '../../sim/tools/live/serve/rehearse.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import { rehearse } from '../../sim/tools/serve/rehearse.ts';
 
 const EVERY_MS = 10;
 const MESSAGES_AT_ONCE = 5;

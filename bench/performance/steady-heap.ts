@@ -4,12 +4,12 @@
  * first tenth of MINUTES virtual minutes, and at the end.
  */
 import process, { argv, stdout } from 'node:process';
-import { Ledger } from '../../sim/core/analysis/why/ledger.ts';
-import { type Simulation, Priority } from '../../sim/model/kernel/simulation.ts';
-import { phase } from '../../sim/model/world/records/cluster.ts';
-import { createCluster } from '../../sim/core/engine/run/create-cluster.ts';
-import { runExperiment } from '../../sim/core/engine/run/experiment.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { Ledger } from '../../sim/analysis/causes/ledger.ts';
+import { type Simulation, Priority } from '../../sim/kernel/virtual-clock.ts';
+import { phase } from '../../sim/world/records/cluster.ts';
+import { createCluster } from '../../sim/engine/run/create-cluster.ts';
+import { runExperiment } from '../../sim/engine/run/experiment.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 
 const US_PER_MINUTE = 60_000_000;
 

@@ -2,10 +2,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Simulate } from '../../sim/core/experiments/engine-types.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { getDefaultHost } from '../../sim/core/experiments/host.ts';
-import { test } from '../../sim/core/features/test/test.ts';
+import type { Simulate } from '../../sim/runs/engine-types.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { getDefaultHost } from '../../sim/runs/host.ts';
+import { test } from '../../sim/commands/test/test.ts';
 import { median } from './calibration.ts';
 import { measure, program } from '../shared/measure-command.ts';
 import type { BenchmarkRow } from './row.ts';

@@ -3,9 +3,9 @@
  * draws the textbook scenarios, and for both kinds the faults and seeds with which the advice is checked.
  */
 import { stdout } from 'node:process';
-import { readHazardDemoFiles } from '../../sim/core/features/gallery/hazard-demos.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { readHazardDemoFiles } from '../../sim/commands/gallery/hazard-demos.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { StoredScores } from '../shared/stored-scores.ts';
 import { drawTextbookCase } from '../textbook/draw.ts';
 import { type AdviceScore, scoreAdvice } from './advice-score.ts';

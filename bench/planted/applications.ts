@@ -1,5 +1,5 @@
 /** Sound applications, written directly or with a framework, and the mistakes that people make in their settings. */
-import type { Data, DataMap } from '../../sim/core/scenario/text/document.ts';
+import type { Data, DataMap } from '../../sim/scenario/text/document.ts';
 import type { SetupDice } from './dice.ts';
 
 export const APPLICATION_FAMILIES = [

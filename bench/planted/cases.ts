@@ -1,11 +1,11 @@
 /** Draws planted cases: a sound setup, a failure, and one or two bad settings that do damage. */
 import { stringify } from 'yaml';
 import { compareDamage, NO_DAMAGE } from './damage-order.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { type Change, formatValue, tryIfValid } from '../../sim/core/fixes/edits/change.ts';
-import { inspectText, loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { type Change, formatValue, tryIfValid } from '../../sim/fixes/edits/change.ts';
+import { inspectText, loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { measureDamage, type Damage } from './damage.ts';
 import { SetupDice } from './dice.ts';
 import { listMistakes, type Mistake } from './mistakes.ts';

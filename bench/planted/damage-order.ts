@@ -1,6 +1,6 @@
 /** Scores advice by the work that got done. It is independent of the scorecard, by which the search itself decides. */
-import { LONG_DELAY_US } from '../../sim/core/analysis/result/ordering.ts';
-import { countEvaded } from '../../sim/core/analysis/result/work-done.ts';
+import { LONG_DELAY_US } from '../../sim/analysis/result/ordering.ts';
+import { countEvaded } from '../../sim/analysis/result/work-done.ts';
 import type { Damage } from './damage.ts';
 
 /** Two runs of the same setup with different timing differ by about this share. */

@@ -1,8 +1,8 @@
-import { MINOR_SHARE } from '../../sim/core/analysis/result/ordering.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { measureLongestWait, hasOpenWait } from '../../sim/core/analysis/result/waits.ts';
-import { countConfirmedLost, measureLatency, measureWork } from '../../sim/core/analysis/result/work-done.ts';
-import type { JobGroup } from '../../sim/core/analysis/result/work.ts';
+import { MINOR_SHARE } from '../../sim/analysis/result/ordering.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { measureLongestWait, hasOpenWait } from '../../sim/analysis/result/waits.ts';
+import { countConfirmedLost, measureLatency, measureWork } from '../../sim/analysis/result/work-done.ts';
+import type { JobGroup } from '../../sim/analysis/result/work.ts';
 
 /** Measures the work that a run failed to do, without its scorecard and its problems. */
 /** What went wrong in a run, as plain data. The first six fields are in the order of their weight. */

@@ -1,5 +1,5 @@
 /** The random choices of one planted case. */
-import { RandomStream } from '../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../sim/kernel/random.ts';
 
 export class SetupDice extends RandomStream {
   /** A whole number from `least` to `most`. */

@@ -2,9 +2,9 @@
  * Bad settings as people write them, with random magnitudes. Nothing here reads the declarations of the settings, so a
  * mistake is not drawn from the alternatives that the search would try.
  */
-import type { Change } from '../../sim/core/fixes/edits/change.ts';
-import { type Data, type DataMap, readField, toList, toMap } from '../../sim/core/scenario/text/document.ts';
-import { UNSET } from '../../sim/core/scenario/settings/setting.ts';
+import type { Change } from '../../sim/fixes/edits/change.ts';
+import { type Data, type DataMap, readField, toList, toMap } from '../../sim/scenario/text/document.ts';
+import { UNSET } from '../../sim/scenario/settings/setting.ts';
 import { listBadValues } from './applications.ts';
 import type { SetupDice } from './dice.ts';
 

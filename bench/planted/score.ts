@@ -1,11 +1,11 @@
 /** Scores the answer of a planted case. Undoing the mistakes is a known fix, so no judge is needed. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { listWhyLines } from '../../sim/core/output/words/why-lines.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { listWhyLines } from '../../sim/output/words/why-lines.ts';
 import { compareDamage, computeRecoveredShare } from './damage-order.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
-import { findPurpose } from '../../sim/model/catalog/rules/setting-purposes.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
+import { findPurpose } from '../../sim/catalog/rules/setting-purposes.ts';
 import type { PlantedCase } from './cases.ts';
 import { measureDamage } from './damage.ts';
 

@@ -1,5 +1,5 @@
 /** Sound setups of each family, each with a failure that it should survive. They are short, to be cheap to search. */
-import type { DataMap } from '../../sim/core/scenario/text/document.ts';
+import type { DataMap } from '../../sim/scenario/text/document.ts';
 import { APPLICATION_FAMILIES, type ApplicationFamily, drawApplication } from './applications.ts';
 import type { SetupDice } from './dice.ts';
 

@@ -1,19 +1,19 @@
 /** Tries advice on real clusters. `NAME.advised.yaml` is `NAME.yaml` with the change that `run` advises for it. */
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { compareScorecards } from '../../sim/core/analysis/verdict/scorecard/compare-scorecards.ts';
-import type { Scorecard, ScorecardColumn } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { fixEnd } from '../../sim/core/engine/run/schedule.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { runScenarios } from '../../sim/core/features/run/run.ts';
-import { formatDraft } from '../../sim/core/fixes/edits/draft.ts';
-import { toScenarioData } from '../../sim/core/fixes/edits/reread.ts';
-import { type Blocks, column, group, table } from '../../sim/core/public/documents.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { computePlannedEndUs } from '../../sim/core/scenario/queries/planned-size.ts';
-import { parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { compareScorecards } from '../../sim/analysis/scorecard/compare-scorecards.ts';
+import type { Scorecard, ScorecardColumn } from '../../sim/analysis/scorecard/scorecard.ts';
+import { fixEnd } from '../../sim/engine/run/schedule.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { runScenarios } from '../../sim/commands/run/run.ts';
+import { formatDraft } from '../../sim/fixes/edits/draft.ts';
+import { toScenarioData } from '../../sim/fixes/edits/reread.ts';
+import { type Blocks, column, group, table } from '../../sim/output/document/blocks.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { computePlannedEndUs } from '../../sim/scenario/queries/planned-size.ts';
+import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import {
   type ComparedMetrics,
   ENDING_METRICS,

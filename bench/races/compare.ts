@@ -1,6 +1,6 @@
 /** Puts the real and the simulated outcomes and metrics of races side by side. It needs no broker. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { classifySimulatedRun, measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
 import {
   type ComparedMetrics,

@@ -4,7 +4,7 @@
  * fault that lasts until detection or longer.
  */
 import { stringify } from 'yaml';
-import { getVersion } from '../../sim/model/catalog/versions/versions.ts';
+import { getVersion } from '../../sim/catalog/versions/versions.ts';
 import { compact, ProgramDice } from '../differential/draw.ts';
 
 const TICKTIME_S = 8;

@@ -6,8 +6,8 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { comparedMetricsShape } from '../../sim/tools/conform/conformance/match.ts';
 import { CLUSTER_OUTCOMES } from '../../sim/tools/conform/conformance/outcome.ts';
 import { clientTimelinesShape } from '../../sim/tools/conform/conformance/timelines.ts';

@@ -5,9 +5,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
 import { type ComparedMetrics, comparedMetricsShape } from '../../sim/tools/conform/conformance/match.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';

@@ -1,7 +1,7 @@
 /** Compares when messages were lost, duplicated and redelivered in real runs and in seeds. It needs no broker. */
-import { watchWorkloads } from '../../sim/core/adapters/events/workload-events.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { watchWorkloads } from '../../sim/tools/adapters/events/workload-events.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { measureTimelines } from '../../sim/tools/conform/client-timelines.ts';
 import { measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
 import { LIKELY_ONE_IN } from '../../sim/tools/conform/conformance/match.ts';

@@ -2,14 +2,14 @@
  * Checks that members of a quorum queue have the same state after the same entry, and that a snapshot of that state
  * would lose nothing. It wraps the state machine for the time of one call, so other runs do not pay for it.
  */
-import { Pid } from '../../sim/model/world/erlang/message.ts';
-import { BasicMessage } from '../../sim/model/world/rabbitmq/broker/amqp/basic-message.ts';
-import type { FifoState } from '../../sim/model/world/rabbitmq/queues/quorum/fifo-state.ts';
-import { QuorumMachine } from '../../sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts';
-import { Backlog } from '../../sim/model/world/rabbitmq/queues/shared/backlog.ts';
-import type { LogEntry } from '../../sim/model/world/raft/raft-messages.ts';
-import { IntMap } from '../../sim/model/kernel/int-map.ts';
-import { RingQueue } from '../../sim/model/kernel/ring-queue.ts';
+import { Pid } from '../../sim/world/erlang/message.ts';
+import { BasicMessage } from '../../sim/rabbitmq/broker/amqp/basic-message.ts';
+import type { FifoState } from '../../sim/rabbitmq/queues/quorum/fifo-state.ts';
+import { QuorumMachine } from '../../sim/rabbitmq/queues/quorum/quorum-machine.ts';
+import { Backlog } from '../../sim/rabbitmq/queues/shared/backlog.ts';
+import type { LogEntry } from '../../sim/world/raft/raft-messages.ts';
+import { IntMap } from '../../sim/kernel/int-map.ts';
+import { RingQueue } from '../../sim/kernel/ring-queue.ts';
 
 /** Every other field is compared, so a new one cannot be forgotten. */
 const LOCAL_FIELDS: ReadonlySet<string> = new Set([

@@ -4,7 +4,7 @@
  * that many can run. The only promise is that each run ends: nodes may stay down, and the cluster may be gone.
  */
 import fc from 'fast-check';
-import { versions, type Version } from '../../sim/model/catalog/versions/versions.ts';
+import { versions, type Version } from '../../sim/catalog/versions/versions.ts';
 import { queueArguments43, stepOf43 } from './random-scenario-4.3.ts';
 import {
   links,

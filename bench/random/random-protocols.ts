@@ -1,6 +1,6 @@
 /** The random experiments of `random-experiment.ts`, with clients that mix MQTT, STOMP, AMQP 1.0 and AMQP 0-9-1. */
 import fc from 'fast-check';
-import { versions } from '../../sim/model/catalog/versions/versions.ts';
+import { versions } from '../../sim/catalog/versions/versions.ts';
 import { randomExperiment } from './random-experiment.ts';
 import { tenths, type RandomScenario } from './random-scenario.ts';
 

@@ -2,11 +2,11 @@
  * Plants definitions and idle queues on each node of a broken cluster, and finds those that a plan loses without saying
  * so. It only reads what `rabbitmqctl` answers, and so shares nothing with the inventory that ranks plans.
  */
-import type { RecoveryPlan } from '../../sim/core/analysis/result/recovery.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { applyAdvice } from '../../sim/core/features/run/apply-advice.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { RecoveryPlan } from '../../sim/analysis/result/recovery.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { applyAdvice } from '../../sim/commands/run/apply-advice.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 /** By the kind of definition. */
 const LISTINGS = {

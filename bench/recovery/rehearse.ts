@@ -1,10 +1,10 @@
 /** Recoveries without the search for a fix. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { tryIfValid } from '../../sim/core/fixes/edits/change.ts';
-import { createReader } from '../../sim/core/fixes/edits/reread.ts';
-import { prepareRehearsals, type Rehearsals } from '../../sim/core/fixes/recovery/rehearsal.ts';
-import { type Steps, Trials } from '../../sim/core/fixes/trials/trials.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { tryIfValid } from '../../sim/fixes/edits/change.ts';
+import { createReader } from '../../sim/fixes/edits/reread.ts';
+import { prepareRehearsals, type Rehearsals } from '../../sim/fixes/recovery/rehearsal.ts';
+import { type Steps, Trials } from '../../sim/fixes/trials/trials.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 export function performTrials<Result>(steps: Steps<Result>): Result {
   let step = steps.next();

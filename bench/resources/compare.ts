@@ -1,13 +1,9 @@
 /** Simulates a measurement, and puts the model's metrics next to the real ones. */
-import { readPackageVersion } from '../../sim/core/engine/package.ts';
-import { runToVerdict } from '../../sim/core/engine/run-to-verdict.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type {
-  AlarmMetrics,
-  NodeResources,
-  UsageSeries,
-} from '../../sim/model/world/records/resource-metrics.ts';
-import type { Resource } from '../../sim/model/world/records/resources.ts';
+import { readPackageVersion } from '../../sim/engine/package.ts';
+import { runToVerdict } from '../../sim/engine/run-to-verdict.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { AlarmMetrics, NodeResources, UsageSeries } from '../../sim/world/records/resource-metrics.ts';
+import type { Resource } from '../../sim/world/records/resources.ts';
 import type { Measurement } from './measurement.ts';
 import { nodeName, scenarioText, removeFirstAlarm } from './scenario.ts';
 

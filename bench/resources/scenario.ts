@@ -1,6 +1,6 @@
 /** Turns a measurement into a scenario. Only the set-up is used, never the observed sizes. */
 import { stringify } from 'yaml';
-import { TIMER_SLACK_US } from '../../sim/core/engine/run/workloads.ts';
+import { TIMER_SLACK_US } from '../../sim/engine/run/workloads.ts';
 import type { Measurement } from './measurement.ts';
 
 type Publisher = Measurement['publishers'][number];

@@ -1,7 +1,7 @@
-// Compares test/model/catalog/rules/evidence.json with the runs of a scenario or an experiment.
+// Compares test/catalog/rules/evidence.json with the runs of a scenario or an experiment.
 
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import type { ScenarioRun } from '../../sim/core/experiments/engine-types.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import type { ScenarioRun } from '../../sim/runs/engine-types.ts';
 import { tables } from './evidence.ts';
 
 /**

@@ -4,9 +4,9 @@
  * seeds and compare the result with these tables.
  */
 import { readdirSync } from 'node:fs';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { readExperiment } from '../conformance/experiments.ts';
 import { experimentNames } from '../conformance/experiment-files.ts';
 import { listExercisedIds } from './claims.ts';

@@ -1,17 +1,17 @@
 /** Reads from the sources which files of the engine cite a rule, and which tests name a rule in their titles. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { type EvidenceTables, idsIn } from './evidence.ts';
-import { rules } from '../../sim/model/catalog/rules/registry.ts';
+import { rules } from '../../sim/catalog/rules/registry.ts';
 import { readCorpus } from '../differential/corpus.ts';
 
 /** Folders whose tests use rule ids as sample data. Their titles are no evidence. */
-const otherwiseEngaged = /^test\/(?:model\/catalog\/rules|app\/cli|reports)\//;
+const otherwiseEngaged = /^test\/(?:catalog\/rules|app\/cli|reports)\//;
 
 /** The files that cite each rule, by the rule's id. Rules without a citing file are absent. */
 export function citesByRule(): EvidenceTables['cites'] {
   const files = new Map<string, string[]>();
   for (const file of sources('sim')) {
-    if (file.startsWith('sim/model/catalog/rules/')) continue;
+    if (file.startsWith('sim/catalog/rules/')) continue;
     const source = readFileSync(file, 'utf8');
     const named = [...source.matchAll(/^const \{([^}]*)\} =\s+rulesByName;$/gm)].flatMap(([, names = '']) =>
       names.split(',').map((name) => name.trim().replace('_', '-')),

@@ -10,8 +10,8 @@
  * fail if it is wrong. Rules that a test exercises without naming them are not counted.
  */
 import { readFileSync } from 'node:fs';
-import type { EvidenceCounts } from '../../sim/model/catalog/rules/evidence-counts.ts';
-import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
+import type { EvidenceCounts } from '../../sim/catalog/rules/evidence-counts.ts';
+import { idPattern } from '../../sim/catalog/rules/registry.ts';
 
 /**
  * The content of evidence.json. `exercised` and `scenarios` are lists of ids; `MIR-16?` was exercised by some seeds
@@ -30,7 +30,7 @@ export interface EvidenceTables {
   readonly mutants: Readonly<Record<string, readonly string[]>>;
 }
 
-export const evidenceFile = 'test/model/catalog/rules/evidence.json';
+export const evidenceFile = 'test/catalog/rules/evidence.json';
 export const tables = JSON.parse(readFileSync(evidenceFile, 'utf8')) as EvidenceTables;
 const { experiments, scenarios, tests, cites, mutants } = tables;
 

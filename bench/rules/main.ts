@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- rules [--new|--sources|NAME...]` gathers the evidence for each rule and hazard into
- * test/model/catalog/rules/evidence.json, prints a summary, and writes the shipped counts
+ * test/catalog/rules/evidence.json, prints a summary, and writes the shipped counts
  * (bench/rules/print.ts). The evidence has four sources:
  * - runs of every scenario and experiment of the repository over a few seeds, with one process per processor;
  * - the sources: files that cite a rule, and tests that name a rule;

@@ -4,9 +4,9 @@
  * modelled.
  */
 import { evidenceFor, experimentCount, hasEvidence, scenarioCount, type RuleEvidence } from './evidence.ts';
-import { hazards, rules, type Rule } from '../../sim/model/catalog/rules/registry.ts';
-import { differences } from '../../sim/model/catalog/rules/other-versions.ts';
-import { notModelled } from '../../sim/model/catalog/rules/rule-status.ts';
+import { hazards, rules, type Rule } from '../../sim/catalog/rules/registry.ts';
+import { differences } from '../../sim/catalog/rules/other-versions.ts';
+import { notModelled } from '../../sim/catalog/rules/rule-status.ts';
 
 /** The page of the manual that the list replaces on the site. */
 export const RULES_PAGE = 'docs/reference/rules.md';
@@ -123,7 +123,7 @@ export function pageText(): string {
     '| Tests | The tests that name the rule in their title. |',
     '| Mutants | Deliberate violations of the rule (`npm run bench -- mutants`) that a test caught. |',
     '',
-    '`npm run bench -- rules` measures these counts. The counts are lower bounds if scenarios or experiments were added since. `test/model/catalog/rules/evidence.json` lists the names behind them.',
+    '`npm run bench -- rules` measures these counts. The counts are lower bounds if scenarios or experiments were added since. `test/catalog/rules/evidence.json` lists the names behind them.',
     '',
     ...chapters.flatMap((chapter) => [
       `## ${chapterNames[chapter]} (${chapter})`,

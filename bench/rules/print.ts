@@ -3,17 +3,17 @@
  * rules that are not modelled, with the reason. It reads the tables that bench/rules/main.ts has just written. It also
  * writes the counts for `explain --evidence`.
  *
- * Exits with 1 if a modelled rule has no evidence, or if code cites a rule that sim/model/catalog/rules/rule-status.ts
+ * Exits with 1 if a modelled rule has no evidence, or if code cites a rule that sim/catalog/rules/rule-status.ts
  * calls not modelled or built in.
  */
 import { writeFileSync } from 'node:fs';
 import process, { stdout } from 'node:process';
 import { countEvidence, evidenceFor, hasEvidence, tables } from './evidence.ts';
-import { hazards, rules } from '../../sim/model/catalog/rules/registry.ts';
-import { builtIn, notModelled } from '../../sim/model/catalog/rules/rule-status.ts';
+import { hazards, rules } from '../../sim/catalog/rules/registry.ts';
+import { builtIn, notModelled } from '../../sim/catalog/rules/rule-status.ts';
 import { summaryText, unexercised } from './page.ts';
 
-const counts = 'sim/model/catalog/rules/evidence-counts.json';
+const counts = 'sim/catalog/rules/evidence-counts.json';
 
 // Names of tests and files are left out: they mean something in the repository only.
 const rows = [...rules, ...hazards]
@@ -26,6 +26,6 @@ stdout.write(`${summaryText()}\nWritten to ${counts}\n`);
 const stale = [...notModelled.keys(), ...builtIn.keys()].filter((id) => tables.cites[id] !== undefined);
 if (stale.length > 0)
   stdout.write(
-    `Code cites these rules: take their lines out of sim/model/catalog/rules/rule-status.ts: ${stale.join(' ')}\n`,
+    `Code cites these rules: take their lines out of sim/catalog/rules/rule-status.ts: ${stale.join(' ')}\n`,
   );
 if (unexercised().length > 0 || stale.length > 0) process.exitCode = 1;

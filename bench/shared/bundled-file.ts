@@ -1,9 +1,9 @@
 /** The bundled scenario files. The first run of each cell is made once, and serves every check. */
 import { readdirSync } from 'node:fs';
-import type { RunWithHistory } from '../../sim/core/engine/scenario-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { RunRecording } from '../checker/recording.ts';
 
 /** The paths of all scenario files, as a reader would type them. */

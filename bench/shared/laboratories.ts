@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { chooseDialect } from '../../sim/tools/conform/dialects.ts';
 import { findBrokers } from '../../sim/tools/conform/installed-broker.ts';
 import { checkComputer, thisComputer } from '../../sim/tools/conform/this-computer.ts';
-import type { Scenario } from '../../sim/core/public/scenario.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { LaboratoryError } from '../../sim/tools/conform/laboratory-error.ts';
 
 /** Laboratory 0 is left to `conform`. */

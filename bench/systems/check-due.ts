@@ -1,8 +1,8 @@
 /** Judges the service graph by experiment: what is due to a subscriber is what it processes without faults. */
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listShortfall, listSubscribers, sumDamage } from '../../sim/core/analysis/result/services.ts';
-import { runToVerdict } from '../../sim/core/engine/run-to-verdict.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { listShortfall, listSubscribers, sumDamage } from '../../sim/analysis/result/services.ts';
+import { runToVerdict } from '../../sim/engine/run-to-verdict.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import type { DrawnSystem } from './draw-system.ts';
 
 export function runSystem(scenario: object): RunResult {

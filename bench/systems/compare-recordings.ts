@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import process, { argv, stdout } from 'node:process';
-import { loadFile } from '../../sim/core/scenario/load.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
 import { endAsPlanned } from '../../sim/tools/conform/simulate-seeds.ts';
 import { readRecording } from '../../sim/tools/conform/stored-recording.ts';
 import { compareDeliveries } from './deliveries.ts';

@@ -1,8 +1,8 @@
 /** Compares the deliveries to each subscriber of a recorded system with those of seeds. It needs no broker. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { getWorkloadClients } from '../../sim/core/scenario/workload-clients.ts';
-import { isReceiver } from '../../sim/core/scenario/workload-roles.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { getWorkloadClients } from '../../sim/scenario/workload-clients.ts';
+import { isReceiver } from '../../sim/scenario/workload-roles.ts';
 import { LIKELY_ONE_IN } from '../../sim/tools/conform/conformance/match.ts';
 import type { ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
 

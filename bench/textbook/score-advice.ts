@@ -2,15 +2,11 @@
  * Applies the advice for one textbook scenario and measures the result, on seeds and failures that its search lacked.
  */
 import { parse, stringify } from 'yaml';
-import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
-import {
-  isGrave,
-  measureScorecard,
-  type Scorecard,
-} from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { type Override, parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
+import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import { isGrave, measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { type Override, parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { RunRecording } from '../checker/recording.ts';
 import type { TextbookCase } from './draw.ts';
 import { listWrongMetrics } from './wrong-metrics.ts';

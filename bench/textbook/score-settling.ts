@@ -1,15 +1,15 @@
 /** Follows the advice as a user would, and asks again: with the patched file, another seed, and its worst variation. */
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { findWorstVariation } from '../../sim/core/output/scorecard/scorecard-words.ts';
-import { formatReplayCommand } from '../../sim/core/engine/replay.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { createPatch } from '../../sim/core/fixes/patch-file/patch.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { type Override, parseOverride } from '../../sim/core/scenario/settings/overrides.ts';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { findWorstVariation } from '../../sim/output/scorecard/scorecard-words.ts';
+import { formatReplayCommand } from '../../sim/engine/replay.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { createPatch } from '../../sim/fixes/patch-file/patch.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { type Override, parseOverride } from '../../sim/scenario/settings/overrides.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 
 export interface SettlingScore {
   /** The advice of other seeds, where it differs. */

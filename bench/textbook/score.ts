@@ -1,8 +1,8 @@
 /** Judges the answer to one textbook scenario. Each check reads the result, and none the code that words the answer. */
-import type { ChainLink } from '../../sim/core/analysis/result/chain.ts';
-import type { RunResult, TimelineEvent } from '../../sim/core/analysis/result/result.ts';
-import { listStalls, getPeriod } from '../../sim/core/analysis/result/stall.ts';
-import { findLongestWait, toLaneWait } from '../../sim/core/analysis/result/waits.ts';
+import type { ChainLink } from '../../sim/analysis/result/chain.ts';
+import type { RunResult, TimelineEvent } from '../../sim/analysis/result/result.ts';
+import { listStalls, getPeriod } from '../../sim/analysis/result/stall.ts';
+import { findLongestWait, toLaneWait } from '../../sim/analysis/result/waits.ts';
 
 export interface TextbookFlaw {
   readonly kind: 'two numbers' | 'incomplete why';

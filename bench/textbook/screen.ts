@@ -1,10 +1,10 @@
 /** Measures the default answer of a run, as a terminal of 80 columns shows it. */
-import { selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
-import type { Block, TableBlock } from '../../sim/core/document/document.ts';
-import { measureText, USUAL_COLUMNS } from '../../sim/core/document/terminal/lines.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
-import { describeRun } from '../../sim/core/features/run/documents/run.ts';
+import { selectBlocks, stripStyles } from '../../sim/output/document/blocks.ts';
+import type { Block, TableBlock } from '../../sim/output/document/document.ts';
+import { measureText, USUAL_COLUMNS } from '../../sim/output/document/terminal/lines.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
+import { describeRun } from '../../sim/commands/run/documents/run.ts';
 
 export interface MeasuredScreen {
   readonly text: string;

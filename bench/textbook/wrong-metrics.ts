@@ -1,14 +1,14 @@
 /** Repeats every run behind an answer, and compares the figures. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import type { Override } from '../../sim/core/scenario/settings/overrides.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import type { Override } from '../../sim/scenario/settings/overrides.ts';
 import { checkAnswer } from '../checker/check.ts';
 import type { RunRecording } from '../checker/recording.ts';
 import { listComparedRuns } from '../checker/compared-runs.ts';
-import type { RunWithScorecard } from '../../sim/core/analysis/result/claim.ts';
+import type { RunWithScorecard } from '../../sim/analysis/result/claim.ts';
 
 /** The `command` of each variation must be its overrides as JSON. The figures in sentences meet the journal instead. */
 export function listWrongMetrics(

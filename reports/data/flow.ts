@@ -1,7 +1,11 @@
 /**
  * Unpacks the steps of a run's messages into columns. `MessageFlow` in the ledger's contract describes the packed form.
  */
-import { ByteReader, type MessageFlow, type FlowFate } from '../../sim/core/output/index.ts';
+import {
+  ByteReader,
+  type MessageFlow,
+  type FlowFate,
+} from '../../sim/output/report-data/format/run-report.ts';
 
 /** The flow without its bytes, which have an element of their own in the page. */
 export type FlowHead = Omit<MessageFlow, 'bytes'>;

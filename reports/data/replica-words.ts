@@ -1,4 +1,4 @@
-import type { QueueLane } from '../../sim/core/output/index.ts';
+import type { QueueLane } from '../../sim/output/report-data/format/run-report.ts';
 
 /** What RabbitMQ calls a replica that is not the leader. */
 export const REPLICA_WORDS: Readonly<Record<QueueLane['type'], string>> = {

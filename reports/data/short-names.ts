@@ -1,5 +1,5 @@
 /** Removes the domain that all nodes share from the page's texts, for which lanes and cards have no room. */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 
 /** Fields that keep the full names of the scenario. */
 const WRITTEN: readonly (keyof RunReport)[] = [

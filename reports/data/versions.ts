@@ -1,5 +1,5 @@
 /** The versions of RabbitMQ in a run whose nodes have different ones, or change them. */
-import type { NodeLane, RunReport } from '../../sim/core/output/index.ts';
+import type { NodeLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
 
 /** The versions of a node in order of time, each with its beginning. Empty if the run has one version. */
 export function listVersions({

@@ -2,10 +2,15 @@
  * Groups the traced examples by outcome and cause, for one queue or many similar ones, and within a group by their
  * steps.
  */
-import { deliveryOutcomes } from '../../sim/core/analysis/result/delivery-outcomes.ts';
-import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
-import type { LifeCause, LifeStep, MessageLife, RunReport } from '../../sim/core/output/index.ts';
-import { QUEUES_NAMED_MAX } from '../../sim/core/analysis/result/substantial.ts';
+import { deliveryOutcomes } from '../../sim/analysis/result/delivery-outcomes.ts';
+import type { MessageOutcome } from '../../sim/analysis/result/result.ts';
+import type {
+  LifeCause,
+  LifeStep,
+  MessageLife,
+  RunReport,
+} from '../../sim/output/report-data/format/run-report.ts';
+import { QUEUES_NAMED_MAX } from '../../sim/analysis/result/substantial.ts';
 
 export interface Course {
   readonly steps: readonly LifeStep[];

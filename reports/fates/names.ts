@@ -1,6 +1,6 @@
 /** Names the fates of messages so that a page calls lost exactly what its headline does. */
-import { FATE_NAMES, nameFate } from '../../sim/core/output/words/fate-names.ts';
-import type { Vocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { FATE_NAMES, nameFate } from '../../sim/output/words/fate-names.ts';
+import type { Vocabulary } from '../../sim/output/words/vocabulary.ts';
 
 export function nameCountedFate(
   fate: Parameters<typeof nameFate>[0],

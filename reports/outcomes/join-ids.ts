@@ -1,6 +1,6 @@
 /** Joins the IDs of rows into ranges that a reader can take in. */
-import type { OutcomeRange } from '../../sim/core/analysis/result/outcome-rows.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { OutcomeRange } from '../../sim/analysis/result/outcome-rows.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { nameSubscriber } from './words.ts';
 
 /** Evenly spaced IDs, with all subscribers for which exactly these have the outcome. */

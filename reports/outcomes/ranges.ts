@@ -1,16 +1,18 @@
 /** Lists the rows behind a count. */
+import type {
+  CountedMessages,
+  MessageTimelines,
+  RowGroup,
+  RunReport,
+  TimelineCell,
+  TimelineKind,
+} from '../../sim/output/report-data/format/run-report.ts';
 import {
-  type CountedMessages,
   type ListedRange,
-  type MessageTimelines,
-  type RowGroup,
-  type RunReport,
-  type TimelineCell,
-  type TimelineKind,
   hasSequence,
   readListing,
   roundToUs,
-} from '../../sim/core/output/index.ts';
+} from '../../sim/output/report-data/format/row-listings.ts';
 import type { TimeRange } from './time-range.ts';
 import type { MessageSelection } from './words.ts';
 import {
@@ -22,8 +24,8 @@ import {
   passesFilter,
   isCounted,
 } from './select.ts';
-import type { OutcomeRange } from '../../sim/core/analysis/result/outcome-rows.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { OutcomeRange } from '../../sim/analysis/result/outcome-rows.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { joinNeighbours } from './join-ids.ts';
 
 export type ListedTable = Pick<RunReport, 'timelines' | 'listings'>;

@@ -1,13 +1,12 @@
 /** Selects from the table of outcomes. Every count of messages on a report comes from here. */
-import {
-  type CountedMessages,
-  LANE_TITLES,
-  type MessageTimelines,
-  type RowGroup,
-  type TimelineCell,
-  type TimelineKind,
-  hasLane,
-} from '../../sim/core/output/index.ts';
+import type {
+  CountedMessages,
+  MessageTimelines,
+  RowGroup,
+  TimelineCell,
+  TimelineKind,
+} from '../../sim/output/report-data/format/run-report.ts';
+import { LANE_TITLES, hasLane } from '../../sim/output/report-data/format/result-lanes.ts';
 import type { TimeRange } from './time-range.ts';
 
 /** An empty name stands for all. */

@@ -1,11 +1,12 @@
 /** Names outcomes, subscribers and filters, and marks the counts that open their messages. */
 import type { ChartFilter, CountedKind } from './select.ts';
-import { type CountedMessages, type RowGroup, hasLane, nameLane } from '../../sim/core/output/index.ts';
+import type { CountedMessages, RowGroup } from '../../sim/output/report-data/format/run-report.ts';
+import { hasLane, nameLane } from '../../sim/output/report-data/format/result-lanes.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
-import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
-import { quote, quoteFew } from '../../sim/core/output/words/phrases.ts';
+import { readVocabulary } from '../../sim/output/words/vocabulary.ts';
+import { quote, quoteFew } from '../../sim/output/words/phrases.ts';
 import type { TimeRange } from './time-range.ts';
-import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
+import type { StoredVocabulary } from '../../sim/analysis/result/dialects.ts';
 
 const NAMES: Readonly<Partial<Record<CountedKind, string>>> = {
   queued: 'still queued',

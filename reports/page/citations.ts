@@ -1,5 +1,5 @@
 /** Marks the names of rules and hazards in sentences. The names are never broken at the end of a line. */
-import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
+import { idPattern } from '../../sim/catalog/rules/registry.ts';
 import { type Html, html } from './markup.ts';
 
 const CITATION = new RegExp(`(${idPattern})`);

@@ -1,5 +1,5 @@
 /** The data with which a page opens a run in the playground. */
-import type { CellSource } from '../../sim/core/scenario/model.ts';
+import type { CellSource } from '../../sim/scenario/model.ts';
 import { type Html, html } from './markup.ts';
 
 export interface PageExperiment {

@@ -1,6 +1,6 @@
 /** Formats times and shortens texts for pages, independent of the locale and equal on every machine. */
-import { formatMoment, formatSeconds } from '../../sim/core/output/words/phrases.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import { formatMoment, formatSeconds } from '../../sim/output/words/phrases.ts';
+import { SECOND_US } from '../../sim/time.ts';
 
 export function toSeconds(us: number): number {
   return us / SECOND_US;

@@ -2,7 +2,7 @@
 import { truncateMiddle } from './format.ts';
 import { type Html, html, trusted, type HtmlContent } from './markup.ts';
 import type { ColourName } from './palette.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
 
 export interface LaneName {
   readonly text: string;

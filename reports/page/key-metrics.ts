@@ -1,12 +1,12 @@
 /** The large numbers that answer "how bad was it?" at a glance. */
-import { isNoticeable } from '../../sim/core/analysis/result/key-metrics.ts';
-import type { TextTone } from '../../sim/core/document/document.ts';
+import { isNoticeable } from '../../sim/analysis/result/key-metrics.ts';
+import type { TextTone } from '../../sim/output/document/document.ts';
 import { type Html, html, type HtmlContent } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import type { TimelineKind } from '../../sim/core/output/index.ts';
-import { formatOutage } from '../../sim/core/output/words/outages.ts';
-import type { LongestOutage } from '../../sim/core/analysis/result/measured-run.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import type { TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
+import { formatOutage } from '../../sim/output/words/outages.ts';
+import type { LongestOutage } from '../../sim/analysis/result/measured-run.ts';
 
 type KeyMetricName = 'lost' | 'duplicated' | 'redelivered' | 'outage';
 

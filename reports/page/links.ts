@@ -1,5 +1,5 @@
 /** Links into the report. A page without a script has plain text for links that need it. */
-import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
+import { idPattern } from '../../sim/catalog/rules/registry.ts';
 import { formatTime } from './format.ts';
 import { type Html, html } from './markup.ts';
 

@@ -3,7 +3,7 @@
  * default. So an SVG follows the page's scheme, and still has colours outside of the page. No information depends on
  * colour alone: each fill for a state also has a word, a letter or a pattern (`patterns.ts`).
  */
-import type { TextTone } from '../../sim/core/document/document.ts';
+import type { TextTone } from '../../sim/output/document/document.ts';
 
 interface Shade {
   readonly light: string;

@@ -1,5 +1,5 @@
 /** Patterns that distinguish states without colour, in page coordinates, so that neighbouring spans share a hatch. */
-import type { NodeState, QueueState } from '../../sim/core/analysis/result/result.ts';
+import type { NodeState, QueueState } from '../../sim/analysis/result/result.ts';
 import { type Html, trusted } from './markup.ts';
 import { colour, type ColourName } from './palette.ts';
 

@@ -1,5 +1,5 @@
 /** Renders blocks as HTML. `render-page.ts` puts a whole document into its frame. */
-import { isEntry, listSpans, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
+import { isEntry, listSpans, selectBlocks, stripStyles } from '../../sim/output/document/blocks.ts';
 import type {
   Block,
   ContentBlock,
@@ -15,7 +15,7 @@ import type {
   TimelineBlockEvent,
   TopicBlock,
   VerdictBlock,
-} from '../../sim/core/document/document.ts';
+} from '../../sim/output/document/document.ts';
 import { type HtmlContent, type Html, html } from './markup.ts';
 import { bindUnits } from './format.ts';
 import { markUpNames } from './mark-up-names.ts';

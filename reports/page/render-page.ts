@@ -1,6 +1,6 @@
 /** Renders a document as one HTML file that needs no network. Equal documents give equal bytes. */
-import { command, details, selectBlocks } from '../../sim/core/document/blocks.ts';
-import type { Document } from '../../sim/core/document/document.ts';
+import { command, details, selectBlocks } from '../../sim/output/document/blocks.ts';
+import type { Document } from '../../sim/output/document/document.ts';
 import { type HtmlContent, html } from './markup.ts';
 import { renderPageBar, type PageScripts, assemblePage } from './page.ts';
 import { renderPatternDefinitions } from './patterns.ts';

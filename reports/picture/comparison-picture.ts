@@ -1,11 +1,11 @@
 /** The picture of `conform`: the lanes of real runs above those of seeds, on one time axis and to the same scales. */
-import { toTimelineKind } from '../../sim/core/output/index.ts';
-import type { CountLane, RunLanes } from '../../sim/core/analysis/result/lanes.ts';
-import { describeOmittedLanes } from '../../sim/core/output/words/lane-names.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
+import type { CountLane, RunLanes } from '../../sim/analysis/result/lanes.ts';
+import { describeOmittedLanes } from '../../sim/output/words/lane-names.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { truncateMiddle, wrapLines } from '../page/format.ts';
 import { chooseTextColour, colour } from '../page/palette.ts';
 import { drawRect, drawText } from '../replay/svg.ts';

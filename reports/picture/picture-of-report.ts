@@ -1,6 +1,6 @@
 /** Takes the picture of a run from its report. */
-import type { FixedRunReport, RunReport } from '../../sim/core/output/index.ts';
-import { listRemains } from '../../sim/core/document/comparison.ts';
+import type { FixedRunReport, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { listRemains } from '../../sim/output/document/comparison.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { describeSetup } from '../sections/bar.ts';
 import { listRunFigures } from '../sections/run-metrics.ts';
@@ -9,14 +9,14 @@ import { buildChartData } from '../views/chart-data.ts';
 import { frameOpening } from '../views/scene.ts';
 import { inlineColours } from './colours.ts';
 import { drawRunPicture, type RunPictureWords } from './run-picture.ts';
-import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
+import { omitRecovery } from '../../sim/output/document/advice-steps.ts';
 import { chartFixedRun } from '../sections/run-timelines.ts';
-import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
-import { type Blocks, flatten, selectBlocks, stripStyles } from '../../sim/core/document/blocks.ts';
-import type { Block, TimelineBlock } from '../../sim/core/document/document.ts';
-import { describeHeadline, describeReasons } from '../../sim/core/document/run-answer.ts';
-import { describeRunNotes } from '../../sim/core/document/run-notes.ts';
-import { wordAdvice } from '../../sim/core/output/fix-text/worded-advice.ts';
+import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
+import { type Blocks, flatten, selectBlocks, stripStyles } from '../../sim/output/document/blocks.ts';
+import type { Block, TimelineBlock } from '../../sim/output/document/document.ts';
+import { describeHeadline, describeReasons } from '../../sim/output/document/run-answer.ts';
+import { describeRunNotes } from '../../sim/output/document/run-notes.ts';
+import { wordAdvice } from '../../sim/output/fix-text/worded-advice.ts';
 import { nameChangedRun } from '../sections/changed-run.ts';
 
 /** `domain` is the part that was removed from the names of nodes. */

@@ -1,5 +1,5 @@
 /** The frame of a picture for a postmortem or a slide: 16:9, with a verdict above and its provenance below. */
-import type { TextTone } from '../../sim/core/document/document.ts';
+import type { TextTone } from '../../sim/output/document/document.ts';
 import { truncateMiddle, wrapLines } from '../page/format.ts';
 import { chooseTextColour, colour } from '../page/palette.ts';
 import { renderPatternDefinitions } from '../page/patterns.ts';

@@ -1,7 +1,12 @@
 /** The bursts of affected messages on each node. Losses have the counts, times and places of their lane. */
-import type { FlowFate, FlowStepKind, RunReport, TimelineCell } from '../../sim/core/output/index.ts';
+import type {
+  FlowFate,
+  FlowStepKind,
+  RunReport,
+  TimelineCell,
+} from '../../sim/output/report-data/format/run-report.ts';
 import { findMessage, type DecodedFlow, unpackFlow } from '../data/flow.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 
 /** A burst of messages of one queue that a node lost, or handed out once more. */
 export interface Affected {

@@ -2,8 +2,8 @@
  * Chooses the boxes of the picture. Up to five nodes have a box each. Of more nodes, those of one cluster on one side
  * of the cut are one box; a single leader has a box of its own.
  */
-import type { QueueLane, RunReport } from '../../sim/core/output/index.ts';
-import { formatShortList } from '../../sim/core/output/words/phrases.ts';
+import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { formatShortList } from '../../sim/output/words/phrases.ts';
 
 /** A box of the picture, with the nodes that it stands for. */
 export interface NodeBox {

@@ -1,8 +1,8 @@
 /** Makes the replay of a run from the data of its report. */
-import type { NodeState } from '../../sim/core/analysis/result/result.ts';
-import { listStalls, listStalledWorkloads, getPeriod } from '../../sim/core/analysis/result/stall.ts';
-import type { QueueLane, RunReport } from '../../sim/core/output/index.ts';
-import { formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import type { NodeState } from '../../sim/analysis/result/result.ts';
+import { listStalls, listStalledWorkloads, getPeriod } from '../../sim/analysis/result/stall.ts';
+import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';
@@ -14,7 +14,7 @@ import { NodePiles } from './piles.ts';
 import { buildProxies } from './proxies.ts';
 import { traceRoles } from './roles.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
-import { cutBursts, isInstant } from '../../sim/core/analysis/result/bursts.ts';
+import { cutBursts, isInstant } from '../../sim/analysis/result/bursts.ts';
 
 /** The picture adds up the messages of at most this many queues: the affected ones, and then the longest. */
 const QUEUES_MAX = 60;

@@ -1,24 +1,24 @@
 /** Chooses the clients of the picture. Where there are too many, the affected ones stay apart from the rest. */
-import {
-  type ClientLane,
-  CONSUMER_KINDS,
-  type RunReport,
-  type TimelineCell,
-  type TimelineKind,
-} from '../../sim/core/output/index.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
-import { refusalOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type {
+  ClientLane,
+  RunReport,
+  TimelineCell,
+  TimelineKind,
+} from '../../sim/output/report-data/format/run-report.ts';
+import { CONSUMER_KINDS } from '../../sim/output/report-data/format/result-lanes.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { refusalOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { NodeBox } from './boxes.ts';
 import type { ReplayClient } from './replay.ts';
 import { covers, findPeriods, joinSpans } from './periods.ts';
-import { findPublisherWords, storeVocabulary } from '../../sim/core/output/words/vocabulary.ts';
-import { INSTANT_US } from '../../sim/core/analysis/result/bursts.ts';
+import { findPublisherWords, storeVocabulary } from '../../sim/output/words/vocabulary.ts';
+import { INSTANT_US } from '../../sim/analysis/result/bursts.ts';
 import {
   compareServices,
   isAffected as isServiceAffected,
   isSystem,
-} from '../../sim/core/analysis/result/service-tree.ts';
+} from '../../sim/analysis/result/service-tree.ts';
 
 const CLIENTS_MAX = 4;
 /** Services that pass messages on differ from each other, so they get narrower boxes before they share one. */

@@ -1,7 +1,7 @@
 /** The input of the cluster picture, which every page shares. Types only. */
-import type { ClientLane } from '../../sim/core/output/index.ts';
-import type { NodeState } from '../../sim/core/analysis/result/result.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { ClientLane } from '../../sim/output/report-data/format/run-report.ts';
+import type { NodeState } from '../../sim/analysis/result/result.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
 
 /** A short coloured label on a node or a client, such as `disk alarm`. */
 export interface Badge {

@@ -1,12 +1,12 @@
 /** The cluster at one moment of a replay. A frame depends on nothing but the replay and the time. */
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { drawClusterPicture } from './cluster-picture.ts';
 import type { Badge, ClusterState, PictureClient, PictureNode } from './cluster-state.ts';
 import { getRoleAt, formatRole, getStateAt } from './node-words.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayClient, type ReplayNode } from './replay.ts';
 import { covers } from './periods.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { nameOutcome, readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { nameOutcome, readVocabulary } from '../../sim/output/words/vocabulary.ts';
 
 /** As a share of the replay. */
 const RESTART_SHOWN = 1 / 20;

@@ -1,5 +1,5 @@
 /** What is wrong with a running node. The picture shows these conditions as badges, and the time axis as spans. */
-import type { ReportSpan, RunReport, StopSpan } from '../../sim/core/output/index.ts';
+import type { ReportSpan, RunReport, StopSpan } from '../../sim/output/report-data/format/run-report.ts';
 import { joinSpans } from './periods.ts';
 
 export interface NodeCondition extends ReportSpan {

@@ -1,5 +1,5 @@
 /** The state and the role of a node at a moment of a replay. */
-import type { NodeState } from '../../sim/core/analysis/result/result.ts';
+import type { NodeState } from '../../sim/analysis/result/result.ts';
 import { findEntryAt, type Replay, type ReplayNode, type ShownRole } from './replay.ts';
 
 export function getStateAt({ states }: ReplayNode, us: number): NodeState {

@@ -1,5 +1,5 @@
 /** The number of messages on a node over time, as a leader has them, or as a copy of that leader. */
-import type { Pile, QueueLane, RunReport } from '../../sim/core/output/index.ts';
+import type { Pile, QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { findEntryAt } from './replay.ts';
 import { type Affected, countHeld } from './affected.ts';
 import { existsAt, listLeadersAt } from './roles.ts';

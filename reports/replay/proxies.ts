@@ -1,5 +1,5 @@
 /** The proxies of the picture: those that served a client. */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import type { ReplayProxy } from './replay.ts';
 
 /** More would not fit on a phone. The clients of the others are drawn with direct connections. */

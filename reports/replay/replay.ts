@@ -2,10 +2,15 @@
  * The replay of a run: the cluster over time. Every picture is a function of this data and a moment (`frame.ts`), be it
  * on a page, in an exported still or in the animation of the manual.
  */
-import type { ClientLane, ClientWaitSpan, NodeSpan, TimelineKind } from '../../sim/core/output/index.ts';
-import type { NodeState } from '../../sim/core/analysis/result/result.ts';
+import type {
+  ClientLane,
+  ClientWaitSpan,
+  NodeSpan,
+  TimelineKind,
+} from '../../sim/output/report-data/format/run-report.ts';
+import type { NodeState } from '../../sim/analysis/result/result.ts';
 import type { NodeCondition } from './node-conditions.ts';
-import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
+import type { StoredVocabulary } from '../../sim/analysis/result/dialects.ts';
 
 export interface ReplaySpan {
   readonly fromUs: number;

@@ -1,5 +1,5 @@
 /** The role of a node in the queues of the picture. */
-import type { QueueLane } from '../../sim/core/output/index.ts';
+import type { QueueLane } from '../../sim/output/report-data/format/run-report.ts';
 import type { ReplayNode, ReplaySpan, ShownRole } from './replay.ts';
 import { covers, findPeriods } from './periods.ts';
 

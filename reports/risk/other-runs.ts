@@ -1,12 +1,12 @@
 /** The other runs of a fault as a grid of marks, by place and length. As written stands beside fixed. */
-import type { RunWithScorecard } from '../../sim/core/analysis/result/claim.ts';
-import type { TriedVariation } from '../../sim/core/analysis/result/measured-run.ts';
-import type { OtherRuns } from '../../sim/core/analysis/result/other-runs.ts';
-import { capitalise } from '../../sim/core/output/words/phrases.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { RunWithScorecard } from '../../sim/analysis/result/claim.ts';
+import type { TriedVariation } from '../../sim/analysis/result/measured-run.ts';
+import type { OtherRuns } from '../../sim/analysis/result/other-runs.ts';
+import { capitalise } from '../../sim/output/words/phrases.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';
-import { formatLength } from '../../sim/core/output/index.ts';
+import { formatLength } from '../../sim/output/scorecard/scorecard-words.ts';
 
 /** The name of the second run, unless the change is known to fix everything. */
 export const CHANGED_RUN = 'With the change';

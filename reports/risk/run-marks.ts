@@ -1,9 +1,10 @@
 /** Runs as marks that are coloured by their worst impact, and that open their figures and commands without a script. */
-import { rankedColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { type Scorecard, hasImpact } from '../../sim/core/analysis/verdict/index.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
+import { rankedColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { type Scorecard, hasImpact } from '../../sim/analysis/scorecard/scorecard.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
-import { columnHeadings, summariseScorecards } from '../../sim/core/output/index.ts';
+import { columnHeadings } from '../../sim/output/scorecard/scorecard-table.ts';
+import { summariseScorecards } from '../../sim/output/scorecard/scorecard-words.ts';
 
 /** The worst impact of a run, each with a sign for those who cannot tell the colours apart. The worst come first. */
 const RISKS = {

@@ -12,7 +12,7 @@ import { addPartTip } from './part-tip.ts';
 import { openSpotCard } from './spot-card.ts';
 import { type ChartFilter, NO_FILTER } from '../outcomes/select.ts';
 import type { MessageSelection } from '../outcomes/words.ts';
-import { spanCells } from '../../sim/core/output/index.ts';
+import { spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 
 /** The shortest drag. A shorter movement counts as a click. */
 const DRAG_PX = 6;

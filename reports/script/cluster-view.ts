@@ -1,6 +1,6 @@
 /** Lists what each node reports at a chosen moment, with the sides of a partition next to each other. */
-import type { NodeSnapshot, QueueSnapshot } from '../../sim/core/output/index.ts';
-import { formatNounWithNames } from '../../sim/core/output/words/phrases.ts';
+import type { NodeSnapshot, QueueSnapshot } from '../../sim/output/report-data/format/run-report.ts';
+import { formatNounWithNames } from '../../sim/output/words/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import type { PageData } from '../page-data.ts';
@@ -9,7 +9,7 @@ import { renderTableHead } from '../page/table.ts';
 import { button, getById, element, fill } from './dom.ts';
 import { formatMomentFragment } from '../trace/place.ts';
 import { findDisputedQueues, type PartitionSide, groupSides } from './sides.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 
 /** The largest number of queues on a card. Queues on which nodes disagree come first. */
 const QUEUES_MAX = 12;

@@ -1,5 +1,5 @@
 /** All events of a run in columns and buckets of time, so that a window of a million is counted in milliseconds. */
-import type { EventRows } from '../../sim/core/output/index.ts';
+import type { EventRows } from '../../sim/output/report-data/format/run-report.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import { readEvent } from '../trace/events.ts';
 

@@ -19,8 +19,8 @@ import {
   listSourceQueues,
   type ServiceGraph,
   type ServiceNode,
-} from '../../sim/core/analysis/result/services.ts';
-import { formatNumber, quote, quoteFew } from '../../sim/core/output/words/phrases.ts';
+} from '../../sim/analysis/result/services.ts';
+import { formatNumber, quote, quoteFew } from '../../sim/output/words/phrases.ts';
 import { chooseOutcomeColour, nameServiceOutcome } from '../services/cards.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 

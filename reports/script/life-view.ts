@@ -1,5 +1,5 @@
 /** Finds a message by its id or its outcome, and shows its trace. */
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';
@@ -26,7 +26,7 @@ import { nameKind, nameScope } from '../outcomes/words.ts';
 import { renderSubscriberRows } from './trace-view.ts';
 import { renderRootTable } from '../services/root-table.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
-import { hasInherited } from '../../sim/core/analysis/result/services.ts';
+import { hasInherited } from '../../sim/analysis/result/services.ts';
 import { listServiceFigures, selectServices } from '../services/selected-services.ts';
 import { renderDamageList } from './damage-list.ts';
 

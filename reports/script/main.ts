@@ -42,11 +42,11 @@ import { type ChartFilter, NO_FILTER, isFiltering } from '../outcomes/select.ts'
 import { FilteredParts } from './filtered-parts.ts';
 import { MessageLists } from './message-list.ts';
 import { type MessageSelection, nameFilter } from '../outcomes/words.ts';
-import type { RowListing } from '../../sim/core/output/index.ts';
+import type { RowListing } from '../../sim/output/report-data/format/run-report.ts';
 import { filterFigures } from '../sections/counted-figures.ts';
 import { resolveFilter } from '../views/filter.ts';
 import { addGraphControls } from './graph-controls.ts';
-import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import type { ServiceGraph } from '../../sim/analysis/result/services.ts';
 
 type ChartTab = 'overview' | 'charts';
 

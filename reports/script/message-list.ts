@@ -1,7 +1,7 @@
 /** The messages behind a count: their causes, their IDs as ranges, and all their rows as CSV. */
 import { type Child, element } from './dom.ts';
 import { renderRuleLink } from './rule-card.ts';
-import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
+import { listRows } from '../../sim/analysis/result/outcome-rows.ts';
 import { formatTime } from '../page/format.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -9,18 +9,17 @@ import { type ListedTable, countRedeliveries, selectCells, selectRanges } from '
 import {
   LISTED_RANGES_MAX,
   type ListedRange,
-  type TimelineCell,
-  hasLane,
   roundToUs,
-  groupByCause,
-  spanCells,
-} from '../../sim/core/output/index.ts';
+} from '../../sim/output/report-data/format/row-listings.ts';
+import type { TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
+import { hasLane } from '../../sim/output/report-data/format/result-lanes.ts';
+import { groupByCause, spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 import { MEANINGS, type MessageSelection, nameFilter, nameKind, nameScope } from '../outcomes/words.ts';
 import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes/select.ts';
-import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
+import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
 import { countText, formatBurstTitle, formatPeriod, sumCells } from '../views/bursts.ts';
-import { formatCounted, formatNumber, formatShortList } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../sim/output/words/phrases.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { openCard } from './spot-card.ts';
@@ -30,7 +29,7 @@ import { type JoinedRange, joinIds } from '../outcomes/join-ids.ts';
 import { renderExportCommand, renderRangeTable, renderSaveButton } from './list-parts.ts';
 import { openDamageList } from './damage-list.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
-import { isServiceDamage, listUnprocessed } from '../../sim/core/analysis/result/services.ts';
+import { isServiceDamage, listUnprocessed } from '../../sim/analysis/result/services.ts';
 
 const SUBSCRIBERS_MAX = 8;
 

@@ -1,5 +1,5 @@
 /** Finds the nodes that agree on the members of the cluster. In a split each side has its own view. */
-import type { NodeSnapshot } from '../../sim/core/output/index.ts';
+import type { NodeSnapshot } from '../../sim/output/report-data/format/run-report.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 
 export interface PartitionSide {

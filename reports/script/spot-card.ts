@@ -7,7 +7,7 @@ import { renderRuleLink } from './rule-card.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import type { ChartFilter } from '../outcomes/select.ts';
 import { renderCauses } from '../sections/message-causes.ts';
-import { spanCells } from '../../sim/core/output/index.ts';
+import { spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 
 /** The cause alone, for a stall or on a page that lists no messages. */
 export function openSpotCard({ title, subject }: Spot, data: ChartData, filter: ChartFilter): void {

@@ -1,5 +1,5 @@
 /** Shows the trace of a message: its rows with their lifelines, and the state of the copies at the selected row. */
-import { formatCounted, listFew } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted, listFew } from '../../sim/output/words/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -17,8 +17,9 @@ import { element, fill, whenClicked } from './dom.ts';
 import { formatMomentFragment } from '../trace/place.ts';
 import { renderRuleLink } from './rule-card.ts';
 import type { MessageRow } from '../outcomes/ranges.ts';
-import { type MessageTimelines, hasLane } from '../../sim/core/output/index.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import type { MessageTimelines } from '../../sim/output/report-data/format/run-report.ts';
+import { hasLane } from '../../sim/output/report-data/format/result-lanes.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { nameSubscriber } from '../outcomes/words.ts';
 import { renderDataTable } from '../page/table.ts';
 

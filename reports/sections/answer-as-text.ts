@@ -1,8 +1,8 @@
 /** The first screen as the terminal prints it, for a chat or a ticket that shows no pictures. */
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
-import { describeOutcome } from '../../sim/core/document/run-answer.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
+import { describeOutcome } from '../../sim/output/document/run-answer.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
 import { describeFailedExpectations } from './answer.ts';
 
 export function formatAnswer(report: RunReport): string {

@@ -1,21 +1,21 @@
 /** The overview of a report: its first screen, and the parts that are folded below it. */
-import { describeExpectations, describeFailure } from '../../sim/core/output/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
-import { describeRunbook } from '../../sim/core/document/recovery.ts';
-import { describeLines } from '../../sim/core/document/tried-changes.ts';
-import { describeChangeInFull } from '../../sim/core/document/advice.ts';
-import { type Blocks, command, details, figure, flatten } from '../../sim/core/document/blocks.ts';
-import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
+import { describeExpectations, describeFailure } from '../../sim/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import { omitRecovery } from '../../sim/output/document/advice-steps.ts';
+import { describeRunbook } from '../../sim/output/document/recovery.ts';
+import { describeLines } from '../../sim/output/document/tried-changes.ts';
+import { describeChangeInFull } from '../../sim/output/document/advice.ts';
+import { type Blocks, command, details, figure, flatten } from '../../sim/output/document/blocks.ts';
+import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
 import {
   describeHeadline,
   describeConclusion,
   describeReasons,
   describeSidelights,
   describeVariations,
-} from '../../sim/core/document/run-answer.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+} from '../../sim/output/document/run-answer.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';

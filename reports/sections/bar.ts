@@ -1,12 +1,12 @@
 /** The bar at the top of a report, with its tabs. */
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { DEFAULT_VERSION } from '../../sim/catalog/versions/versions.ts';
 import { formatVersions } from '../data/versions.ts';
 import type { PageLinks } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderPageBar } from '../page/page.ts';
 import type { Tab } from '../page/tab-names.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
 
 const TABS: readonly (readonly [fragment: Tab, title: string, needsScript?: true])[] = [
   ['overview', 'Overview'],

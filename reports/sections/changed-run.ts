@@ -1,9 +1,9 @@
 /** The name of the run with the advised change. */
-import { readMeasure } from '../../sim/core/analysis/verdict/index.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
-import { scorecardColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
+import { readMeasure } from '../../sim/analysis/scorecard/claims.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { isSubstantial } from '../../sim/analysis/result/substantial.ts';
+import { measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
+import { scorecardColumns } from '../../sim/analysis/result/scorecard-columns.ts';
 import { CHANGED_RUN } from '../risk/other-runs.ts';
 
 /** Expectations that held as written may demonstrate the damage, so only those that failed must hold now. */

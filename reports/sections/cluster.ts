@@ -1,12 +1,12 @@
 /** The cluster at the end of the run, as each node saw it, and each queue. */
-import type { QueueAtEnd } from '../../sim/core/analysis/result/result.ts';
-import type { NodeLane, RunReport } from '../../sim/core/output/index.ts';
+import type { QueueAtEnd } from '../../sim/analysis/result/result.ts';
+import type { NodeLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { listVersions } from '../data/versions.ts';
 import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import { renderDataTable } from '../page/table.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 
 const NONE = 'none';
 

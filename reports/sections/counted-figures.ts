@@ -1,5 +1,5 @@
 /** The key figures that count messages. The program draws them for the whole run, and the page under a filter. */
-import { COLUMN_TONES, chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { COLUMN_TONES, chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import {
   type ChartFilter,
@@ -12,12 +12,12 @@ import {
   passesFilter,
 } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
-import type { TimelineKind } from '../../sim/core/output/index.ts';
-import { capitalise, formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import type { TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
+import { capitalise, formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
 import { findLongestWait, formatLongestWait } from '../views/filter.ts';
 import { nameKind } from '../outcomes/words.ts';
-import { SHARED_WAIT_LANE } from '../../sim/core/output/words/lane-names.ts';
-import type { ServiceGraph } from '../../sim/core/analysis/result/services.ts';
+import { SHARED_WAIT_LANE } from '../../sim/output/words/lane-names.ts';
+import type { ServiceGraph } from '../../sim/analysis/result/services.ts';
 import { listServiceFigures, selectServices } from '../services/selected-services.ts';
 
 type CountedRun = Pick<ChartData, 'timelines' | 'vocabulary'>;

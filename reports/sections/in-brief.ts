@@ -1,12 +1,12 @@
 /** The causes and the fix's first step, a line each, because the picture pushes "Why" off the first screen. */
-import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { DamageFault } from '../../sim/core/analysis/result/damage-shares.ts';
-import type { ProblemKind } from '../../sim/core/analysis/result/problem-order.ts';
-import { needsAttention } from '../../sim/core/analysis/result/problems.ts';
-import { omitRecovery } from '../../sim/core/document/advice-steps.ts';
-import { formatMoment } from '../../sim/core/output/words/phrases.ts';
-import { type Blocks, countRest, field } from '../../sim/core/document/blocks.ts';
-import { findMainCause } from '../../sim/core/output/words/main-cause.ts';
+import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import type { DamageFault } from '../../sim/analysis/result/damage-shares.ts';
+import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
+import { needsAttention } from '../../sim/analysis/result/problems.ts';
+import { omitRecovery } from '../../sim/output/document/advice-steps.ts';
+import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { type Blocks, countRest, field } from '../../sim/output/document/blocks.ts';
+import { findMainCause } from '../../sim/output/words/main-cause.ts';
 
 /** More would push the picture off the first screen. */
 const FAULTS_MAX = 4;

@@ -1,11 +1,11 @@
 /** The key events of a run. Their numbers match the pins on the time axis. */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
 import { type PageLinks, renderMomentLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { formatMermaidTimeline } from './mermaid-timeline.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 import type { ChartedEvent } from '../views/chart-data.ts';
 import { renderCountingEvent } from './message-causes.ts';
 

@@ -1,5 +1,5 @@
 /** The legend of the time axis. It lists only what the charts show. */
-import type { NodeState } from '../../sim/core/analysis/result/result.ts';
+import type { NodeState } from '../../sim/analysis/result/result.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { type Html, html } from '../page/markup.ts';
 import { colour } from '../page/palette.ts';
@@ -10,7 +10,7 @@ import type { ChartScene } from '../views/scene.ts';
 import { listPhases, type TimeAxis } from '../views/time-row.ts';
 import { findDrawnState } from '../views/nodes.ts';
 import { DISRUPTED_FILL } from '../views/run-lanes.ts';
-import { listStateLabels } from '../../sim/core/output/words/lane-names.ts';
+import { listStateLabels } from '../../sim/output/words/lane-names.ts';
 
 /** A fill with its meaning, or false for an entry that does not apply. */
 export type LegendEntry = readonly [fill: string, label: string] | false;

@@ -1,16 +1,21 @@
 /** Lists affected messages by outcome and cause, on the Messages tab and on the card of a count. */
-import { type TimelineCell, type CausedCells, groupByCause, spanCells } from '../../sim/core/output/index.ts';
+import type { TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
+import {
+  type CausedCells,
+  groupByCause,
+  spanCells,
+} from '../../sim/output/report-data/format/fate-events.ts';
 import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, countRows, filterTimelines, isFiltering } from '../outcomes/select.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type MessageSelection, nameFilter, nameKind, renderOpener } from '../outcomes/words.ts';
-import { capitalise, formatNounWithNames, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { capitalise, formatNounWithNames, formatNumber } from '../../sim/output/words/phrases.ts';
 import { chooseTextColour } from '../page/palette.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { formatPeriod } from '../views/bursts.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { selectGroups } from '../outcomes/ranges.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 
 const CAUSES_MAX = 40;
 

@@ -1,5 +1,5 @@
 /** End-to-end latency: a table with a row for each queue and each client. */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { formatDuration } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';

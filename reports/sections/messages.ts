@@ -4,15 +4,15 @@ import {
   MESSAGE_LIVES_MAX,
   type MessageLife,
   type RunReport,
-} from '../../sim/core/output/index.ts';
+} from '../../sim/output/report-data/format/run-report.ts';
 import { type Course, type FateGroup, rankCourses, groupFates } from '../fates/groups.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { formatDuration, formatTime } from '../page/format.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { findPublisherWords, type Vocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { findPublisherWords, type Vocabulary } from '../../sim/output/words/vocabulary.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { NO_FILTER } from '../outcomes/select.ts';
 import { renderAffected } from './message-causes.ts';

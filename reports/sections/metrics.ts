@@ -1,16 +1,16 @@
 /** The metrics of a run with their expectations: a few key ones as tiles, and all of them in tables. */
 import { renderTableHead } from '../page/table.ts';
-import type { AvailabilityMetrics, MessageMetrics, Scalar } from '../../sim/core/analysis/result/result.ts';
-import type { CheckedExpectation } from '../../sim/core/analysis/result/checked-expectation.ts';
-import { describeLaneWait } from '../../sim/core/output/words/lane-names.ts';
-import { measureKeyMetrics } from '../../sim/core/analysis/result/key-metrics.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { AvailabilityMetrics, MessageMetrics, Scalar } from '../../sim/analysis/result/result.ts';
+import type { CheckedExpectation } from '../../sim/analysis/result/checked-expectation.ts';
+import { describeLaneWait } from '../../sim/output/words/lane-names.ts';
+import { measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import {
   RESOURCE_COLUMNS,
   listResourceRemarks,
   buildResourceRows,
-} from '../../sim/core/output/words/resource-table.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+} from '../../sim/output/words/resource-table.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { formatDuration } from '../page/format.ts';
 import { GlossaryExplainer } from '../page/glossary.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
@@ -18,9 +18,9 @@ import { markUpNames } from '../page/mark-up-names.ts';
 import { rankWait } from '../views/filter.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { renderMessageWaits } from './message-waits.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { findPublisherWords, nameOutcome, type Vocabulary } from '../../sim/core/output/words/vocabulary.ts';
-import { formatOutage } from '../../sim/core/output/words/outages.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { findPublisherWords, nameOutcome, type Vocabulary } from '../../sim/output/words/vocabulary.ts';
+import { formatOutage } from '../../sim/output/words/outages.ts';
 
 type SummaryMetric = keyof MessageMetrics | keyof AvailabilityMetrics;
 

@@ -2,21 +2,21 @@
  * The answer of a run in the playground: the same sentences and table as on the first screen of a report. Each change
  * of the table has a button that tries it here.
  */
-import { describeFailure } from '../../sim/core/output/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { describeLines } from '../../sim/core/document/tried-changes.ts';
-import { describeVerdict } from '../../sim/core/document/answer.ts';
-import { type Blocks, bullets, details, flatten, paragraph, tint } from '../../sim/core/document/blocks.ts';
+import { describeFailure } from '../../sim/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { describeLines } from '../../sim/output/document/tried-changes.ts';
+import { describeVerdict } from '../../sim/output/document/answer.ts';
+import { type Blocks, bullets, details, flatten, paragraph, tint } from '../../sim/output/document/blocks.ts';
 import {
   describeConclusion,
   describeReasons,
   describeSidelights,
-} from '../../sim/core/document/run-answer.ts';
+} from '../../sim/output/document/run-answer.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations } from './answer.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
-import { describeWorseRun } from '../../sim/core/document/first-screen.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
 
 export interface PlayedAnswer {
   readonly report: RunReport;

@@ -1,14 +1,16 @@
 /** The problems that a reader can select under "Why", each with its lanes and its messages. */
-import { type RunReport, roundToUs, toTimelineKind } from '../../sim/core/output/index.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import type { RunProblem } from '../../sim/core/analysis/result/problems.ts';
-import { isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import type { ServiceNode } from '../../sim/core/analysis/result/services.ts';
-import { stateProblems } from '../../sim/core/output/words/problem-words.ts';
-import { findPublisherWords } from '../../sim/core/output/words/vocabulary.ts';
-import { flatten, selectBlocks } from '../../sim/core/document/blocks.ts';
-import type { Block } from '../../sim/core/document/document.ts';
-import { describeReasons } from '../../sim/core/document/run-answer.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { roundToUs } from '../../sim/output/report-data/format/row-listings.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import type { RunProblem } from '../../sim/analysis/result/problems.ts';
+import { isSystem } from '../../sim/analysis/result/service-tree.ts';
+import type { ServiceNode } from '../../sim/analysis/result/services.ts';
+import { stateProblems } from '../../sim/output/words/problem-words.ts';
+import { findPublisherWords } from '../../sim/output/words/vocabulary.ts';
+import { flatten, selectBlocks } from '../../sim/output/document/blocks.ts';
+import type { Block } from '../../sim/output/document/document.ts';
+import { describeReasons } from '../../sim/output/document/run-answer.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import type { MessageSelection } from '../outcomes/words.ts';
 import { indexDamage } from '../services/selected-services.ts';

@@ -1,22 +1,18 @@
 /** The table of all queues: what the run did to each, and its risks. `script/queue-table.ts` sorts and filters it. */
-import {
-  classifyGroup,
-  countOutcomesByQueue,
-  jobOutcomes,
-} from '../../sim/core/analysis/result/job-outcomes.ts';
-import type { QueueRisk, QueueSurvey } from '../../sim/core/analysis/result/queue-risks.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listStalls } from '../../sim/core/analysis/result/stall.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { type Blocks, details, figure } from '../../sim/core/document/blocks.ts';
+import { classifyGroup, countOutcomesByQueue, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import type { QueueRisk, QueueSurvey } from '../../sim/analysis/result/queue-risks.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { listStalls } from '../../sim/analysis/result/stall.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { type Blocks, details, figure } from '../../sim/output/document/blocks.ts';
 import {
   describeExposedQueues,
   describeQueuesAtRisk,
   splitByObstacle,
-} from '../../sim/core/document/queue-risks.ts';
+} from '../../sim/output/document/queue-risks.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderTableHead } from '../page/table.ts';
-import { findPublisherWords, nameOutcome } from '../../sim/core/output/words/vocabulary.ts';
+import { findPublisherWords, nameOutcome } from '../../sim/output/words/vocabulary.ts';
 
 const HEADINGS = ['queue', 'type', 'replicas', 'this run', 'risks as written', 'with the advice'];
 

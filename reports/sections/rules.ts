@@ -1,19 +1,19 @@
 /** Explains the rules that the run exercised, and the hazards that occurred or that the page links to. */
-import { listStalls } from '../../sim/core/analysis/result/stall.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
+import { listStalls } from '../../sim/analysis/result/stall.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import {
   type Hazard,
   findVersionHazard,
   hazards,
   type Rule,
   rules,
-} from '../../sim/model/catalog/rules/registry.ts';
-import { noteLacking } from '../../sim/model/catalog/versions/old-releases/needs.ts';
-import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
+} from '../../sim/catalog/rules/registry.ts';
+import { noteLacking } from '../../sim/catalog/versions/old-releases/needs.ts';
+import { DEFAULT_VERSION } from '../../sim/catalog/versions/versions.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 
 const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   OVR: 'Processes',

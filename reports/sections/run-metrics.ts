@@ -1,21 +1,19 @@
 /** The key metrics of one run, each with the note that reconciles it with the headline and the lanes. */
-import type { AnswerLead } from '../../sim/core/analysis/result/answer.ts';
-import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
-import {
-  isNoticeable,
-  type KeyMetrics,
-  measureKeyMetrics,
-} from '../../sim/core/analysis/result/key-metrics.ts';
-import { type RunReport, toTimelineKind, formatScorecardCell } from '../../sim/core/output/index.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { formatMoment, formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import type { AnswerLead } from '../../sim/analysis/result/answer.ts';
+import { hasBacklog } from '../../sim/analysis/result/problems.ts';
+import { isNoticeable, type KeyMetrics, measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
+import { formatScorecardCell } from '../../sim/output/scorecard/scorecard-table.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
+import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
-import { findPublisherWords, storeVocabulary } from '../../sim/core/output/words/vocabulary.ts';
-import { COLUMN_TONES } from '../../sim/core/document/tone.ts';
+import { findPublisherWords, storeVocabulary } from '../../sim/output/words/vocabulary.ts';
+import { COLUMN_TONES } from '../../sim/output/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
 import { countFigure } from './counted-figures.ts';
-import { formatOutage } from '../../sim/core/output/words/outages.ts';
+import { formatOutage } from '../../sim/output/words/outages.ts';
 
 const FIGURES = { usual: 4, most: 5 };
 /** The worst first. */

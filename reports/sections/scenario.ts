@@ -2,11 +2,11 @@
  * The scenario with its line numbers. Each line notes the faults that it injected, and whether its
  * expectation held.
  */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 
 const SOURCE_LINES_MAX = 2_000;
 /** The number of lines on paper, as in the style sheet. */

@@ -1,14 +1,12 @@
 /** Opens the report of one run among several seeds: what all of them showed, and which one the page draws. */
-import {
-  type SweepReport,
-  compareSeverity,
-  measureScorecard,
-} from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
+import { compareSeverity } from '../../sim/analysis/scorecard/run-order.ts';
+import { measureScorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Html, html } from '../page/markup.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { describeVerdict } from '../../sim/core/document/answer.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { describeVerdict } from '../../sim/output/document/answer.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
 import { renderHtml } from '../page/render-html.ts';
 
 export const SEED_TALLY_STYLE = `${EACH_RUN_STYLE}

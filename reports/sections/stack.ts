@@ -1,5 +1,5 @@
 /** All charts of a run on one time axis, with their legend and their data. */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { buildAllRows } from '../views/rows.ts';

@@ -1,10 +1,10 @@
 /** A table of all events of the cluster and its clients. */
 import { renderTableHead } from '../page/table.ts';
-import type { TimelineEvent } from '../../sim/core/analysis/result/result.ts';
-import { type RunReport, TIMELINE_EVENTS_MAX } from '../../sim/core/output/index.ts';
+import type { TimelineEvent } from '../../sim/analysis/result/result.ts';
+import { type RunReport, TIMELINE_EVENTS_MAX } from '../../sim/output/report-data/format/run-report.ts';
 import { type PageLinks, renderMomentLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 
 /** Events of single messages, which have a section of their own. */
 const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set(['message_lost', 'message_duplicated']);

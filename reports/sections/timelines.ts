@@ -1,11 +1,11 @@
 /** The time axis of a first screen: the timelines of a run, or any other lanes. */
-import { formatMoment } from '../../sim/core/output/words/phrases.ts';
+import { formatMoment } from '../../sim/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, toSeconds } from '../page/format.ts';
 import { renderLaneNames } from '../page/gutter.ts';
 import { type Html, html } from '../page/markup.ts';
 import { colour, chooseTextColour } from '../page/palette.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
 import { packBars } from '../views/bars.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { buildFaultsView } from '../views/faults.ts';
@@ -16,7 +16,7 @@ import { AXIS_HEIGHT, PLOT_WIDTH, type ChartRow, type TimeAxis, renderTimeRow } 
 import { chartUsage } from '../views/usage-data.ts';
 import { buildUsageView } from '../views/usage.ts';
 import { listClusterEntries, listNodeEntries, renderLegend, listPhaseEntries } from './legend.ts';
-import type { NodeResources, ResourceSeries } from '../../sim/core/analysis/result/result.ts';
+import type { NodeResources, ResourceSeries } from '../../sim/analysis/result/result.ts';
 
 const SUMMARY_LABEL = 'Faults and their impact over time';
 const USAGE_HEIGHT = 140;

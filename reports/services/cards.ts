@@ -1,6 +1,6 @@
 /** What a page says about each service, for both the drawing and the tree. */
-import { toTimelineKind } from '../../sim/core/output/index.ts';
-import { isAffected, type ServiceRow, wasHit } from '../../sim/core/analysis/result/service-tree.ts';
+import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
+import { isAffected, type ServiceRow, wasHit } from '../../sim/analysis/result/service-tree.ts';
 import {
   isServiceDamage,
   listGraphDamage,
@@ -10,17 +10,17 @@ import {
   type ServiceNode,
   type ServiceOutcome,
   sumDamage,
-} from '../../sim/core/analysis/result/services.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+} from '../../sim/analysis/result/services.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 import {
   countHeavyRepeats,
   listOtherSources,
   listServiceRemarks,
   type ServiceRemark,
-} from '../../sim/core/output/words/service-remarks.ts';
-import type { TextTone } from '../../sim/core/document/document.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+} from '../../sim/output/words/service-remarks.ts';
+import type { TextTone } from '../../sim/output/document/document.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { ChartFilter } from '../outcomes/select.ts';
 import { chooseTextColour, type ColourName } from '../page/palette.ts';
 

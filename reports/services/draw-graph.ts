@@ -4,9 +4,9 @@ import {
   listShortfall,
   type ServiceNode,
   sumDamage,
-} from '../../sim/core/analysis/result/services.ts';
-import { listOtherSources } from '../../sim/core/output/words/service-remarks.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+} from '../../sim/analysis/result/services.ts';
+import { listOtherSources } from '../../sim/output/words/service-remarks.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { drawRect, drawText, escapeText, type Rectangle } from '../replay/svg.ts';
 import { type CardBox, type CardLine, chooseOutcomeColour, type ServiceCard } from './cards.ts';
 import {

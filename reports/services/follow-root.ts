@@ -1,8 +1,13 @@
 /** Follows a root message to each subscriber. It reads the table of outcomes, so it also covers untraced messages. */
-import { hasSequence, type ListedRange, readListing, type RowGroup } from '../../sim/core/output/index.ts';
-import { buildServiceTree, type ServiceRow } from '../../sim/core/analysis/result/service-tree.ts';
-import type { ServiceGraph, ServiceNode } from '../../sim/core/analysis/result/services.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import {
+  hasSequence,
+  type ListedRange,
+  readListing,
+} from '../../sim/output/report-data/format/row-listings.ts';
+import type { RowGroup } from '../../sim/output/report-data/format/run-report.ts';
+import { buildServiceTree, type ServiceRow } from '../../sim/analysis/result/service-tree.ts';
+import type { ServiceGraph, ServiceNode } from '../../sim/analysis/result/services.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { ListedTable } from '../outcomes/ranges.ts';
 import { type ListedDamage, readDamage, type ServiceData } from './service-data.ts';
 

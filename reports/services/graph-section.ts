@@ -5,15 +5,10 @@ import {
   isSystem,
   type ServiceTree,
   wasHit,
-} from '../../sim/core/analysis/result/service-tree.ts';
-import { isServiceDamage, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
-import {
-  capitalise,
-  formatCounted,
-  formatNumber,
-  formatShortList,
-} from '../../sim/core/output/words/phrases.ts';
-import { listTreeFootnotes } from '../../sim/core/output/words/service-remarks.ts';
+} from '../../sim/analysis/result/service-tree.ts';
+import { isServiceDamage, type ServiceGraph } from '../../sim/analysis/result/services.ts';
+import { capitalise, formatCounted, formatNumber, formatShortList } from '../../sim/output/words/phrases.ts';
+import { listTreeFootnotes } from '../../sim/output/words/service-remarks.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { CardWriter, GRAPH_KEY } from './cards.ts';
 import { drawGraph, type GraphOptions } from './draw-graph.ts';

@@ -10,9 +10,9 @@ import {
   type ServiceGraph,
   type ServiceNode,
   sumDamage,
-} from '../../sim/core/analysis/result/services.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+} from '../../sim/analysis/result/services.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type ChartFilter, isFiltering } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { chooseOutcomeTone, nameServiceOutcome } from './cards.ts';

@@ -1,14 +1,14 @@
 /** What the script of a report knows of the service graph, and the messages behind its counts. */
-import type { ProblemKind } from '../../sim/core/analysis/result/problem-order.ts';
-import type { DamagedRoots, RunReport } from '../../sim/core/output/index.ts';
-import { dependsOnTraffic, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
+import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
+import type { DamagedRoots, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { dependsOnTraffic, type RunProblem } from '../../sim/analysis/result/problems.ts';
 import {
   listGraphDamage,
   type ServiceDamage,
   type ServiceGraph,
-} from '../../sim/core/analysis/result/services.ts';
-import { quote } from '../../sim/core/output/words/phrases.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+} from '../../sim/analysis/result/services.ts';
+import { quote } from '../../sim/output/words/phrases.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 
 export interface ServiceData {
   readonly graph: ServiceGraph;

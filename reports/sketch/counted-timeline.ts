@@ -1,7 +1,8 @@
 /** The timelines of what has no report: a served cluster, or a saved result. */
 import type { ChartData } from '../views/chart-data.ts';
 import type { Html } from '../page/markup.ts';
-import type { TimelineCell, ResultLane } from '../../sim/core/output/index.ts';
+import type { TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
+import type { ResultLane } from '../../sim/output/report-data/format/result-lanes.ts';
 import { renderTimelinesFigure } from '../sections/timelines.ts';
 
 type LaneCount = Pick<TimelineCell, 'kind' | 'atUs' | 'count'>;

@@ -2,15 +2,15 @@
  * What a selected cell shows of its run: the headline, the timelines and "Why". The program and a page's worker draw
  * it.
  */
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { type RunSketch, drawSketch } from './sketch.ts';
 import { renderHtml } from '../page/render-html.ts';
-import { flatten, paragraph } from '../../sim/core/document/blocks.ts';
-import { describeVerdict } from '../../sim/core/document/answer.ts';
+import { flatten, paragraph } from '../../sim/output/document/blocks.ts';
+import { describeVerdict } from '../../sim/output/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { html } from '../page/markup.ts';
-import { describeReasons, describeSidelights } from '../../sim/core/document/run-answer.ts';
-import { describeRunNotes } from '../../sim/core/document/run-notes.ts';
+import { describeReasons, describeSidelights } from '../../sim/output/document/run-answer.ts';
+import { describeRunNotes } from '../../sim/output/document/run-notes.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import { renderTimelinesFigure } from '../sections/timelines.ts';
 

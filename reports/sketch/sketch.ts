@@ -1,8 +1,8 @@
 /** A run in brief, for pages about several runs: the cluster at its worst moment, and the timelines. Plain data. */
-import type { RunReport } from '../../sim/core/output/index.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { measureScorecard, type Scorecard } from '../../sim/core/analysis/verdict/index.ts';
-import { DEFAULT_VERSION } from '../../sim/model/catalog/versions/versions.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import { DEFAULT_VERSION } from '../../sim/catalog/versions/versions.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { formatVersions } from '../data/versions.ts';
 import type { ClusterState } from '../replay/cluster-state.ts';

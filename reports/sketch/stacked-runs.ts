@@ -1,7 +1,7 @@
 /** Several runs on one time axis, beside the `Why` of the selected one. For a matrix and for `compare`. */
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import { describeWhy } from '../../sim/core/document/why.ts';
-import { type Blocks, flatten, paragraph } from '../../sim/core/document/blocks.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import { describeWhy } from '../../sim/output/document/why.ts';
+import { type Blocks, flatten, paragraph } from '../../sim/output/document/blocks.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml } from '../page/render-html.ts';
 import { renderSummaryLegend, renderSummaryStacks } from '../sections/timelines.ts';

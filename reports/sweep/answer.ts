@@ -1,21 +1,11 @@
 /** The configuration to take, and the order in which a page shows the others. */
-import {
-  compareCells,
-  type Recommendation,
-  selectEligible,
-  type SweepCell,
-  type SweepReport,
-} from '../../sim/core/analysis/verdict/index.ts';
-import type { DrawnConfiguration } from '../../sim/core/document/stacked-runs.ts';
+import { compareCells, selectEligible } from '../../sim/analysis/sweep/measures.ts';
+import type { Recommendation, SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
+import type { DrawnConfiguration } from '../../sim/output/document/stacked-runs.ts';
 import { ROWS_MAX } from './label.ts';
-import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
-import {
-  dependsOnLength,
-  hasWinner,
-  mapWrittenRuns,
-  markRows,
-  type RowMarks,
-} from '../../sim/core/output/index.ts';
+import type { LengthMap } from '../../sim/analysis/result/length-map.ts';
+import { dependsOnLength } from '../../sim/output/sweep/map-outcomes.ts';
+import { hasWinner, mapWrittenRuns, markRows, type RowMarks } from '../../sim/output/sweep/map-rows.ts';
 
 export interface Compared {
   readonly order: readonly number[];

@@ -1,6 +1,6 @@
 /** Message loss next to downtime, because most settings trade one for the other. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { MeanRange, SweepCell, SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import type { MeanRange, SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { html } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';

@@ -1,10 +1,6 @@
 /** Draws the figures on the page of a matrix or of many seeds. */
-import {
-  countRunsWith,
-  type SweepCell,
-  type SweepOutcome,
-  type SweepReport,
-} from '../../sim/core/analysis/verdict/index.ts';
+import { countRunsWith } from '../../sim/analysis/sweep/measures.ts';
+import type { SweepCell, SweepOutcome, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { packRows } from '../data/rows.ts';
 import { renderGlossary } from '../page/glossary.ts';
 import { renderKeyFigures, type KeyFigure, listKeyFigures } from '../page/key-metrics.ts';
@@ -16,7 +12,7 @@ import { renderSketchPicture } from '../sketch/draw-sketch.ts';
 import { findDrawnChoice, selectCompared, selectShownMap } from './answer.ts';
 import { renderStackedRuns, STACKED_RUNS_STYLE } from '../sketch/stacked-runs.ts';
 import type { DrawnExamples } from './examples.ts';
-import { nameFaultKind } from '../../sim/core/output/words/fault-nouns.ts';
+import { nameFaultKind } from '../../sim/output/words/fault-nouns.ts';
 import { chartDowntime } from './downtime.ts';
 import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Figure, renderFigure } from './figure.ts';
@@ -24,18 +20,15 @@ import { chartSeedCloud } from './seed-cloud.ts';
 import { chartHeatMap } from './heat-map.ts';
 import { chartSpreads } from './spreads.ts';
 import type { SweepPageData } from './sweep-data.ts';
-import { formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 import { MAP_STYLE, renderMap, renderRunPanel } from './map-section.ts';
 import type { RunView } from '../sketch/run-view.ts';
-import { type Blocks, command, flatten } from '../../sim/core/document/blocks.ts';
+import { type Blocks, command, flatten } from '../../sim/output/document/blocks.ts';
 import { renderHtml } from '../page/render-html.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import {
-  describeOtherSeeds,
-  describeSeedEndings,
-  formatSomeRuns,
-  summariseDrawnRun,
-} from '../../sim/core/output/index.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { describeOtherSeeds } from '../../sim/output/sweep/other-seeds.ts';
+import { describeSeedEndings, summariseDrawnRun } from '../../sim/output/sweep/endings.ts';
+import { formatSomeRuns } from '../../sim/output/sweep/remarks.ts';
 
 /** The style sheet of a sweep's page, beside the common one. */
 const SWEEP_STYLE = `

@@ -1,5 +1,5 @@
 /** Chooses the runs that the picture of a sweep draws. */
-import type { SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import type { RunSketch } from '../sketch/sketch.ts';
 import { selectCompared, selectDrawn } from './answer.ts';
 

@@ -1,7 +1,7 @@
 /** A chart on the page, with a description for screen readers, a key, and a table with the same data. */
 import type { TopLevelSpec } from 'vega-lite';
 import { type Html, html, trusted } from '../page/markup.ts';
-import type { SweepCell } from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepCell } from '../../sim/analysis/sweep/sweep.ts';
 import { ROWS_MAX } from './label.ts';
 import { drawSvg } from './vega.ts';
 import { type Room, NARROW } from './chart-style.ts';

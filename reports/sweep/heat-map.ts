@@ -3,23 +3,14 @@
  * and as a number.
  */
 import type { TopLevelSpec } from 'vega-lite';
-import type {
-  OutcomeShare,
-  SweepCell,
-  SweepOutcome,
-  SweepReport,
-} from '../../sim/core/analysis/verdict/index.ts';
-import {
-  type JobOutcome,
-  jobOutcomes,
-  refusalOutcomes,
-} from '../../sim/core/analysis/result/job-outcomes.ts';
+import type { OutcomeShare, SweepCell, SweepOutcome, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
+import { type JobOutcome, jobOutcomes, refusalOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { html } from '../page/markup.ts';
 import { type ColourName, colour } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, formatPercent, ROWS_MAX } from './label.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
 import { layOutBands, encodeColumns, type Room, labelBands } from './chart-style.ts';
 
 const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {

@@ -1,5 +1,5 @@
 /** The names of configurations: a number, and the values that distinguish them. */
-import type { SweepCell } from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepCell } from '../../sim/analysis/sweep/sweep.ts';
 
 /** The largest number of rows in a chart. The tables have all rows. */
 export const ROWS_MAX = 40;

@@ -1,10 +1,10 @@
 /** The map of a matrix as a Vega-Lite specification, for its page, its picture and `export`. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { LengthMap } from '../../sim/core/analysis/result/length-map.ts';
+import type { LengthMap } from '../../sim/analysis/result/length-map.ts';
 import { type Room, layOutBands, encodeColumns } from './chart-style.ts';
-import { MAP_TONES } from '../../sim/core/document/configurations.ts';
+import { MAP_TONES } from '../../sim/output/document/configurations.ts';
 import { colour, chooseTextColour, type ColourName } from '../page/palette.ts';
-import { nameFaultKind } from '../../sim/core/output/words/fault-nouns.ts';
+import { nameFaultKind } from '../../sim/output/words/fault-nouns.ts';
 import {
   classifyMapCell,
   formatColumnHeading,
@@ -12,9 +12,9 @@ import {
   listMapOutcomes,
   MAP_OUTCOMES,
   type MapOutcome,
-  type RowMarks,
-  summariseWorst,
-} from '../../sim/core/output/index.ts';
+} from '../../sim/output/sweep/map-outcomes.ts';
+import type { RowMarks } from '../../sim/output/sweep/map-rows.ts';
+import { summariseWorst } from '../../sim/output/scorecard/scorecard-words.ts';
 
 const CHARACTER_EM = 0.62;
 const WHOLE_WORD_MAX = 7;

@@ -11,7 +11,7 @@ import {
   formatColumnHeading,
   formatMapCell,
   formatMapLegend,
-} from '../../sim/core/output/index.ts';
+} from '../../sim/output/sweep/map-outcomes.ts';
 
 export const MAP_STYLE = `
 ${RUN_PANEL_STYLE}

@@ -1,8 +1,9 @@
 /** The map of a matrix as a file for Vega-Lite. */
-import type { SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { chartMap } from './map-chart.ts';
 import { resolveColours } from '../picture/colours.ts';
-import { describeMapMethod, formatMapLegend, mapWrittenRuns, markRows } from '../../sim/core/output/index.ts';
+import { describeMapMethod, formatMapLegend } from '../../sim/output/sweep/map-outcomes.ts';
+import { mapWrittenRuns, markRows } from '../../sim/output/sweep/map-rows.ts';
 
 const ROOM = { widthPx: 860, isNarrow: false };
 

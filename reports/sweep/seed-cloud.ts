@@ -1,6 +1,6 @@
 /** Loss against downtime for the seeds of a single configuration. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import type { SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { renderDataTable } from '../page/table.ts';
 import type { Figure } from './figure.ts';
 import { formatCellName, seconds } from './label.ts';

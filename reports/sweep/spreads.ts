@@ -1,12 +1,12 @@
 /** The spread of each metric over the seeds of each configuration. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { MetricSpread, SweepCell, SweepReport } from '../../sim/core/analysis/verdict/index.ts';
+import type { MetricSpread, SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import type { HtmlContent } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, ROWS_MAX, seconds } from './label.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { isTimeMetric } from '../../sim/core/scenario/results.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { isTimeMetric } from '../../sim/scenario/results.ts';
 import { layOutBands, type Room } from './chart-style.ts';
 import { colour } from '../page/palette.ts';
 

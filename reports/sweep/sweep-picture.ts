@@ -1,7 +1,8 @@
 /** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
-import type { Scorecard, SweepCell, SweepReport } from '../../sim/core/analysis/verdict/index.ts';
-import { formatCounted } from '../../sim/core/output/words/phrases.ts';
-import { describeVerdict } from '../../sim/core/document/answer.ts';
+import type { Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import type { SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
+import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { describeVerdict } from '../../sim/output/document/answer.ts';
 import { wrapLines } from '../page/format.ts';
 import { colour } from '../page/palette.ts';
 import { drawRect } from '../replay/svg.ts';
@@ -17,12 +18,14 @@ import {
   type SheetPart,
   stackParts,
 } from '../picture/sheet.ts';
-import { listAssumedLines } from '../../sim/core/output/words/assumed.ts';
+import { listAssumedLines } from '../../sim/output/words/assumed.ts';
 import { alignRuns } from '../views/align-runs.ts';
 import { frameOpening } from '../views/scene.ts';
 import { listNodeEntries } from '../sections/legend.ts';
 import { listPicturedRows } from '../picture/run-picture.ts';
-import { describeOtherSeeds, formatColumn, listShownColumns } from '../../sim/core/output/index.ts';
+import { describeOtherSeeds } from '../../sim/output/sweep/other-seeds.ts';
+import { formatColumn } from '../../sim/output/scorecard/scorecard-words.ts';
+import { listShownColumns } from '../../sim/output/scorecard/scorecard-table.ts';
 
 const GAP_PX = 32;
 

@@ -3,7 +3,7 @@
  * message reaches it more than once. They are identical, and records do not tell them apart, so the numbers follow the
  * order in which a queue stores copies and hands them out.
  */
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import type { TraceStep } from './steps.ts';
 
 export interface HeldCopy {

@@ -1,8 +1,8 @@
 /** Finds the steps that decided what became of a message. */
-import type { FlowFate } from '../../sim/core/output/index.ts';
+import type { FlowFate } from '../../sim/output/report-data/format/run-report.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { type FollowedStep, STORES } from './copies.ts';
-import { formatNounWithNames } from '../../sim/core/output/words/phrases.ts';
+import { formatNounWithNames } from '../../sim/output/words/phrases.ts';
 
 export interface TraceDecision {
   /** The index of the step. */

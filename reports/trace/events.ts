@@ -1,6 +1,6 @@
 /** Describes events of the cluster for readers: the name, the place, and the other fields as pairs. */
-import type { EventRows } from '../../sim/core/output/index.ts';
-import { SILENCES } from '../../sim/core/output/words/silences.ts';
+import type { EventRows } from '../../sim/output/report-data/format/run-report.ts';
+import { SILENCES } from '../../sim/output/words/silences.ts';
 
 /** Fields with numbers of records and faults. They link records of the journal, and mean nothing to a reader. */
 const NUMBERS: readonly string[] = ['because', 'fault'];

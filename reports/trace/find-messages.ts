@@ -1,7 +1,7 @@
 /** Finds messages among those that a report traces. It does not use the page, so tests need none. */
-import { deliveryOutcomes } from '../../sim/core/analysis/result/delivery-outcomes.ts';
-import type { FlowFate, TimelineCell } from '../../sim/core/output/index.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
+import { deliveryOutcomes } from '../../sim/analysis/result/delivery-outcomes.ts';
+import type { FlowFate, TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { findMessage, findMessageFrom, type DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 

@@ -2,7 +2,7 @@
  * Folds the steps of a message into few rows. Steps that belong together, such as a delivery and its receipt, make one
  * row, and so do repeats. A long trace is folded further until it fits on a screen. Every fold can be opened.
  */
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type FollowedStep, RECEIPTS, STORES } from './copies.ts';
 import { isOfClient } from './steps.ts';
 

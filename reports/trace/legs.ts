@@ -2,7 +2,7 @@
  * Follows a message through retries and services. Each copy or output that a consumer publishes is a new message to the
  * broker, and one leg of the trace.
  */
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { type DecodedFlow, findMessage } from '../data/flow.ts';
 
 /** Unlimited retries and loops of services have no end, so a trace keeps this many legs at each of its ends. */

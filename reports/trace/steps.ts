@@ -1,7 +1,7 @@
 /** Reads the steps of one message, and the events around it. */
-import type { FlowStepKind } from '../../sim/core/output/index.ts';
-import { capitalise } from '../../sim/core/output/words/phrases.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import type { FlowStepKind } from '../../sim/output/report-data/format/run-report.ts';
+import { capitalise } from '../../sim/output/words/phrases.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';
 import { describeEvent, type EventWords, findFirstRow, readEvent } from './events.ts';

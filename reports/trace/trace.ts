@@ -1,5 +1,5 @@
 /** Tells the story of one message in a few rows. It does not use the page, so tests need none. */
-import type { FlowFate } from '../../sim/core/output/index.ts';
+import type { FlowFate } from '../../sim/output/report-data/format/run-report.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import { type FollowedStep, followCopies } from './copies.ts';
 import { describeEnd, END, findDecisions, type TraceDecision } from './decisions.ts';

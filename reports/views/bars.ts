@@ -1,7 +1,7 @@
 /** Labelled bars on the time axis, packed into as few lines as possible. */
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { colour, chooseTextColour } from '../page/palette.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
 import { type DrawnBox, drawRects, drawTexts, type PlacedText } from './draw.ts';
 import { toPixel, type Spot, type TimeScale, estimateWidth } from './time-row.ts';
 

@@ -1,10 +1,10 @@
 /** The bursts of a lane, and their titles. */
-import type { TimelineCell, TimelineKind } from '../../sim/core/output/index.ts';
-import { formatCounted, formatMoment } from '../../sim/core/output/words/phrases.ts';
+import type { TimelineCell, TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
+import { formatCounted, formatMoment } from '../../sim/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
 import type { TimeScale } from './time-row.ts';
-import { cutBursts } from '../../sim/core/analysis/result/bursts.ts';
+import { cutBursts } from '../../sim/analysis/result/bursts.ts';
 
 export interface ImpactBurst extends TimeRange {
   readonly kind: TimelineKind;

@@ -1,32 +1,28 @@
 /** The part of a report from which charts are drawn. Pages carry it, so that their script can zoom and filter. */
-import { hasBacklog } from '../../sim/core/analysis/result/problems.ts';
-import { hasInherited, listSourceQueues } from '../../sim/core/analysis/result/services.ts';
-import {
-  type DepthSeries,
-  type MessageTimelines,
-  type NodeLaneSpan,
-  type QueueLane,
-  type RunReport,
-  type TimelineLine,
-  type CountedMessages,
-  type TimelineStep,
-  describeFates,
-} from '../../sim/core/output/index.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { hasBacklog } from '../../sim/analysis/result/problems.ts';
+import { hasInherited, listSourceQueues } from '../../sim/analysis/result/services.ts';
+import type {
+  DepthSeries,
+  MessageTimelines,
+  NodeLaneSpan,
+  QueueLane,
+  RunReport,
+  TimelineLine,
+  CountedMessages,
+  TimelineStep,
+} from '../../sim/output/report-data/format/run-report.ts';
+import { describeFates } from '../../sim/output/report-data/format/fate-events.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
 import { covers, findPeriods } from '../replay/periods.ts';
 import { chartStalls } from './stall-data.ts';
 import type { ChartedFault } from './time-row.ts';
 import { type ChartedUsage, chartUsage } from './usage-data.ts';
-import {
-  findPublisherWords,
-  storeVocabulary,
-  readVocabulary,
-} from '../../sim/core/output/words/vocabulary.ts';
-import { listDatedLinks } from '../../sim/core/output/words/why-lines.ts';
+import { findPublisherWords, storeVocabulary, readVocabulary } from '../../sim/output/words/vocabulary.ts';
+import { listDatedLinks } from '../../sim/output/words/why-lines.ts';
 import { buildPageLanes, type PageLanes } from './page-lanes.ts';
-import type { StoredVocabulary } from '../../sim/core/analysis/result/dialects.ts';
+import type { StoredVocabulary } from '../../sim/analysis/result/dialects.ts';
 
 /** A time in which clients, queues or nodes could not work. */
 export interface ChartedStall extends TimeRange {

@@ -1,5 +1,5 @@
 /** The charts of queue depth, for the few queues that grew longest. A hatch marks where a queue could not be read. */
-import type { DepthPoint, DepthSeries } from '../../sim/core/output/index.ts';
+import type { DepthPoint, DepthSeries } from '../../sim/output/report-data/format/run-report.ts';
 import { formatTime } from '../page/format.ts';
 import { renderSeriesKey } from '../page/gutter.ts';
 import { UNREADABLE_FILL } from '../page/patterns.ts';

@@ -1,5 +1,5 @@
 /** The first row of the charts: the time axis, a labelled bar for every fault, and the pins of the key events. */
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { formatSpan, formatTime, wrapLines } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';

@@ -1,10 +1,10 @@
 /** Narrows the charts to one queue or one client. */
-import { toLaneWait } from '../../sim/core/analysis/result/waits.ts';
+import { toLaneWait } from '../../sim/analysis/result/waits.ts';
 import { type ChartData, recountKeyEvents } from './chart-data.ts';
-import type { RunLanes, LaneWait } from '../../sim/core/analysis/result/lanes.ts';
+import type { RunLanes, LaneWait } from '../../sim/analysis/result/lanes.ts';
 import { type ChartFilter, filterTimelines, isFiltering, passesFilter } from '../outcomes/select.ts';
-import { formatLaneWait } from '../../sim/core/output/words/lane-names.ts';
-import { hasLane } from '../../sim/core/output/index.ts';
+import { formatLaneWait } from '../../sim/output/words/lane-names.ts';
+import { hasLane } from '../../sim/output/report-data/format/result-lanes.ts';
 
 /** The lanes of queues, and those of workloads, that a filter draws. */
 const LANES_MAX = 6;

@@ -1,5 +1,5 @@
 /** The range with which the charts of a long run open: its damage, with the faults behind it. */
-import { SECOND_US } from '../../sim/model/time.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import type { ChartData } from './chart-data.ts';
 

@@ -1,12 +1,12 @@
 /** What the lanes of lost and dropped messages have beside their columns: counts, and when they were published. */
 import { formatPeriod, sumCells } from './bursts.ts';
 import { AXIS_SHARE, type TimeScale, estimateWidth, toPixel } from './time-row.ts';
-import { BURST_GAP_US, cutBursts } from '../../sim/core/analysis/result/bursts.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { BURST_GAP_US, cutBursts } from '../../sim/analysis/result/bursts.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { colour } from '../page/palette.ts';
 import { drawRects, drawTexts, type PlacedText } from './draw.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import type { TimelineCell } from '../../sim/core/output/index.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import type { TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
 
 export const PUBLISHED_HEIGHT = 18;
 const COUNT_FONT_PX = 14;

@@ -1,5 +1,5 @@
 /** Marks the lanes of a selected problem. */
-import type { TimelineKind } from '../../sim/core/output/index.ts';
+import type { TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { ChartData } from './chart-data.ts';
 import { nameMessageRow } from './message-rows.ts';

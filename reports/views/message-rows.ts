@@ -1,19 +1,17 @@
 /** The lanes of what became of messages, and of redeliveries, as counts over time. */
-import {
-  GONE_TITLE,
-  LANE_TITLES,
-  type MessageTimelines,
-  nameLane,
-  type TimelineCell,
-  type TimelineKind,
-  spanCells,
-} from '../../sim/core/output/index.ts';
+import { GONE_TITLE, LANE_TITLES, nameLane } from '../../sim/output/report-data/format/result-lanes.ts';
+import type {
+  MessageTimelines,
+  TimelineCell,
+  TimelineKind,
+} from '../../sim/output/report-data/format/run-report.ts';
+import { spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 import { formatSpan, formatTime } from '../page/format.ts';
 import { renderLaneNames, renderRowTitle, type RowTitle } from '../page/gutter.ts';
 import type { Html } from '../page/markup.ts';
 import { colour, chooseTextColour } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
-import { chooseTimelineTone } from '../../sim/core/document/tone.ts';
+import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { packBars } from './bars.ts';
 import { type ImpactBurst, groupBursts, formatBurstTitle, countText, sumCells } from './bursts.ts';
 import { drawRects, drawTexts } from './draw.ts';
@@ -27,8 +25,8 @@ import {
   type ChartView,
   estimateWidth,
 } from './time-row.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
-import { readVocabulary } from '../../sim/core/output/words/vocabulary.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { readVocabulary } from '../../sim/output/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 import { clipCells } from '../outcomes/select.ts';
 import { renderOpener } from '../outcomes/words.ts';

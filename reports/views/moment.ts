@@ -1,13 +1,13 @@
 /** All values of a run at one moment, in groups: faults, waits, nodes, leaders, messages, resources and rates. */
-import { formatBytes } from '../../sim/core/output/words/bytes.ts';
+import { formatBytes } from '../../sim/output/words/bytes.ts';
 import { formatDuration, formatTime } from '../page/format.ts';
 import type { ChartData } from './chart-data.ts';
 import { countText, sumCells } from './bursts.ts';
 import { listLabels } from './nodes.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { buildScene } from './scene.ts';
 import { findPointAt, findSpanAt } from './time-row.ts';
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 
 interface MomentGroup {
   readonly title: string;

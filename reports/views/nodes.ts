@@ -5,7 +5,7 @@ import { NODE_FILLS, IMPAIRED_FILL } from '../page/patterns.ts';
 import { renderDataTable } from '../page/table.ts';
 import type { ChartData, ChartedNodeLane } from './chart-data.ts';
 import { chooseLabel, drawLaneMarks, type TimeAxis, renderTimeRow, type ChartView } from './time-row.ts';
-import { listStateLabels } from '../../sim/core/output/words/lane-names.ts';
+import { listStateLabels } from '../../sim/output/words/lane-names.ts';
 
 type ChartedNodeSpan = ChartedNodeLane['spans'][number];
 

@@ -1,10 +1,10 @@
 /** The lanes of workloads on a page, which has room for more than the terminal. */
-import type { RunReport } from '../../sim/core/output/index.ts';
-import type { RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
-import { buildServiceTree, compareServices, isSystem } from '../../sim/core/analysis/result/service-tree.ts';
-import { listWorkloadNodes, type ServiceGraph } from '../../sim/core/analysis/result/services.ts';
-import { isSubstantial } from '../../sim/core/analysis/result/substantial.ts';
-import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import type { RunLanes, TrafficLane } from '../../sim/analysis/result/lanes.ts';
+import { buildServiceTree, compareServices, isSystem } from '../../sim/analysis/result/service-tree.ts';
+import { listWorkloadNodes, type ServiceGraph } from '../../sim/analysis/result/services.ts';
+import { isSubstantial } from '../../sim/analysis/result/substantial.ts';
+import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
 import { sumBins } from './steady-rates.ts';
 
 export interface PageTrafficLane extends TrafficLane {

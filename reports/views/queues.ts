@@ -1,9 +1,14 @@
 /** The chart of queues: a lane for each queue, a line for each node with a replica. A split-brain has two leaders. */
-import type { LeaderLaneSpan, MirrorLaneSpan, QueueLane, RunReport } from '../../sim/core/output/index.ts';
+import type {
+  LeaderLaneSpan,
+  MirrorLaneSpan,
+  QueueLane,
+  RunReport,
+} from '../../sim/output/report-data/format/run-report.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime } from '../page/format.ts';
-import { list, formatCounted, formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { list, formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import type { HtmlContent, Html } from '../page/markup.ts';
 import {

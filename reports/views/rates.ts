@@ -2,7 +2,7 @@
  * The chart of messages per second, as clients saw them. Where a line falls below the area, the broker stopped
  * responding.
  */
-import { formatNumber } from '../../sim/core/output/words/phrases.ts';
+import { formatNumber } from '../../sim/output/words/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { renderSeriesKey } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';
@@ -11,7 +11,7 @@ import { drawArea, drawLine, drawTexts } from './draw.ts';
 import { countScale, findUsualPeak } from './scale.ts';
 import type { ChartScene } from './scene.ts';
 import { type ChartView, toPixel, renderTimeRow } from './time-row.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
+import { SECOND_US } from '../../sim/time.ts';
 import { levelBars } from './steady-rates.ts';
 
 const HEIGHT = 92;

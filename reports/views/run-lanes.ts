@@ -1,13 +1,13 @@
 /** The rows that draw `result.lanes`, as the terminal does: the leaders of queues, and each workload's traffic. */
-import type { LanePeriod, LaneWait, RunLanes, TrafficLane } from '../../sim/core/analysis/result/lanes.ts';
+import type { LanePeriod, LaneWait, RunLanes, TrafficLane } from '../../sim/analysis/result/lanes.ts';
 import {
   describeOmittedLanes,
   formatLaneWait,
   LEADER_LANE,
   SHARED_WAIT_LANE,
   describeLaneWait,
-} from '../../sim/core/output/words/lane-names.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../sim/core/output/words/phrases.ts';
+} from '../../sim/output/words/lane-names.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../sim/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';

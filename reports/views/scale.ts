@@ -2,7 +2,7 @@
  * The scales at the right edge of rows with measured values: linear from zero for counts and bytes, and
  * logarithmic for latencies.
  */
-import { formatBytes } from '../../sim/core/output/words/bytes.ts';
+import { formatBytes } from '../../sim/output/words/bytes.ts';
 
 export interface Scale {
   /** The pixel for a value, from the top of the row. */

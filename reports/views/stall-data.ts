@@ -6,11 +6,11 @@ import {
   listStalls,
   listStalledWorkloads,
   getPeriod,
-} from '../../sim/core/analysis/result/stall.ts';
-import { findLongestWait } from '../../sim/core/analysis/result/waits.ts';
-import { formatStallKind } from '../../sim/core/output/words/outcome-words.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { LONG_DELAY_US } from '../../sim/core/analysis/result/ordering.ts';
+} from '../../sim/analysis/result/stall.ts';
+import { findLongestWait } from '../../sim/analysis/result/waits.ts';
+import { formatStallKind } from '../../sim/output/words/outcome-words.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { LONG_DELAY_US } from '../../sim/analysis/result/ordering.ts';
 import {
   formatCounted,
   listFew,
@@ -18,8 +18,8 @@ import {
   formatMoment,
   formatSeconds,
   formatSubject,
-} from '../../sim/core/output/words/phrases.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+} from '../../sim/output/words/phrases.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
 import type { ChartedStall } from './chart-data.ts';

@@ -1,6 +1,6 @@
 /** Whole messages fall unevenly into the columns of a chart. These functions keep a steady rate flat. */
-import { type CountedCell, cutBursts } from '../../sim/core/analysis/result/bursts.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import { type CountedCell, cutBursts } from '../../sim/analysis/result/bursts.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 
 export interface CountedColumn extends TimeRange {

@@ -1,12 +1,12 @@
 /** The one time axis. All rows have the same width, so a moment has the same place in every row. */
-import type { FaultSpan, RunReport } from '../../sim/core/output/index.ts';
-import { formatSeconds } from '../../sim/core/output/words/phrases.ts';
+import type { FaultSpan, RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { formatSeconds } from '../../sim/output/words/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime, toSeconds } from '../page/format.ts';
 import type { Html } from '../page/markup.ts';
 import { type LaneName, renderRowTitle, type RowTitle } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';
-import type { Tone } from '../../sim/core/document/document.ts';
+import type { Tone } from '../../sim/output/document/document.ts';
 import { FAST_FORWARDED_FILL, type Fill } from '../page/patterns.ts';
 import type { ImpactBurst } from './bursts.ts';
 import type { ChartedStall } from './chart-data.ts';

@@ -1,7 +1,7 @@
 /** Prepares the memory and disk of nodes for charts: which nodes to show, and their owners as stacked layers. */
-import type { NodeResources, ResourceSeries, UsageSeries } from '../../sim/core/analysis/result/result.ts';
-import { isNearLimit } from '../../sim/core/output/words/resource-table.ts';
-import { groupBy } from '../../sim/model/kernel/get-or-insert.ts';
+import type { NodeResources, ResourceSeries, UsageSeries } from '../../sim/analysis/result/result.ts';
+import { isNearLimit } from '../../sim/output/words/resource-table.ts';
+import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { ColourName } from '../page/palette.ts';
 
 type ChartedResource = 'memory' | 'disk';

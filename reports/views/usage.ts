@@ -1,5 +1,5 @@
 /** The charts of a node's memory and disk: its owners as stacked areas, below the lines of its limits. */
-import { formatBytes, formatConfiguredBytes } from '../../sim/core/output/words/bytes.ts';
+import { formatBytes, formatConfiguredBytes } from '../../sim/output/words/bytes.ts';
 import { formatTime } from '../page/format.ts';
 import { BAND_OPACITY, renderSeriesKey } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';

@@ -1,6 +1,6 @@
 /** The parts of a wait, as segments of its bar in the lane of a workload. */
-import type { LaneWait } from '../../sim/core/analysis/result/lanes.ts';
-import { describeWaitParts } from '../../sim/core/output/words/wait-lines.ts';
+import type { LaneWait } from '../../sim/analysis/result/lanes.ts';
+import { describeWaitParts } from '../../sim/output/words/wait-lines.ts';
 import { colour } from '../page/palette.ts';
 import { packBars } from './bars.ts';
 import { drawRects } from './draw.ts';

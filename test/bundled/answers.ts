@@ -2,8 +2,8 @@
 // share of the files.
 import { expect, test } from 'vitest';
 import { checkRun, type Depth } from '../../bench/checker/check.ts';
-import { writeResult } from '../../sim/core/document/json/write-result.ts';
-import { listBreaches } from '../core/document/json/result-contract.ts';
+import { writeResult } from '../../sim/output/document/json/write-result.ts';
+import { listBreaches } from '../output/document/json/result-contract.ts';
 import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 

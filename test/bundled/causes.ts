@@ -3,9 +3,9 @@
 // - Without the step that a cause names, the harm is gone or has another cause.
 // - Harm that never happens without steps names a step.
 import { expect, test } from 'vitest';
-import type { CauseSummary } from '../../sim/core/analysis/result/result.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { CauseSummary } from '../../sim/analysis/result/result.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 import { putOff, addDecoys, replaceSteps } from './decoys.ts';

@@ -2,11 +2,11 @@
 // cause.
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { claimsNotHeld } from '../../bench/rules/claims.ts';
 import { checkRun } from '../../bench/checker/check.ts';
 import { expectCauses, expectSums } from '../random/accounting.ts';
-import { expectPlainAnswer } from '../core/output/plain-answer.ts';
+import { expectPlainAnswer } from '../output/plain-answer.ts';
 import type { BundledFile } from '../../bench/shared/bundled-file.ts';
 import { expectFixRanksHigher } from './hazard-ranking.ts';
 

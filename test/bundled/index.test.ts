@@ -3,11 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatScenarioIndex, SCENARIO_INDEX } from '../../bench/docs/scenario-index.ts';
-import { FIRST_SCENARIOS, SCENARIO_FOLDERS } from '../../sim/core/features/explain/scenario-overview.ts';
-import { hazards } from '../../sim/model/catalog/rules/registry.ts';
-import { notShown } from '../../sim/model/catalog/rules/rule-status.ts';
-import { readHazardDemoFiles } from '../../sim/core/features/gallery/hazard-demos.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
+import { FIRST_SCENARIOS, SCENARIO_FOLDERS } from '../../sim/commands/explain/scenario-overview.ts';
+import { hazards } from '../../sim/catalog/rules/registry.ts';
+import { notShown } from '../../sim/catalog/rules/rule-status.ts';
+import { readHazardDemoFiles } from '../../sim/commands/gallery/hazard-demos.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
 import { bundledPaths } from '../../bench/shared/bundled-file.ts';
 import { SHARDS } from './shards.ts';
 

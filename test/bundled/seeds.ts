@@ -1,10 +1,10 @@
 // Promise: the bundled scenarios meet their expectations with every seed, including expectations about several seeds
 // together. A hazard shows in the cells that its scenario names, and in no other cell.
 import { expect, test } from 'vitest';
-import { listHazardScenarioPaths, isAboutHazard } from '../../sim/core/features/gallery/hazard-demos.ts';
-import { runHazardDemo } from '../../sim/core/features/gallery/run-hazard-demo.ts';
-import { describeSeedChecks } from '../../sim/core/output/checks/describe-check.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { listHazardScenarioPaths, isAboutHazard } from '../../sim/commands/gallery/hazard-demos.ts';
+import { runHazardDemo } from '../../sim/commands/gallery/run-hazard-demo.ts';
+import { describeSeedChecks } from '../../sim/output/checks/describe-check.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { isWhole, share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
 

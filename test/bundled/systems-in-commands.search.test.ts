@@ -3,27 +3,27 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { compare } from '../../sim/core/features/compare/compare.ts';
-import { loadScenario, parseScenario } from '../../sim/core/inputs/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { compare } from '../../sim/commands/compare/compare.ts';
+import { loadScenario, parseScenario } from '../../sim/inputs/load.ts';
 import { exportRun } from '../../sim/tools/conform/export/export-run.ts';
-import { capacity } from '../../sim/tools/review/capacity/capacity.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { wasHit } from '../../sim/core/analysis/result/service-tree.ts';
+import { capacity } from '../../sim/tools/capacity/capacity.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { wasHit } from '../../sim/analysis/result/service-tree.ts';
 import {
   countDuplicates,
   isServiceDamage,
   listSubscribers,
   type ServiceNode,
-} from '../../sim/core/analysis/result/services.ts';
-import { separateOwnFaults } from '../../sim/core/features/find/own-faults.ts';
-import { explore } from '../../sim/core/features/find/search.ts';
-import { observe } from '../../sim/tools/review/alerts/observed-run.ts';
-import { check } from '../../sim/tools/review/check/check.ts';
-import { isRisk } from '../../sim/tools/review/check/static-findings.ts';
+} from '../../sim/analysis/result/services.ts';
+import { separateOwnFaults } from '../../sim/commands/find/own-faults.ts';
+import { explore } from '../../sim/commands/find/search.ts';
+import { observe } from '../../sim/tools/alerts/observed-run.ts';
+import { check } from '../../sim/tools/check/check.ts';
+import { isRisk } from '../../sim/tools/check/static-findings.ts';
 import { perform } from '../app/cli/captured.ts';
-import { runAll } from '../core/features/find/find-in.ts';
-import { rehearse } from '../tools/review/upgrade/every-kind.ts';
+import { runAll } from '../commands/find/find-in.ts';
+import { rehearse } from '../tools/upgrade/every-kind.ts';
 
 const FOLDER = path.join(import.meta.dirname, '../../scenarios/systems');
 const IN_PROCESS = { ...rulesHook, jobs: 1 };

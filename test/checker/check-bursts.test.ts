@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { getClusterAt } from '../../reports/replay/frame.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkBursts } from '../../bench/checker/check-bursts.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
-import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
+import { summariseStalls } from '../analysis/summarise-stalls.ts';
 
 function record(lines: string) {
   const [scenario] = loadText('bursts.yaml', `name: bursts\nrabbitmq: "3.13"\nnodes: [a, b, c]\n${lines}`);

@@ -1,9 +1,9 @@
 // The checker can fail: it refutes false answers that an earlier release gave, and accepts their true counterparts.
 import { describe, expect, test } from 'vitest';
-import type { Advice, Answer } from '../../sim/core/analysis/result/answer.ts';
-import { createAnswer } from '../../sim/core/output/words/create-answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import { createAnswer } from '../../sim/output/words/create-answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkAdvice } from '../../bench/checker/check-advice.ts';
 import { checkBlame } from '../../bench/checker/check-blame.ts';
 import { checkImpact } from '../../bench/checker/check-impact.ts';

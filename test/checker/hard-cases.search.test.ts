@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkRun } from '../../bench/checker/check.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
 

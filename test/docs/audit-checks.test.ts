@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { RISK_RULES } from '../../sim/tools/review/rules/catalog/index.ts';
+import { RISK_RULES } from '../../sim/tools/rules/catalog/index.ts';
 
-const RULES_FOLDER = 'sim/tools/review/rules';
+const RULES_FOLDER = 'sim/tools/rules';
 const SEVERITY = /\b(critical|warning|info)\b/g;
 
 const listMatches = (text: string, pattern: RegExp): string[] =>

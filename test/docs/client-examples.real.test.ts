@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { program } from '../build.ts';
 import { WatchedProcess } from '../../bench/shared/processes.ts';
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { DrillResult } from '../../sim/tools/live/drill/drill.ts';
+import type { DrillResult } from '../../sim/tools/drill/drill.ts';
 import { program } from '../build.ts';
 import { WatchedProcess } from '../../bench/shared/processes.ts';
 

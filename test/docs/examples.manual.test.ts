@@ -5,7 +5,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { pages } from '../../bench/docs/pages.ts';
 import { WITHOUT_WORKERS } from '../../bench/docs/transcripts.ts';
-import { snapshotFolder } from '../tools/review/readers/management/snapshots.ts';
+import { snapshotFolder } from '../tools/readers/management/snapshots.ts';
 import { program } from '../build.ts';
 import { inFolder, perform, scenarioText } from '../app/cli/captured.ts';
 import { spawnSync } from '../../bench/shared/processes.ts';

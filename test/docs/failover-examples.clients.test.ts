@@ -7,8 +7,8 @@ import process from 'node:process';
 import * as tls from 'node:tls';
 import { connect, type ConsumeMessage } from 'amqplib';
 import { beforeAll, describe, expect, inject, test, type TestContext } from 'vitest';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { ServedCluster } from '../../sim/tools/live/serve/served-cluster.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import { ServedCluster } from '../../sim/tools/serve/served-cluster.ts';
 import { execFileSync, WatchedProcess } from '../../bench/shared/processes.ts';
 import {
   buildExamples,

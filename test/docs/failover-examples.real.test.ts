@@ -2,8 +2,8 @@
 import path from 'node:path';
 import process from 'node:process';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { DrillResult } from '../../sim/tools/live/drill/drill.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { DrillResult } from '../../sim/tools/drill/drill.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { assignAddresses } from '../../sim/tools/conform/addresses.ts';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { program } from '../build.ts';

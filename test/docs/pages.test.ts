@@ -5,11 +5,11 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fillLists } from '../../bench/docs/lists.ts';
 import { CODE_BLOCK, CONTENTS_PAGE, manualPages, mapLinks, pages, sections } from '../../bench/docs/pages.ts';
-import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
-import { listAllKeys } from '../../sim/core/scenario/checks/schema-keys.ts';
-import { scenario } from '../../sim/core/scenario/schema/scenario.ts';
-import { fillTables, REFERENCE_PAGES } from '../../sim/core/scenario/generators/reference.ts';
+import { loadFile, loadText } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
+import { listAllKeys } from '../../sim/scenario/checks/schema-keys.ts';
+import { scenario } from '../../sim/scenario/schema/scenario.ts';
+import { fillTables, REFERENCE_PAGES } from '../../sim/scenario/generators/reference.ts';
 import { perform } from '../app/cli/captured.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
@@ -19,9 +19,9 @@ const tour = readFileSync(path.join(root, 'docs/internals/life-of-a-message.md')
 describe('the life of a message', () => {
   test('docs/internals/life-of-a-message.md leads from the publisher to the report', () => {
     const files = [...tour.matchAll(/`((?:sim|reports|test)\/[\w./-]+\.ts)`/g)].map(([, file]) => file);
-    expect(files[0]).toBe('sim/model/world/clients/publisher.ts');
+    expect(files[0]).toBe('sim/clients/publisher.ts');
     expect(files).toEqual(
-      expect.arrayContaining(['sim/model/world/raft/leading.ts', 'sim/core/document/why.ts']),
+      expect.arrayContaining(['sim/world/raft/leading.ts', 'sim/output/document/why.ts']),
     );
   });
 });
@@ -168,18 +168,14 @@ test('the architecture page leads from each command to its code', async () => {
         .split(', ')
         .map((name) => parent + name),
   );
-  expect(folders).toContain('sim/tools/review/init');
+  expect(folders).toContain('sim/tools/init');
   expect(folders.filter((folder) => !existsSync(folder))).toEqual([]);
 });
 
-test('the README of each part names all its modules', async () => {
-  const { MODULES } = (await import(path.join(root, '.oxlint/layers.js'))) as { MODULES: readonly string[] };
-  for (const module of MODULES) {
-    const [part, ...folders] = (module === 'reports' ? 'core/reports' : module).split('/');
-    expect(readFileSync(path.join(root, `sim/${part}/README.md`), 'utf8')).toContain(
-      `\`${folders.join('/')}\``,
-    );
-  }
+test('the map of the code names each top-level folder', () => {
+  const map = readFileSync('sim/README.md', 'utf8');
+  const folders = readdirSync('sim', { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  expect(folders.map(({ name }) => name).filter((name) => !map.includes(`](${name}/)`))).toEqual([]);
 });
 
 test('the guide to clients links to each example, and quotes only code that is tested', () => {

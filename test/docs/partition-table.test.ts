@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { formatPartitionCell, TABLE_FOLDER } from '../../bench/docs/partition-table.ts';
 import { readRaces } from '../../bench/races/folder.ts';
-import { toScenarioData } from '../../sim/core/fixes/edits/reread.ts';
-import { loadFile } from '../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../sim/core/scenario/model.ts';
+import { toScenarioData } from '../../sim/fixes/edits/reread.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 function extractSetup(scenario: Scenario): object {
   const {

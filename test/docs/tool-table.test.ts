@@ -1,7 +1,7 @@
 // The table of tools in docs/reference/clients-and-tools.md has exactly the commands that exist.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulatedCommands } from '../../sim/core/scenario/commands.ts';
+import { simulatedCommands } from '../../sim/scenario/commands.ts';
 
 const page = readFileSync('docs/reference/clients-and-tools.md', 'utf8');
 

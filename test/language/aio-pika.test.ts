@@ -1,6 +1,6 @@
 // How a robust connection of aio-pika recovers, seen from a scenario.
 import { describe, expect, test } from 'vitest';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { simulateResult } from './one-run.ts';
 
 const consume = (chaos: string, keys = ''): RunResult =>

@@ -1,7 +1,7 @@
 // Promise: `rabbitmqctl close_all_connections` closes the connections that the real command selects.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 
 function listLosses(words: string) {
   const [scenario] = loadText(

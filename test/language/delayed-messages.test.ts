@@ -1,8 +1,8 @@
 // The delayed message plugin, through whole runs. test/recordings/delayed.recorded.test.ts compares it with clusters.
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { listWaits } from '../core/analysis/list-waits.ts';
-import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { listWaits } from '../analysis/list-waits.ts';
+import { summariseStalls } from '../analysis/summarise-stalls.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 interface DelaySetup {

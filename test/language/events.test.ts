@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { listWarnings, selectEvents, simulateResult } from './one-run.ts';
-import { EVENTS_KEPT, Timeline } from '../../sim/core/analysis/verdict/expectations/timeline.ts';
-import { Journal } from '../../sim/model/kernel/journal.ts';
-import { nodeKilled, nodeStarted } from '../../sim/model/world/records/cluster.ts';
+import { EVENTS_KEPT, Timeline } from '../../sim/analysis/checks/timeline.ts';
+import { Journal } from '../../sim/kernel/journal.ts';
+import { nodeKilled, nodeStarted } from '../../sim/world/records/cluster.ts';
 
 const SHOVEL = `nodes: [a, b]
 queues: [{ name: q }, { name: r }]

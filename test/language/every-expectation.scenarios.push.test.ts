@@ -2,27 +2,27 @@
 // validation warns instead, no run moves the metric.
 import { expect, test } from 'vitest';
 import { verify } from '../../sim/app/api/verify.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { formerKeys } from '../../sim/core/scenario/former-keys.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { formerKeys } from '../../sim/scenario/former-keys.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import {
   expectedCounts,
   serviceMeasures,
   workMetrics,
   coverageGapKinds,
   proofGapKinds,
-} from '../../sim/core/scenario/results.ts';
-import { LanguageSection } from '../../sim/core/scenario/spelling/section.ts';
-import { replacePath } from '../../sim/core/scenario/text/data-paths.ts';
-import type { Data, Path } from '../../sim/core/scenario/text/document.ts';
-import { writtenEventFields } from '../../sim/core/scenario/events/event-schema.ts';
-import { listSubjects, TRAFFIC_METRICS } from '../../sim/core/scenario/warnings/metric-table.ts';
-import { collectDeclarations } from '../../sim/core/scenario/declared.ts';
-import { toQueueKey } from '../../sim/model/world/records/queue-key.ts';
+} from '../../sim/scenario/results.ts';
+import { LanguageSection } from '../../sim/scenario/spelling/section.ts';
+import { replacePath } from '../../sim/scenario/text/data-paths.ts';
+import type { Data, Path } from '../../sim/scenario/text/document.ts';
+import { writtenEventFields } from '../../sim/scenario/events/event-schema.ts';
+import { listSubjects, TRAFFIC_METRICS } from '../../sim/scenario/warnings/metric-table.ts';
+import { collectDeclarations } from '../../sim/scenario/declared.ts';
+import { toQueueKey } from '../../sim/world/records/queue-key.ts';
 import { METRIC_EXAMPLES, OTHER_KEYS } from './expectation-examples.ts';
 import { readExample } from './one-run.ts';
-import { getVersion } from '../../sim/model/catalog/versions/versions.ts';
-import { isSubscriber } from '../../sim/core/scenario/workload-roles.ts';
+import { getVersion } from '../../sim/catalog/versions/versions.ts';
+import { isSubscriber } from '../../sim/scenario/workload-roles.ts';
 
 function listKeys(...path: Path): readonly string[] {
   return [...LanguageSection.at(['expect', ...path]).keys];

@@ -1,9 +1,9 @@
 // A service with `keep_id` gives its output the message ID of its input, so an idempotent consumer skips later outputs
 // with that ID. Watership still counts each output as a message of its own.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { handlerLogged } from '../../sim/model/world/records/applications.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { handlerLogged } from '../../sim/world/records/applications.ts';
 
 /** A handler that logs each message ID, from which the tests learn what "last" has handled. */
 const LOG = 'module.exports = ({ id }) => console.log(id)';

@@ -1,6 +1,6 @@
 // How Spring's listener container restarts its consumer, and what it does about missing queues (CLI-11).
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { listTimes, simulateResult } from './one-run.ts';
 
 const DELETE = '{ at: 10s, amqp: { queue.delete: { queue: jobs } } }';

@@ -1,7 +1,7 @@
 // What each client does with messages, seen from a scenario. The expected clients are written out here, so that a wrong
 // row of `MESSAGE_HANDLING` fails a test.
 import { describe, expect, test } from 'vitest';
-import { MESSAGE_HANDLING } from '../../sim/model/catalog/clients/message-handling.ts';
+import { MESSAGE_HANDLING } from '../../sim/catalog/clients/message-handling.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 const CLIENTS = Object.keys(MESSAGE_HANDLING).filter((name) => !/^(?:mqtt\.js|stompit|rhea)$/.test(name));

@@ -1,26 +1,26 @@
 // A pasted command line does what the real tool does, or says that it does not.
 import { describe, expect, test } from 'vitest';
-import { listScenarioWarnings } from '../../sim/core/engine/scenario-warnings.ts';
-import { findCommandPurpose, listCliCommands, simulatedCommands } from '../../sim/core/scenario/commands.ts';
-import { parseKubectlLine } from '../../sim/core/scenario/kubernetes/kubectl-line.ts';
+import { listScenarioWarnings } from '../../sim/engine/scenario-warnings.ts';
+import { findCommandPurpose, listCliCommands, simulatedCommands } from '../../sim/scenario/commands.ts';
+import { parseKubectlLine } from '../../sim/scenario/kubernetes/kubectl-line.ts';
 import {
   GLOBAL_OPTIONS,
   KUBECTL_COMMANDS,
   KUBECTL_RESOURCES,
   ROLLOUT_RESOURCES,
   TARGET_OPTIONS,
-} from '../../sim/core/scenario/kubernetes/kubectl-table.ts';
-import { readKubectl } from '../../sim/core/scenario/kubernetes/task.ts';
-import { POD_CONDITIONS } from '../../sim/core/scenario/kubernetes/wait-conditions.ts';
-import { CONTAINER_OPTIONS } from '../../sim/core/scenario/text/container-exec.ts';
-import { readProgramCall } from '../../sim/core/scenario/text/invocation.ts';
-import { tryRunbook } from '../../sim/core/features/run/runbook/try-runbook.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { listTableOptions } from '../../sim/core/scenario/text/option-table.ts';
-import { CLI_COMMANDS } from '../../sim/model/catalog/versions/cli-commands.ts';
+} from '../../sim/scenario/kubernetes/kubectl-table.ts';
+import { readKubectl } from '../../sim/scenario/kubernetes/task.ts';
+import { POD_CONDITIONS } from '../../sim/scenario/kubernetes/wait-conditions.ts';
+import { CONTAINER_OPTIONS } from '../../sim/scenario/text/container-exec.ts';
+import { readProgramCall } from '../../sim/scenario/text/invocation.ts';
+import { tryRunbook } from '../../sim/commands/run/runbook/try-runbook.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { listTableOptions } from '../../sim/scenario/text/option-table.ts';
+import { CLI_COMMANDS } from '../../sim/catalog/versions/cli-commands.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
-import { buildManualStep } from '../../sim/core/scenario/reading/manual-step.ts';
+import { buildManualStep } from '../../sim/scenario/reading/manual-step.ts';
 import { verify } from '../../sim/app/api/verify.ts';
 
 const HOSTS =

@@ -1,6 +1,6 @@
 // The format of results: the states that they can have, the events with their fields, and the moment of `at: end`.
 import { describe, expect, test } from 'vitest';
-import { timelineEvents } from '../../sim/core/scenario/events/event-table.ts';
+import { timelineEvents } from '../../sim/scenario/events/event-table.ts';
 import { selectEvents, simulateResult, threeNodes } from './one-run.ts';
 
 const mirrored = 'policies: [{ name: ha, pattern: "^q$", definition: { ha-mode: all } }]\n';

@@ -1,12 +1,12 @@
 // Every action of `chaos` does what it says, or reports that it did not.
 import { describe, expect, test } from 'vitest';
-import { createCluster } from '../../sim/core/engine/run/create-cluster.ts';
-import { runExperiment } from '../../sim/core/engine/run/experiment.ts';
-import type { ChaosVerb } from '../../sim/core/scenario/chaos/actions.ts';
-import { clientVerbs } from '../../sim/core/scenario/chaos/clients.ts';
-import { verbs } from '../../sim/core/scenario/chaos/verbs.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { renderRecord } from '../../sim/model/kernel/journal-text.ts';
+import { createCluster } from '../../sim/engine/run/create-cluster.ts';
+import { runExperiment } from '../../sim/engine/run/experiment.ts';
+import type { ChaosVerb } from '../../sim/scenario/chaos/actions.ts';
+import { clientVerbs } from '../../sim/scenario/chaos/clients.ts';
+import { verbs } from '../../sim/scenario/chaos/verbs.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { renderRecord } from '../../sim/kernel/journal-text.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 import { listTimes, simulateResult } from './one-run.ts';
 

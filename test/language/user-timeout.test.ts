@@ -1,7 +1,7 @@
 // py-amqp gives up on data that TCP does not acknowledge (CLI-34). At this rate, a real Celery 5.2 without confirms
 // lost six tasks when the packets to its address were dropped.
 import { expect, test } from 'vitest';
-import { MESSAGE_HANDLING } from '../../sim/model/catalog/clients/message-handling.ts';
+import { MESSAGE_HANDLING } from '../../sim/catalog/clients/message-handling.ts';
 import { simulateResult } from './one-run.ts';
 
 const CLIENTS = Object.keys(MESSAGE_HANDLING).filter((name) => !/^(?:mqtt\.js|stompit|rhea)$/.test(name));

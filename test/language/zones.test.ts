@@ -1,11 +1,11 @@
 // Zones in steps, links and `survives`.
 import { expect, test } from 'vitest';
-import { createLinkLookup } from '../../sim/core/engine/run/topology.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { selectSearchFaults } from '../../sim/core/faults/selections/search.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { PODS, TWO_SITES, writeZonedSetup, type ZonedParts } from '../core/features/survival/zoned-setup.ts';
-import { applySurvives } from '../../sim/core/inputs/load-options.ts';
+import { createLinkLookup } from '../../sim/engine/run/topology.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { selectSearchFaults } from '../../sim/faults/selections/search.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { PODS, TWO_SITES, writeZonedSetup, type ZonedParts } from '../commands/survival/zoned-setup.ts';
+import { applySurvives } from '../../sim/inputs/load-options.ts';
 
 const load = (parts: ZonedParts) => loadText('zoned.yaml', writeZonedSetup(parts))[0]!;
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { drawIncident, drawSystemIncident } from '../../bench/laws/incidents/draw.ts';
 import { applyLaws } from '../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
-import type { RunProblem } from '../../sim/core/analysis/result/problems.ts';
+import type { RunProblem } from '../../sim/analysis/result/problems.ts';
 
 /** The kinds of violation after this edit of each problem. */
 function judge(

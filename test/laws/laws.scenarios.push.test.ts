@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { drawIncident } from '../../bench/laws/incidents/draw.ts';
 import { listUndrawnKeys } from '../../bench/laws/incidents/further-keys.ts';
 import { listSchemaValues } from '../../bench/laws/incidents/schema-keys.ts';

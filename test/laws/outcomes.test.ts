@@ -7,7 +7,7 @@ import { checkTabulated } from '../../bench/laws/outcomes/tabulated.ts';
 import { compareLimits, WINDOWED_LIMITS } from '../../bench/laws/outcomes/windowed.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 import type { Violation } from '../../bench/checker/violation.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
 
 const LAWS = ['tabulated', 'windowed', 'subscribed', 'independent'];
 const listKinds = (violations: readonly Violation[] | null) => violations!.map(({ kind }) => kind);

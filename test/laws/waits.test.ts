@@ -5,10 +5,10 @@ import type { IncidentData } from '../../bench/laws/incidents/incident.ts';
 import { applyLaws, type LawFindings } from '../../bench/laws/laws.ts';
 import { listLongWaits, type DividedWait } from '../../bench/laws/long-waits.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import type { WaitPart } from '../../sim/core/analysis/result/wait-parts.ts';
-import type { Change } from '../../sim/core/fixes/edits/change.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
+import type { Change } from '../../sim/fixes/edits/change.ts';
 
 const TEXT = `name: slow-return
 nodes: [oak]

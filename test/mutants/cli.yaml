@@ -2,42 +2,42 @@
 
 - rule: CLI-2
   breaks: 'agrees on the larger heartbeat'
-  file: sim/model/world/clients/library.ts
+  file: sim/clients/library.ts
   original: 'Math.max(serverUs, clientUs) : Math.min(serverUs, clientUs)'
   replacement: 'Math.min(serverUs, clientUs) : Math.max(serverUs, clientUs)'
-  noticed_by: { file: test/model/world/clients/connection.test.ts, test: 'the smaller heartbeat proposal counts' }
+  noticed_by: { file: test/clients/connection.test.ts, test: 'the smaller heartbeat proposal counts' }
 
 - rule: CLI-3
   breaks: 'gives its server up after one missed heartbeat'
-  file: sim/model/world/clients/library.ts
+  file: sim/clients/library.ts
   original: 'missedChecks: 2'
   replacement: 'missedChecks: 1'
-  noticed_by: { file: test/model/world/clients/connection.test.ts, test: 'a client gives up between two and three' }
+  noticed_by: { file: test/clients/connection.test.ts, test: 'a client gives up between two and three' }
 
 - rule: CLI-6
   breaks: 'acknowledges what it got on an earlier connection'
-  file: sim/model/world/clients/consumer.ts
+  file: sim/clients/consumer.ts
   original: 'if (acksOnNewChannel === true && this.leave === null) return;'
   replacement: 'lane.generation -= 1; return;'
-  noticed_by: { file: test/model/world/clients/consumer.test.ts, test: 'a consumer never acknowledges a message of a lost' }
+  noticed_by: { file: test/clients/consumer.test.ts, test: 'a consumer never acknowledges a message of a lost' }
 
 - rule: CLI-9
   breaks: 'never gives a confirm up'
-  file: sim/model/world/clients/publisher.ts
+  file: sim/clients/publisher.ts
   original: 'const late = this.window.abandon(this.simulation.nowUs - timeoutUs);'
   replacement: 'const late = this.window.abandon(-1);'
-  noticed_by: { file: test/model/world/clients/publisher.test.ts, test: 'a publisher gives up a message after the confirm timeout' }
+  noticed_by: { file: test/clients/publisher.test.ts, test: 'a publisher gives up a message after the confirm timeout' }
 
 - rule: CLI-19
   breaks: 'does not publish again what was unanswered'
-  file: sim/model/world/clients/publisher.ts
+  file: sim/clients/publisher.ts
   original: 'if (this.resendsAfterReconnect) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);'
   replacement: ''
-  noticed_by: { file: test/model/world/clients/publisher.test.ts, test: 'a reliable publisher repeats unconfirmed messages first' }
+  noticed_by: { file: test/clients/publisher.test.ts, test: 'a reliable publisher repeats unconfirmed messages first' }
 
 - rule: CLI-20
   breaks: 'processes what it has handled before'
-  file: sim/model/world/clients/deduplicator.ts
+  file: sim/clients/deduplicator.ts
   original: 'if (!this.hasHandled(job.message, job.queueId) && !this.isLocked(job)) return false;'
   replacement: 'if (!this.hasHandled(job.message, job.queueId) || job.number > 0) return false;'
-  noticed_by: { file: test/model/world/clients/consumer.test.ts, test: 'a consumer with dedupe drops messages that it has handled' }
+  noticed_by: { file: test/clients/consumer.test.ts, test: 'a consumer with dedupe drops messages that it has handled' }

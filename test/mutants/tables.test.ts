@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readMutants } from '../../bench/mutants/table.ts';
-import { rules } from '../../sim/model/catalog/rules/registry.ts';
-import { notModelled } from '../../sim/model/catalog/rules/rule-status.ts';
+import { rules } from '../../sim/catalog/rules/registry.ts';
+import { notModelled } from '../../sim/catalog/rules/rule-status.ts';
 
 const mutants = readMutants();
 /** The smallest number of rules that the tables have to break. */

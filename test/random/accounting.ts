@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'vitest';
-import type { MessageOutcome, RunResult, SeriesPoint } from '../../sim/core/analysis/result/result.ts';
+import type { MessageOutcome, RunResult, SeriesPoint } from '../../sim/analysis/result/result.ts';
 import { ASK_S, type RandomScenario } from '../../bench/random/random-scenario.ts';
 
 /** Checks that each message with a fate belongs to one group of causes, and that each group has a name. */

@@ -4,8 +4,8 @@
 // failing experiment is written to a file, and the error has the command that repeats it.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkSum } from '../../bench/checker/check-sum.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
 import {

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkMemberStates } from '../../bench/random/member-states.ts';
-import { QuorumMachine } from '../../sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts';
-import { TwoBands } from '../../sim/model/world/rabbitmq/queues/quorum/waiting-messages.ts';
-import { consumer, publisher, run } from '../model/world/rabbitmq/queues/quorum/run.ts';
+import { QuorumMachine } from '../../sim/rabbitmq/queues/quorum/quorum-machine.ts';
+import { TwoBands } from '../../sim/rabbitmq/queues/quorum/waiting-messages.ts';
+import { consumer, publisher, run } from '../rabbitmq/queues/quorum/run.ts';
 
 function checkRestart(rabbitmq: string): void {
   const workloads = [publisher('rabbit2', { rate: '5/s', priority: [0, 9] }), consumer('rabbit3')];

@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shrinkData } from '../../bench/random/shrink-data.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { randomExperiment } from '../../bench/random/random-experiment.ts';
 
 test('random experiments are valid scenarios', () => {

@@ -7,8 +7,8 @@ import {
   readSituationRecording,
 } from '../../bench/libraries/messages/counts.ts';
 import { LIBRARY_SITUATIONS } from '../../bench/libraries/messages/situations.ts';
-import { MESSAGE_HANDLING } from '../../sim/model/catalog/clients/message-handling.ts';
-import { getRule } from '../../sim/model/catalog/rules/registry.ts';
+import { MESSAGE_HANDLING } from '../../sim/catalog/clients/message-handling.ts';
+import { getRule } from '../../sim/catalog/rules/registry.ts';
 
 const buildCounts = (counts: Partial<FateCounts>): FateCounts => ({
   lost: 0,

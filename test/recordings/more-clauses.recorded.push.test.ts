@@ -3,8 +3,8 @@
 // few messages.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { asRecording, type ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
 

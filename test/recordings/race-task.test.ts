@@ -11,7 +11,7 @@ import { drawStreams } from '../../bench/races/draw-streams.ts';
 import { drawTraffic } from '../../bench/races/draw-traffic.ts';
 import { drawRaces, type RaceTraits } from '../../bench/races/draw.ts';
 import { appendRun, readRaces, saveCompactly, writeScenarios } from '../../bench/races/folder.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { type ComparedMetrics, matchRuns } from '../../sim/tools/conform/conformance/match.ts';
 import { compareOutcomes } from '../../sim/tools/conform/conformance/outcome.ts';
 import { showsOutcome } from '../../sim/tools/conform/recording.ts';

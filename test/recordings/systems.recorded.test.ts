@@ -3,8 +3,8 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { compareDeliveries } from '../../bench/systems/deliveries.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
-import { loadFile, loadText } from '../../sim/core/scenario/load.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
+import { loadFile, loadText } from '../../sim/scenario/load.ts';
 import { compareWithSeeds } from '../../sim/tools/conform/compare-with-seeds.ts';
 import { pairTimelines } from '../../sim/tools/conform/compared-lanes.ts';
 import { simulateSeeds } from '../../sim/tools/conform/simulate-seeds.ts';

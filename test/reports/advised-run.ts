@@ -1,14 +1,14 @@
 /** A run with given advice, so that tests of its page need no search. */
-import type { Advice } from '../../sim/core/analysis/result/answer.ts';
-import type { ProblemKind } from '../../sim/core/analysis/result/problem-order.ts';
-import type { ScenarioRun } from '../../sim/core/engine/scenario-run.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { offerFixedRun } from '../../sim/core/features/run/fixed-run.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import type { StepTable } from '../../sim/core/analysis/result/advice-steps.ts';
-import type { ProblemChange } from '../../sim/core/analysis/result/problems.ts';
-import { countColumns } from '../../sim/core/analysis/result/scorecard-columns.ts';
-import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
+import type { Advice } from '../../sim/analysis/result/answer.ts';
+import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
+import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { offerFixedRun } from '../../sim/commands/run/fixed-run.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import type { StepTable } from '../../sim/analysis/result/advice-steps.ts';
+import type { ProblemChange } from '../../sim/analysis/result/problems.ts';
+import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { createRuns } from '../analysis/scorecard/create-runs.ts';
 
 export const TRANSIENT = `name: transient
 rabbitmq: "3.13"

@@ -4,10 +4,10 @@ import { unpackFlow } from '../../reports/data/flow.ts';
 import { findMessageById, formatMessageId } from '../../reports/trace/find-messages.ts';
 import { listLegs } from '../../reports/trace/legs.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { MessageSteps } from '../../sim/core/output/report-data/steps/message-steps.ts';
-import { selectWithSuccessors } from '../../sim/core/output/report-data/steps/step-log.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { MessageSteps } from '../../sim/output/report-data/steps/message-steps.ts';
+import { selectWithSuccessors } from '../../sim/output/report-data/steps/step-log.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 
 const [scenario] = loadText(

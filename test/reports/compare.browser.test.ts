@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { copyPicture, Opener } from '../../bench/shared/opened.ts';
-import { compare } from '../../sim/core/features/compare/compare.ts';
+import { compare } from '../../sim/commands/compare/compare.ts';
 import { fileWith } from '../app/cli/captured.ts';
 import { TRANSIENT } from './advised-run.ts';
 

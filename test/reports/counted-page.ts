@@ -2,8 +2,8 @@
 import type { Page } from 'playwright-core';
 import { follow } from '../../bench/shared/opened.ts';
 import type { ChartFilter } from '../../reports/outcomes/select.ts';
-import type { OutcomeRow } from '../../sim/core/analysis/result/outcome-rows.ts';
-import { formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
+import type { OutcomeRow } from '../../sim/analysis/result/outcome-rows.ts';
+import { formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 
 /**
  * The filter of a queue also selects the messages of its consumers that ended in another. The export does not say so.

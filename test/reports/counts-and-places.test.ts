@@ -6,7 +6,7 @@ import { getClusterAt } from '../../reports/replay/frame.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { filterChartData } from '../../reports/views/filter.ts';
-import { splitLoss } from '../../sim/core/output/words/delivery-counts.ts';
+import { splitLoss } from '../../sim/output/words/delivery-counts.ts';
 import { checkObservedCounts } from '../../bench/laws/observed-counts.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 import { checkWitnessed } from '../../bench/laws/witnessed.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { chartStalls } from '../../reports/views/stall-data.ts';
 import { applyLaws } from '../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
-import { summariseStalls } from '../core/analysis/summarise-stalls.ts';
+import { summariseStalls } from '../analysis/summarise-stalls.ts';
 
 function simulateLawful(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "4.2"\nnodes: [a, b, c]\n${text}`);

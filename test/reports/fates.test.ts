@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rankCourses, groupFates } from '../../reports/fates/groups.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 import { sampleReport } from './sample.ts';
 
 describe('groups of messages with the same fate', () => {

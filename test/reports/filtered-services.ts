@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { follow } from '../../bench/shared/opened.ts';
-import type { ServiceGraph, ServiceNode } from '../../sim/core/analysis/result/services.ts';
+import type { ServiceGraph, ServiceNode } from '../../sim/analysis/result/services.ts';
 
 interface ShownList {
   /** The sum of its table, and the lines of its CSV file. */

@@ -1,8 +1,8 @@
 // The fixed run in the report of a run.
 import { expect, test } from 'vitest';
-import { renderHtmlReport } from '../../sim/core/engine/html-report.ts';
+import { renderHtmlReport } from '../../sim/engine/html-report.ts';
 import { makeAdvisedRun, TRANSIENT } from './advised-run.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { nameChangedRun } from '../../reports/sections/changed-run.ts';
 
 const render = (...given: Parameters<typeof makeAdvisedRun>) =>

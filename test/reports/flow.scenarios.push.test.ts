@@ -12,14 +12,14 @@ import {
   formatMessageId,
 } from '../../reports/trace/find-messages.ts';
 import { readSteps } from '../../reports/trace/steps.ts';
-import { Ledger } from '../../sim/core/analysis/why/ledger.ts';
-import { haveLives, logSteps } from '../../sim/core/output/report-data/steps/lives.ts';
-import { buildMessageFlow } from '../../sim/core/output/report-data/steps/message-flow.ts';
-import { PackedBytes } from '../../sim/core/output/report-data/format/packed-bytes.ts';
-import type { MessageFlow } from '../../sim/core/output/report-data/format/run-report.ts';
-import * as cluster from '../../sim/model/world/records/cluster.ts';
-import * as messages from '../../sim/model/world/records/messages.ts';
-import { consumer, publisher, Script } from '../core/analysis/script.ts';
+import { Ledger } from '../../sim/analysis/causes/ledger.ts';
+import { haveLives, logSteps } from '../../sim/output/report-data/steps/lives.ts';
+import { buildMessageFlow } from '../../sim/output/report-data/steps/message-flow.ts';
+import { PackedBytes } from '../../sim/output/report-data/format/packed-bytes.ts';
+import type { MessageFlow } from '../../sim/output/report-data/format/run-report.ts';
+import * as cluster from '../../sim/world/records/cluster.ts';
+import * as messages from '../../sim/world/records/messages.ts';
+import { consumer, publisher, Script } from '../analysis/script.ts';
 
 const workloads = [publisher('shop'), consumer('warehouse')];
 

@@ -2,8 +2,8 @@
  * A gallery's report for tests, with every kind of demo, successful and failed. A text of the test's choice stands
  * wherever the text of a scenario file can stand.
  */
-import type { HazardDemo, ExhibitCell, GalleryReport } from '../../sim/core/output/report-data/gallery.ts';
-import { getHazard } from '../../sim/model/catalog/rules/registry.ts';
+import type { HazardDemo, ExhibitCell, GalleryReport } from '../../sim/output/report-data/gallery.ts';
+import { getHazard } from '../../sim/catalog/rules/registry.ts';
 
 /** The sample. `text` is put before every string that comes from a scenario file. */
 export function sampleGallery(text = ''): GalleryReport {

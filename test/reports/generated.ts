@@ -2,13 +2,13 @@
  * Makes reports about runs of any size without a simulation. It writes the records of a mirrored queue with three
  * replicas directly into a journal.
  */
-import { logSteps } from '../../sim/core/output/report-data/steps/lives.ts';
-import { EventLog } from '../../sim/core/output/report-data/run-report-builder.ts';
-import { buildMessageFlow } from '../../sim/core/output/report-data/steps/message-flow.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
-import { Journal } from '../../sim/model/kernel/journal.ts';
-import * as cluster from '../../sim/model/world/records/cluster.ts';
-import type { TextId } from '../../sim/model/kernel/record-values.ts';
+import { logSteps } from '../../sim/output/report-data/steps/lives.ts';
+import { EventLog } from '../../sim/output/report-data/run-report-builder.ts';
+import { buildMessageFlow } from '../../sim/output/report-data/steps/message-flow.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { Journal } from '../../sim/kernel/journal.ts';
+import * as cluster from '../../sim/world/records/cluster.ts';
+import type { TextId } from '../../sim/kernel/record-values.ts';
 import {
   recordAcked,
   recordConfirmed,
@@ -18,7 +18,7 @@ import {
   recordDelivered,
   recordPublished,
   recordRouted,
-} from '../../sim/model/world/records/message-path.ts';
+} from '../../sim/world/records/message-path.ts';
 import { sampleReport } from './sample.ts';
 
 const STEPS = 10;

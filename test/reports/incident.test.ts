@@ -7,9 +7,9 @@ import { buildChartData } from '../../reports/views/chart-data.ts';
 import { findIncident } from '../../reports/views/incident.ts';
 import { buildSummaryViews } from '../../reports/views/rows.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
-import { PublishClock } from '../../sim/core/analysis/facts/jobs/publish-clock.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { PublishClock } from '../../sim/analysis/facts/jobs/publish-clock.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { makeLongReport } from './long-run.ts';
 
 const S = 1_000_000;

@@ -1,12 +1,12 @@
 /** Compares the problems on an open report with those of the JSON and of the terminal. */
 import type { Page } from 'playwright-core';
 import { follow } from '../../bench/shared/opened.ts';
-import { jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { needsAttention, type RunProblem } from '../../sim/core/analysis/result/problems.ts';
-import type { RunResult } from '../../sim/core/analysis/result/result.ts';
-import { flatten } from '../../sim/core/document/blocks.ts';
-import { describeReasons } from '../../sim/core/document/run-answer.ts';
-import { renderTerminal } from '../../sim/core/document/terminal/render-terminal.ts';
+import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { needsAttention, type RunProblem } from '../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../sim/analysis/result/result.ts';
+import { flatten } from '../../sim/output/document/blocks.ts';
+import { describeReasons } from '../../sim/output/document/run-answer.ts';
+import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
 
 const STATEMENTS = `[...document.querySelectorAll('.halves [data-problems]')].map((item) => ({
   keys: JSON.parse(item.dataset.problems),

@@ -1,6 +1,6 @@
 /** A run of over twenty minutes with one short incident, for tests of reports. */
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 
 /** The only node is down from 16:41 to 16:46. */
 export function makeLongReport() {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { renderOtherRuns } from '../../reports/risk/other-runs.ts';
 import { classifyRun } from '../../reports/risk/run-marks.ts';
-import { listRiskRanges } from '../../sim/core/output/scorecard/risk-ranges.ts';
-import type { Scorecard } from '../../sim/core/analysis/verdict/scorecard/scorecard.ts';
-import type { TriedVariation } from '../../sim/core/analysis/result/measured-run.ts';
-import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
-import { tabulateOtherRuns } from '../../sim/core/output/scorecard/other-runs-table.ts';
+import { listRiskRanges } from '../../sim/output/scorecard/risk-ranges.ts';
+import type { Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import type { TriedVariation } from '../../sim/analysis/result/measured-run.ts';
+import { createRuns } from '../analysis/scorecard/create-runs.ts';
+import { tabulateOtherRuns } from '../../sim/output/scorecard/other-runs-table.ts';
 
 function vary(configuration: string, faultSeconds: number, run: Partial<Scorecard> = {}): TriedVariation {
   const scorecard = createRuns(run)[0]!;

@@ -2,16 +2,20 @@
  * Promise: filters, lists and their limits keep to the table of outcomes. `counts.browser.test.ts` clicks through them.
  */
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { RowListings } from '../../sim/core/output/report-data/format/row-listings.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import {
+  RowListings,
+  LISTED_RANGES_MAX,
+  type ListedRange,
+  readListing,
+} from '../../sim/output/report-data/format/row-listings.ts';
 import { FAN_OUT } from './services.ts';
-import { LISTED_RANGES_MAX, type ListedRange, readListing } from '../../sim/core/output/index.ts';
 import { buildChartData, type ChartData } from '../../reports/views/chart-data.ts';
 import { filterChartData } from '../../reports/views/filter.ts';
-import { formatOutcomeLine } from '../../sim/core/output/words/outcome-csv.ts';
+import { formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 import { joinIds } from '../../reports/outcomes/join-ids.ts';
-import { listRows } from '../../sim/core/analysis/result/outcome-rows.ts';
+import { listRows } from '../../sim/analysis/result/outcome-rows.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
 import { packIdRanges, unpackIdRanges } from '../../reports/data/flow.ts';

@@ -11,14 +11,14 @@ import { filterChartData, resolveFilter } from '../../reports/views/filter.ts';
 import { buildLeadersView, buildWorkloadsView, listLaneFaults } from '../../reports/views/run-lanes.ts';
 import { buildScene, frameWholeRun } from '../../reports/views/scene.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import type { RunReport } from '../../sim/core/output/index.ts';
-import { stripStyles } from '../../sim/core/document/blocks.ts';
-import { drawLanes } from '../../sim/core/document/terminal/draw-lanes.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { idPattern } from '../../sim/model/catalog/rules/registry.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { stripStyles } from '../../sim/output/document/blocks.ts';
+import { drawLanes } from '../../sim/output/document/terminal/draw-lanes.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { idPattern } from '../../sim/catalog/rules/registry.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { makeAdvisedRun } from './advised-run.ts';
-import { formatMoment } from '../../sim/core/output/words/phrases.ts';
+import { formatMoment } from '../../sim/output/words/phrases.ts';
 
 const SPLIT = '{ at: 2s, partition: [[mq1], [mq2, mq3]], for: 20s }';
 

@@ -4,16 +4,13 @@
 import { expect, test } from 'vitest';
 import { countRedeliveries, selectCells, selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
-import {
-  REPEATED_REDELIVERIES_MAX,
-  RowListings,
-} from '../../sim/core/output/report-data/format/row-listings.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { SECOND_US } from '../../sim/model/time.ts';
-import { delivered } from '../../sim/model/world/records/messages.ts';
+import { REPEATED_REDELIVERIES_MAX, RowListings } from '../../sim/output/report-data/format/row-listings.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { SECOND_US } from '../../sim/time.ts';
+import { delivered } from '../../sim/world/records/messages.ts';
 import { REDELIVERIES } from './services.ts';
-import { groupByCause } from '../../sim/core/output/report-data/format/fate-events.ts';
+import { groupByCause } from '../../sim/output/report-data/format/fate-events.ts';
 
 const recorded: { timeUs: number; sequence: number; queue: string }[] = [];
 const report = simulate(loadText('redeliveries.yaml', REDELIVERIES)[0]!, {

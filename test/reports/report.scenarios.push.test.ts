@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { toPrintableLabel } from '../../reports/page/markup.ts';
 import { renderJsonBlock } from '../../reports/page/script.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 import { sampleReport } from './sample.ts';
 import { HOSTILE, largestReport, reportWithText } from './variants.ts';
 

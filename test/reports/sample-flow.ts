@@ -7,7 +7,7 @@ import type {
   FlowStepKind,
   MessageFlow,
   MessageLife,
-} from '../../sim/core/output/report-data/format/run-report.ts';
+} from '../../sim/output/report-data/format/run-report.ts';
 
 /** A number in the LEB128 encoding. */
 function encodeNumber(value: number): number[] {

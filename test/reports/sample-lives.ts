@@ -1,6 +1,6 @@
 /** The messages of the sample report. They are invented, and their numbers match the counts of the recording. */
-import type { MessageOutcome } from '../../sim/core/analysis/result/result.ts';
-import type { LifeStep, MessageLife } from '../../sim/core/output/report-data/format/run-report.ts';
+import type { MessageOutcome } from '../../sim/analysis/result/result.ts';
+import type { LifeStep, MessageLife } from '../../sim/output/report-data/format/run-report.ts';
 import { us } from './sample-series.ts';
 
 function life(

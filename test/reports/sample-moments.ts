@@ -7,7 +7,7 @@ import type {
   EventRows,
   NodeSnapshot,
   QueueSnapshot,
-} from '../../sim/core/output/report-data/format/run-report.ts';
+} from '../../sim/output/report-data/format/run-report.ts';
 
 const NODES = ['rabbit1', 'rabbit2', 'rabbit3'];
 

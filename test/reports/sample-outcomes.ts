@@ -1,5 +1,10 @@
 /** The table of outcomes of the sample report. */
-import type { MessageLife, RowGroup, RowListing, RunReport } from '../../sim/core/output/index.ts';
+import type {
+  MessageLife,
+  RowGroup,
+  RowListing,
+  RunReport,
+} from '../../sim/output/report-data/format/run-report.ts';
 
 const ROWS = [
   ['lost', 'lost', 30_636_000, 37, 'pub1', 1440, 0],

@@ -2,11 +2,7 @@
  * The series of the sample report. The rates and depths come from the recording. The latencies are invented, between
  * the recording's median and its maximum.
  */
-import type {
-  DepthPoint,
-  LatencyPoint,
-  RatePoint,
-} from '../../sim/core/output/report-data/format/run-report.ts';
+import type { DepthPoint, LatencyPoint, RatePoint } from '../../sim/output/report-data/format/run-report.ts';
 
 /** Microseconds in a second. */
 export const S = 1_000_000;

@@ -3,14 +3,14 @@
  * leader and is cut off for twenty seconds. Times, counts and states come from the recording. The single messages are
  * invented, and their numbers match the counts.
  */
-import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
-import type { Answer } from '../../sim/core/analysis/result/answer.ts';
-import type { RunReport, TimelineStep } from '../../sim/core/output/report-data/format/run-report.ts';
+import { createRuns } from '../analysis/scorecard/create-runs.ts';
+import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunReport, TimelineStep } from '../../sim/output/report-data/format/run-report.ts';
 import { buildFlow } from './sample-flow.ts';
 import { lives } from './sample-lives.ts';
 import { clusterMoments, sampleEvents } from './sample-moments.ts';
 import { S, depth, latency, perSecond, us } from './sample-series.ts';
-import { NO_WORK } from '../core/analysis/facts/jobs/sample-work.ts';
+import { NO_WORK } from '../analysis/facts/jobs/sample-work.ts';
 import { tabulateSample } from './sample-outcomes.ts';
 
 const END_US = 46 * S;

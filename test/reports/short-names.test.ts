@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { shortenNames } from '../../reports/data/short-names.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { sampleReport } from './sample.ts';
 
 /** The sample with other names for its nodes. */

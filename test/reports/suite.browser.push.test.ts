@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
-import type { Simulate } from '../../sim/core/experiments/engine-types.ts';
+import type { Simulate } from '../../sim/runs/engine-types.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../app/cli/captured.ts';
 import { byName, hostile, scenario } from '../app/cli/test/setting.ts';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
 import { Opener } from '../../bench/shared/opened.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

@@ -2,20 +2,12 @@
  * A sweep for tests: four configurations with eight seeds each. A text of the test's choice stands wherever the text
  * of a scenario file can stand.
  */
-import { type JobOutcomeCounts, jobOutcomes } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { buildSweepAnswer } from '../../sim/core/output/comparison/answer-of-sweep.ts';
-import {
-  computeQuantileInterval,
-  computeShareInterval,
-} from '../../sim/core/analysis/verdict/sweep/intervals.ts';
-import { recommend } from '../../sim/core/analysis/verdict/sweep/recommendation.ts';
-import type {
-  MetricSpread,
-  MeanRange,
-  SweepCell,
-  SweepReport,
-} from '../../sim/core/analysis/verdict/sweep/sweep.ts';
-import { createRuns } from '../core/analysis/verdict/scorecard/create-runs.ts';
+import { type JobOutcomeCounts, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
+import { buildSweepAnswer } from '../../sim/output/comparison/answer-of-sweep.ts';
+import { computeQuantileInterval, computeShareInterval } from '../../sim/analysis/sweep/intervals.ts';
+import { recommend } from '../../sim/analysis/sweep/recommendation.ts';
+import type { MetricSpread, MeanRange, SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
+import { createRuns } from '../analysis/scorecard/create-runs.ts';
 
 const SEEDS = 8;
 

@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright-core';
 import { afterAll, describe, expect, test } from 'vitest';
-import { runScenarios } from '../../sim/core/features/run/run.ts';
+import { runScenarios } from '../../sim/commands/run/run.ts';
 import { fileWith } from '../app/cli/captured.ts';
 import { barriers } from './accessible.ts';
 import { renderSweep } from './pages.ts';

@@ -1,5 +1,5 @@
 // The page of a sweep: its charts, the descriptions beside them, and equal pages for equal reports.
-import { buildSweepAnswer } from '../../sim/core/output/comparison/answer-of-sweep.ts';
+import { buildSweepAnswer } from '../../sim/output/comparison/answer-of-sweep.ts';
 import { describe, expect, test } from 'vitest';
 import { NARROW } from '../../reports/sweep/chart-style.ts';
 import { chartDowntime } from '../../reports/sweep/downtime.ts';

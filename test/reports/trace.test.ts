@@ -8,10 +8,10 @@ import { CONSUMER, describeFold, PUBLISHER } from '../../reports/trace/row-words
 import { buildTrace, listTraceRows, type MessageTrace } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
-import { countMessages } from '../../sim/core/analysis/result/job-outcomes.ts';
-import { simulate } from '../../sim/core/engine/simulate.ts';
-import { loadText } from '../../sim/core/scenario/load.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { countMessages } from '../../sim/analysis/result/job-outcomes.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 import { checkViews } from '../../bench/checker/check-bursts.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';

@@ -8,7 +8,7 @@ import {
   type MessageLife,
   type RunReport,
   SERIES_POINTS_MAX,
-} from '../../sim/core/output/report-data/format/run-report.ts';
+} from '../../sim/output/report-data/format/run-report.ts';
 import { sampleReport } from './sample.ts';
 
 /**

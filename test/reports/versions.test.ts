@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { renderClusterSection } from '../../reports/sections/cluster.ts';
 import { renderReportBar } from '../../reports/sections/bar.ts';
-import type { RunReport } from '../../sim/core/output/report-data/format/run-report.ts';
-import { parse } from '../../sim/core/inputs/load.ts';
-import { runToVerdict } from '../../sim/core/engine/run-to-verdict.ts';
+import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
+import { parse } from '../../sim/inputs/load.ts';
+import { runToVerdict } from '../../sim/engine/run-to-verdict.ts';
 
 function simulateReport(text: string): RunReport {
   return runToVerdict('0', parse(text)[0]!, { forReport: true, seed: 1 }).report!('');

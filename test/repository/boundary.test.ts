@@ -1,25 +1,10 @@
-// What lint cannot see in a single file: the size of the core's public interface, and cycles between folders.
+// What lint cannot see in a single file: cycles between folders.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { getOrInsert } from '../../sim/model/kernel/get-or-insert.ts';
+import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 
 type Import = readonly [from: string, to: string];
-
-const PUBLIC = 'sim/core/public';
-
-describe('the public modules of the core', () => {
-  const modules = readdirSync(PUBLIC);
-
-  test('has at most 20 modules', () => expect(modules.length).toBeLessThanOrEqual(20));
-
-  // Knip then reports each name that no tool uses.
-  test.each(modules)('%s says what it is for, and names each export', (module) => {
-    const source = readFileSync(`${PUBLIC}/${module}`, 'utf8');
-    expect(source).toMatch(/^\/\*\*/);
-    expect(source).not.toMatch(/^export (?:type )?\*/m);
-  });
-});
 
 describe('cycles between folders', () => {
   const sourceImports = ['sim', 'reports'].flatMap(listImports);
@@ -79,9 +64,9 @@ function listImports(top: string): Import[] {
     .flatMap((file) => parseImports(file, readFileSync(file, 'utf8')));
 }
 
-/** Includes imports of types, and `import()`. The folder reports/ counts as a part of the core. */
+/** Includes imports of types, and `import()`. The folder reports/ counts as one of those in sim/. */
 function parseImports(file: string, source: string): Import[] {
-  const locate = (each: string): string => each.replace(/^reports\//, 'sim/core/reports/');
+  const locate = (each: string): string => each.replace(/^reports\//, 'sim/reports/');
   return [...source.matchAll(/\b(?:from |import |import\(\s*)'(\.[^']+\.ts)'/g)].map(([, specifier = '']) => [
     locate(file),
     locate(path.posix.join(file, '..', specifier)),

@@ -10,25 +10,25 @@ const exempt = [
   'sim/app/shared/output-file.ts',
   // Build steps.
   'sim/app/packaging/bundle-page-scripts.ts',
-  'sim/core/scenario/generators/write-schema.ts',
+  'sim/scenario/generators/write-schema.ts',
   'sim/app/packaging/',
   // These open files for reading only.
   'sim/app/shared/existing-file.ts',
-  'sim/core/scenario/files/named-file.ts',
-  'sim/core/scenario/files/ordinary-file.ts',
-  'sim/tools/review/readers/file-sample.ts',
+  'sim/scenario/files/named-file.ts',
+  'sim/scenario/files/ordinary-file.ts',
+  'sim/tools/readers/file-sample.ts',
   // These keep working files in folders of their own.
-  'sim/core/experiments/answer-cache.ts',
-  'sim/core/experiments/cache-folder.ts',
+  'sim/runs/answer-cache.ts',
+  'sim/runs/cache-folder.ts',
   'sim/tools/conform/',
-  'sim/tools/review/alerts/promtool.ts',
+  'sim/tools/alerts/promtool.ts',
   'sim/app/cli/run/picture.ts',
-  'sim/tools/live/drill/',
-  'sim/tools/live/serve/',
+  'sim/tools/drill/',
+  'sim/tools/serve/',
   // This removes only the lock that it has created, and creates none over an existing file.
   'sim/app/shared/file-lock.ts',
   // The one exception: the library saves snapshots too. It refuses every folder that is not empty.
-  'sim/tools/review/readers/management/snapshot-folder.ts',
+  'sim/tools/readers/management/snapshot-folder.ts',
 ];
 
 const readOnly =

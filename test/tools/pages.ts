@@ -1,9 +1,9 @@
 /** The pages of tools, as their commands write them. */
 import { renderPage } from '../../reports/page/render-page.ts';
 import type { IncidentReport } from '../../sim/tools/incident/answer/report-data.ts';
-import type { AuditData } from '../../sim/tools/review/audit/audit-data.ts';
-import { describeAudit } from '../../sim/tools/review/audit/document.ts';
-import { drawAudit } from '../../sim/tools/review/audit/figures.ts';
+import type { AuditData } from '../../sim/tools/audit/audit-data.ts';
+import { describeAudit } from '../../sim/tools/audit/document.ts';
+import { drawAudit } from '../../sim/tools/audit/figures.ts';
 import { describeIncident } from '../../sim/tools/incident/document.ts';
 import { drawIncident } from '../../sim/tools/incident/answer/figures.ts';
 

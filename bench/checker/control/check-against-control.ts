@@ -3,7 +3,7 @@ import { checkWork } from '../check-work.ts';
 import { checkArrivals, checkStages } from './check-arrivals.ts';
 import type { ControlFindings, ControlPair } from './pair.ts';
 import { checkBursts } from '../check-bursts.ts';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { checkSilences } from './check-silences.ts';
 
 /** A run that hit a limit has messages in flight, and is not checked. */

@@ -2,7 +2,7 @@
  * Every message that the control run published reaches its last consumers in the run too, or is in a column of the
  * scorecard. The scenario must route each message to all of its consumers, of which each is one client.
  */
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import type { RunRecording, TrackedCopy, TrackedMessage } from '../recording.ts';
 import type { Violation } from '../violation.ts';
 import { findOriginal, listOriginals, type ControlFindings, type ControlPair } from './pair.ts';

@@ -1,12 +1,12 @@
 /** With steady traffic, a queue's wait equals its silence against the control run, within one interval plus 1 s. */
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import { toLaneWait } from '../../../sim/core/analysis/result/waits.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../../sim/model/time.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import { toLaneWait } from '../../../sim/analysis/result/waits.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../sim/time.ts';
 import type { RunRecording, TrackedMessage } from '../recording.ts';
 import { contains, largest, nearestText, type Violation } from '../violation.ts';
 import { findOriginal, listOriginals, type ControlFindings, type ControlPair } from './pair.ts';
-import { computeLongestWorkUs, isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
+import { computeLongestWorkUs, isPublisher } from '../../../sim/scenario/workload-roles.ts';
 
 /** Allows for the way from one client to the next. */
 const LATENCY_S = 0.1;

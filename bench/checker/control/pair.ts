@@ -1,5 +1,5 @@
 /** A run and its control run: the same scenario with its setup steps, but without faults. */
-import { isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
+import { isPublisher } from '../../../sim/scenario/workload-roles.ts';
 import { RunRecording, type TrackedMessage } from '../recording.ts';
 import { replaceSteps } from '../variants.ts';
 import type { Violation } from '../violation.ts';

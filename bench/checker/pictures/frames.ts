@@ -1,6 +1,6 @@
 /** Checks the frames of a replay and its time axis: nodes, roles, backlogs, links and the worst moment. */
 import type { Replay, ReplayNode, ShownRole } from '../../../reports/replay/replay.ts';
-import type { MessageTimelines } from '../../../sim/core/output/report-data/format/run-report.ts';
+import type { MessageTimelines } from '../../../sim/output/report-data/format/run-report.ts';
 import { seconds, type Truth, type PictureViolation, within } from './truth.ts';
 
 export function* frameViolations(replay: Replay, truth: Truth): Generator<PictureViolation> {

@@ -1,5 +1,5 @@
 /** Checks the lanes of the charts: states of nodes, leaders, replicas and majorities. */
-import type { QueueLane, RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
+import type { QueueLane, RunReport } from '../../../sim/output/report-data/format/run-report.ts';
 import { sameNames, seconds, type Truth, type PictureViolation, within } from './truth.ts';
 
 /** Acknowledgements that were in flight when a leader lost its majority may still commit messages for this long. */

@@ -1,9 +1,9 @@
 /** What was the case at a moment of a run. It reads the history and the journal, and nothing that draws. */
 import { unpackFlow } from '../../../reports/data/flow.ts';
-import type { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
-import { listStalls, listStalledWorkloads, getPeriod } from '../../../sim/core/analysis/result/stall.ts';
-import { LANE_SPANS_MAX, type RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import type { History } from '../../../sim/analysis/facts/cluster/history.ts';
+import { listStalls, listStalledWorkloads, getPeriod } from '../../../sim/analysis/result/stall.ts';
+import { LANE_SPANS_MAX, type RunReport } from '../../../sim/output/report-data/format/run-report.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 import {
   listQueueStates,
   listQuorumStates,
@@ -11,9 +11,9 @@ import {
   type QuorumPeriod,
   type ReplicaPeriod,
   type ReplicaState,
-} from '../../../sim/core/analysis/facts/cluster/states.ts';
-import { findSpanAt } from '../../../sim/core/analysis/facts/cluster/spans.ts';
-import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
+} from '../../../sim/analysis/facts/cluster/states.ts';
+import { findSpanAt } from '../../../sim/analysis/facts/cluster/spans.ts';
+import { getOrInsert } from '../../../sim/kernel/get-or-insert.ts';
 
 export interface PictureViolation {
   readonly claim: string;

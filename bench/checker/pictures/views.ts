@@ -1,6 +1,6 @@
 /** Checks the views behind the tabs of a report: the sides of the cluster, and the traces of messages. */
 import { groupSides } from '../../../reports/script/sides.ts';
-import type { RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
+import type { RunReport } from '../../../sim/output/report-data/format/run-report.ts';
 import { seconds, type Truth, type PictureViolation } from './truth.ts';
 
 /** Sides need a cut link, or a node that lost a peer which was up. Nodes that merely restart make none. */

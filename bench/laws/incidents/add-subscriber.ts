@@ -1,6 +1,6 @@
 /** Adds a healthy subscriber that takes nothing from the others. */
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
-import { isPublisher } from '../../../sim/core/scenario/workload-roles.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
+import { isPublisher } from '../../../sim/scenario/workload-roles.ts';
 import type { IncidentData } from './incident.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Draws whole incidents. */
 import { SetupDice } from '../../../bench/planted/dice.ts';
-import { tryIfValid } from '../../../sim/core/fixes/edits/change.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
+import { tryIfValid } from '../../../sim/fixes/edits/change.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
 import { drawSystem } from '../../systems/draw-system.ts';
 import { addFurtherKey } from './further-keys.ts';
 import { formatIncident, type IncidentData } from './incident.ts';

@@ -1,7 +1,7 @@
 /** Draws incidents in which an obstacle ends before the run does, so that an answer could blame one that is over. */
 import { SetupDice } from '../../planted/dice.ts';
-import { tryIfValid } from '../../../sim/core/fixes/edits/change.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
+import { tryIfValid } from '../../../sim/fixes/edits/change.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
 import type { DrawnIncident } from './draw.ts';
 import { formatIncident, type IncidentData, type IncidentKeys } from './incident.ts';
 import { IncidentSetup } from './setup.ts';

@@ -1,7 +1,7 @@
 /** Draws the steps of an incident: one or two faults, and then what an operator does, rightly or wrongly. */
 import type { SetupDice } from '../../../bench/planted/dice.ts';
-import { tryIfValid } from '../../../sim/core/fixes/edits/change.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
+import { tryIfValid } from '../../../sim/fixes/edits/change.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
 import type { IncidentKeys } from './incident.ts';
 import { listSchemaKeys, listSchemaValues } from './schema-keys.ts';
 import { ENTRY_EXCHANGE, type IncidentSetup, REMOTE_NODE } from './setup.ts';

@@ -3,19 +3,16 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parse } from 'yaml';
 import { SetupDice } from '../../../bench/planted/dice.ts';
-import { crashConsumers } from '../../../sim/core/faults/catalog.ts';
-import { selectSearchFaults } from '../../../sim/core/faults/selections/search.ts';
-import { tryIfValid } from '../../../sim/core/fixes/edits/change.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
-import {
-  computePlannedEndUs,
-  countPlannedMessages,
-} from '../../../sim/core/scenario/queries/planned-size.ts';
-import { formatTime } from '../../../sim/core/scenario/units.ts';
-import { isSubscriber } from '../../../sim/core/scenario/workload-roles.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../../sim/model/time.ts';
+import { crashConsumers } from '../../../sim/faults/catalog.ts';
+import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
+import { tryIfValid } from '../../../sim/fixes/edits/change.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
+import { computePlannedEndUs, countPlannedMessages } from '../../../sim/scenario/queries/planned-size.ts';
+import { formatTime } from '../../../sim/scenario/units.ts';
+import { isSubscriber } from '../../../sim/scenario/workload-roles.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../sim/time.ts';
 import { bundledPaths } from '../../shared/bundled-file.ts';
 import type { DrawnIncident } from './draw.ts';
 import { formatIncident, type IncidentData, type IncidentKeys } from './incident.ts';

@@ -1,21 +1,21 @@
 /** Part of Live: a broker state that "Why" gives as a cause is in the running model at the stated time. */
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import {
   type WaitCause,
   listStalls,
   listStalledWorkloads,
   getPeriod,
   lastsToEnd,
-} from '../../../sim/core/analysis/result/stall.ts';
-import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
-import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../../sim/model/time.ts';
+} from '../../../sim/analysis/result/stall.ts';
+import { createCluster } from '../../../sim/engine/run/create-cluster.ts';
+import { OpenExperiment } from '../../../sim/engine/run/experiment.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../sim/time.ts';
 import type { Violation } from '../../checker/violation.ts';
 import type { AnswerTrial } from '../trial.ts';
 import { ModelReader } from './read-model.ts';
 import { STATE_TESTS } from './states.ts';
-import { findWorkloadName } from '../../../sim/core/analysis/result/client-names.ts';
+import { findWorkloadName } from '../../../sim/analysis/result/client-names.ts';
 
 /** "Why" rounds its times to the second. */
 const AROUND_US = [-500_000, -1, 1, 50_000, 500_000];

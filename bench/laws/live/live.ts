@@ -2,16 +2,16 @@
  * Live: lanes and exports show what the processes of the model hold. The run is made again, and stopped at many
  * moments.
  */
-import type { ReportSpan, RunReport } from '../../../sim/core/output/report-data/format/run-report.ts';
-import type { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
-import { createCluster } from '../../../sim/core/engine/run/create-cluster.ts';
-import { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
+import type { ReportSpan, RunReport } from '../../../sim/output/report-data/format/run-report.ts';
+import type { History } from '../../../sim/analysis/facts/cluster/history.ts';
+import { createCluster } from '../../../sim/engine/run/create-cluster.ts';
+import { OpenExperiment } from '../../../sim/engine/run/experiment.ts';
 import { seconds, Truth, within } from '../../checker/pictures/truth.ts';
 import type { Violation } from '../../checker/violation.ts';
 import type { AnswerTrial } from '../trial.ts';
 import { ModelReader, StateSheet } from './read-model.ts';
-import type { RunLanes, StateLane } from '../../../sim/core/analysis/result/lanes.ts';
-import { listPeriods, type RunPeriod } from '../../../sim/core/adapters/events/periods.ts';
+import type { RunLanes, StateLane } from '../../../sim/analysis/result/lanes.ts';
+import { listPeriods, type RunPeriod } from '../../../sim/tools/adapters/events/periods.ts';
 
 const REGULAR_LOOKS = 200;
 /** A queue is declared or deleted in steps on several nodes, so no one instant is right. A difference must last. */

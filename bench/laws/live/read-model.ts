@@ -1,23 +1,23 @@
 /** Reads states from the processes of a running model. It knows neither the journal nor the analysis. */
-import type { OpenExperiment } from '../../../sim/core/engine/run/experiment.ts';
-import type { RabbitWorldNode } from '../../../sim/core/engine/run/world-node.ts';
-import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
-import type { ErlangProcess } from '../../../sim/model/world/erlang/erlang-process.ts';
-import { rabbitDurableQueue, rabbitQueue } from '../../../sim/model/world/rabbitmq/broker/queue-record.ts';
-import { QueueClientProcess } from '../../../sim/model/world/rabbitmq/broker/channels/queue-client-process.ts';
-import { isBeingDrained } from '../../../sim/model/world/rabbitmq/broker/connections/maintenance.ts';
-import { LinkWorker } from '../../../sim/model/world/rabbitmq/node/links/link-worker.ts';
-import type { RabbitNode } from '../../../sim/model/world/rabbitmq/node/rabbit-node.ts';
-import { Leader } from '../../../sim/model/world/rabbitmq/queues/classic/leader.ts';
-import { QueueProcess } from '../../../sim/model/world/rabbitmq/queues/classic/queue-process.ts';
-import { Mirror } from '../../../sim/model/world/rabbitmq/queues/mirrored/mirror.ts';
-import { QuorumMachine } from '../../../sim/model/world/rabbitmq/queues/quorum/quorum-machine.ts';
-import { CoordinatorMachine } from '../../../sim/model/world/rabbitmq/queues/stream/coordinator-machine.ts';
-import { StreamClient } from '../../../sim/model/world/rabbitmq/queues/stream/stream-client.ts';
-import { LogMember } from '../../../sim/model/world/rabbitmq/queues/stream/log-member.ts';
-import { Writer } from '../../../sim/model/world/rabbitmq/queues/stream/writer.ts';
-import { Member } from '../../../sim/model/world/raft/member.ts';
-import { toQueueKey } from '../../../sim/model/world/records/queue-key.ts';
+import type { OpenExperiment } from '../../../sim/engine/run/experiment.ts';
+import type { RabbitWorldNode } from '../../../sim/engine/run/world-node.ts';
+import { getOrInsert } from '../../../sim/kernel/get-or-insert.ts';
+import type { ErlangProcess } from '../../../sim/world/erlang/erlang-process.ts';
+import { rabbitDurableQueue, rabbitQueue } from '../../../sim/rabbitmq/broker/queue-record.ts';
+import { QueueClientProcess } from '../../../sim/rabbitmq/broker/channels/queue-client-process.ts';
+import { isBeingDrained } from '../../../sim/rabbitmq/broker/connections/maintenance.ts';
+import { LinkWorker } from '../../../sim/rabbitmq/node/links/link-worker.ts';
+import type { RabbitNode } from '../../../sim/rabbitmq/node/rabbit-node.ts';
+import { Leader } from '../../../sim/rabbitmq/queues/classic/leader.ts';
+import { QueueProcess } from '../../../sim/rabbitmq/queues/classic/queue-process.ts';
+import { Mirror } from '../../../sim/rabbitmq/queues/mirrored/mirror.ts';
+import { QuorumMachine } from '../../../sim/rabbitmq/queues/quorum/quorum-machine.ts';
+import { CoordinatorMachine } from '../../../sim/rabbitmq/queues/stream/coordinator-machine.ts';
+import { StreamClient } from '../../../sim/rabbitmq/queues/stream/stream-client.ts';
+import { LogMember } from '../../../sim/rabbitmq/queues/stream/log-member.ts';
+import { Writer } from '../../../sim/rabbitmq/queues/stream/writer.ts';
+import { Member } from '../../../sim/world/raft/member.ts';
+import { toQueueKey } from '../../../sim/world/records/queue-key.ts';
 
 /** The values of each subject, such as `leaders of orders`. A subject without values is absent. */
 export class StateSheet extends Map<string, string[]> {

@@ -1,5 +1,5 @@
 /** The state of the brokers that each kind of cause asserts, as a question to a running model. */
-import type { ReasonKind } from '../../../sim/core/analysis/why/evidence/reason-statement.ts';
+import type { ReasonKind } from '../../../sim/analysis/causes/evidence/reason-statement.ts';
 import type { CauseKind } from '../../checker/witness-table.ts';
 import type { StateSheet } from './read-model.ts';
 

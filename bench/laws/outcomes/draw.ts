@@ -1,6 +1,6 @@
 /** Draws variants of the bundled scenarios in which a message has several subscribers, or passes several queues. */
 import { readFileSync } from 'node:fs';
-import { getOrInsert } from '../../../sim/model/kernel/get-or-insert.ts';
+import { getOrInsert } from '../../../sim/kernel/get-or-insert.ts';
 import { bundledPaths } from '../../shared/bundled-file.ts';
 import { addSubscriber } from '../incidents/add-subscriber.ts';
 import type { DrawnIncident } from '../incidents/draw.ts';

@@ -1,10 +1,10 @@
 /**
  * What each subscriber was sent and what it did, from the records of clients alone. It shares nothing with the ledger.
  */
-import type { Workload } from '../../../sim/core/scenario/model.ts';
-import { isCaller } from '../../../sim/core/scenario/workload-roles.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
-import { SECOND_US } from '../../../sim/model/time.ts';
+import type { Workload } from '../../../sim/scenario/model.ts';
+import { isCaller } from '../../../sim/scenario/workload-roles.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../sim/time.ts';
 import type { AttemptStep } from '../../checker/attempts.ts';
 import { streamsOf } from '../../checker/fates.ts';
 import {

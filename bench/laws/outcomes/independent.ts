@@ -1,5 +1,5 @@
 /** Independent: another subscriber never turns a red check green. */
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { addSubscriber } from '../incidents/add-subscriber.ts';
 import type { AnswerLaw } from '../law.ts';
 

@@ -1,6 +1,6 @@
 /** Part of Subscribed: message by message, a subscriber's rows agree with what its own clients finished. */
-import type { OutcomeRow } from '../../../sim/core/analysis/result/outcome-rows.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
+import type { OutcomeRow } from '../../../sim/analysis/result/outcome-rows.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
 import type { RunRecording, TrackedMessage } from '../../checker/recording.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { listHistories, type SubscriberHistory } from './histories.ts';

@@ -1,5 +1,5 @@
 /** The rows of `export --format messages`, as a reader of its CSV gets them. */
-import type { OutcomeRow, RowOutcome } from '../../../sim/core/analysis/result/outcome-rows.ts';
+import type { OutcomeRow, RowOutcome } from '../../../sim/analysis/result/outcome-rows.ts';
 import { writeMessages } from '../../../sim/tools/conform/export/messages-csv.ts';
 
 const CELL = /(?:"((?:[^"]|"")*)"|([^",\n]*))([,\n])/gy;

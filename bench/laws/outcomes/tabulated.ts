@@ -1,15 +1,11 @@
 /** Tabulated: counting the exported rows gives each figure of the headline, the scorecard and the lanes of damage. */
-import { classifyGroup } from '../../../sim/core/analysis/result/job-outcomes.ts';
-import {
-  type OutcomeRow,
-  type RowOutcome,
-  toRowOutcome,
-} from '../../../sim/core/analysis/result/outcome-rows.ts';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import { type CountColumn, countColumns } from '../../../sim/core/analysis/result/scorecard-columns.ts';
-import { type WaitCause, listStalls, listStalledWorkloads } from '../../../sim/core/analysis/result/stall.ts';
+import { classifyGroup } from '../../../sim/analysis/result/job-outcomes.ts';
+import { type OutcomeRow, type RowOutcome, toRowOutcome } from '../../../sim/analysis/result/outcome-rows.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import { type CountColumn, countColumns } from '../../../sim/analysis/result/scorecard-columns.ts';
+import { type WaitCause, listStalls, listStalledWorkloads } from '../../../sim/analysis/result/stall.ts';
 import type { Violation } from '../../checker/violation.ts';
-import { groupBy } from '../../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
 
 const OUTCOMES: Readonly<Record<CountColumn, readonly RowOutcome[]>> = {
   lost: ['lost'],

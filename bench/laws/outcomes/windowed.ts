@@ -1,8 +1,8 @@
 /** Windowed: if `lost: 0` or `duplicates: 0` fails, so does the same limit in a window over the whole run. */
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckedExpectation } from '../../../sim/core/analysis/result/checked-expectation.ts';
-import { simulate } from '../../../sim/core/engine/simulate.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
+import type { CheckedExpectation } from '../../../sim/analysis/result/checked-expectation.ts';
+import { simulate } from '../../../sim/engine/simulate.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { formatIncident } from '../incidents/incident.ts';
 import type { AnswerLaw } from '../law.ts';

@@ -1,7 +1,7 @@
 /** A TCP proxy on the loopback interface that can swallow all bytes, and then reset its connections. */
 import { connect, createServer, type Socket } from 'node:net';
 import type { BrokerAddress } from '../../../sim/tools/conform/real-connection.ts';
-import { listen } from '../../../sim/tools/live/serve/ports.ts';
+import { listen } from '../../../sim/tools/serve/ports.ts';
 
 export class FaultyLink {
   private isCut = false;

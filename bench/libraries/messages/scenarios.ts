@@ -1,6 +1,6 @@
 /** The scenario of each cell. */
-import { loadText } from '../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 import { findHandlerMs, type LibraryCell } from './drivers.ts';
 import {
   CONSUMER_START_MS,

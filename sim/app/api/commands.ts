@@ -1,11 +1,11 @@
 /** The commands of the command line as functions. They print nothing and write no files. */
-import type { CommandOptions } from '../../core/experiments/runner.ts';
-import { find, type FindResult } from '../../core/features/find/find.ts';
-import type { SearchRequest } from '../../core/features/find/search-plan.ts';
-import { gallery, type GalleryRequest, type GalleryResult } from '../../core/features/gallery/gallery.ts';
-import type { RunRequest, SweepRequest } from '../../core/features/run/plan.ts';
-import { matrix, run, seeds } from '../../core/features/run/run.ts';
-import { test, type TestRequest, type TestResult } from '../../core/features/test/test.ts';
+import type { CommandOptions } from '../../runs/runner.ts';
+import { find, type FindResult } from '../../commands/find/find.ts';
+import type { SearchRequest } from '../../commands/find/search-plan.ts';
+import { gallery, type GalleryRequest, type GalleryResult } from '../../commands/gallery/gallery.ts';
+import type { RunRequest, SweepRequest } from '../../commands/run/plan.ts';
+import { matrix, run, seeds } from '../../commands/run/run.ts';
+import { test, type TestRequest, type TestResult } from '../../commands/test/test.ts';
 import {
   allowFields,
   type LibraryCommand,

@@ -1,5 +1,5 @@
-import { pickKnownOptions } from '../../core/inputs/check-arguments.ts';
-import type { Scenario } from '../../core/scenario/model.ts';
+import { pickKnownOptions } from '../../inputs/check-arguments.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { findFix as searchForFix } from '../shared/find-fix.ts';
 import { getInternalRun, type LibraryRun, toLibraryRun } from './library-run.ts';
 

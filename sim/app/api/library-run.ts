@@ -1,9 +1,9 @@
 /** A run as the library hands it out. The internal run stays behind it, for `findFix` and `renderReport`. */
 import type { ReportForm } from '../../../reports/write-report.ts';
-import type { JsonResult } from '../../core/analysis/result/json-result.ts';
-import { writeResult } from '../../core/document/json/write-result.ts';
-import { renderHtmlReport } from '../../core/engine/html-report.ts';
-import type { RunOutcomes, ScenarioRun } from '../../core/engine/scenario-run.ts';
+import type { JsonResult } from '../../analysis/result/json-result.ts';
+import { writeResult } from '../../output/document/json/write-result.ts';
+import { renderHtmlReport } from '../../engine/html-report.ts';
+import type { RunOutcomes, ScenarioRun } from '../../engine/scenario-run.ts';
 
 export interface LibraryRun {
   /** What `watership run --json` prints. */

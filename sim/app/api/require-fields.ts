@@ -1,10 +1,10 @@
 /** Makes a feature a function of the library: checks its request, and adds the gate for fixes. */
-import type { CommandOptions, FeatureOptions } from '../../core/experiments/runner.ts';
-import { describeArgument, isObject, warnOfUnknownOptions } from '../../core/inputs/check-arguments.ts';
-import { UsageError } from '../../core/inputs/usage-error.ts';
-import { findMeantWord } from '../../core/scenario/text/suggest.ts';
+import type { CommandOptions, FeatureOptions } from '../../runs/runner.ts';
+import { describeArgument, isObject, warnOfUnknownOptions } from '../../inputs/check-arguments.ts';
+import { UsageError } from '../../inputs/usage-error.ts';
+import { findMeantWord } from '../../scenario/text/suggest.ts';
 import { rulesHook } from '../shared/rules-hook.ts';
-import { type Published, publishAnswers } from '../../core/document/json/write-answer.ts';
+import { type Published, publishAnswers } from '../../output/document/json/write-answer.ts';
 
 export function allowFields<const Name extends string>(...names: readonly Name[]): Record<Name, 'optional'> {
   return Object.fromEntries(names.map((name) => [name, 'optional'])) as Record<Name, 'optional'>;

@@ -1,11 +1,11 @@
 /** `run`, `sweep`, `matrix` and `compare`, with the public form of each result that they return or pass on. */
-import type { JsonResult } from '../../core/analysis/result/json-result.ts';
-import type { RunResult } from '../../core/analysis/result/result.ts';
-import { type Published, publishAnswers } from '../../core/document/json/write-answer.ts';
-import { writeResult } from '../../core/document/json/write-result.ts';
-import { compare, type CompareRequest, type CompareResult } from '../../core/features/compare/compare.ts';
-import type { Comparison } from '../../core/features/compare/differences.ts';
-import type { ConfigurationResult, RunsResult } from '../../core/features/run/run.ts';
+import type { JsonResult } from '../../analysis/result/json-result.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { type Published, publishAnswers } from '../../output/document/json/write-answer.ts';
+import { writeResult } from '../../output/document/json/write-result.ts';
+import { compare, type CompareRequest, type CompareResult } from '../../commands/compare/compare.ts';
+import type { Comparison } from '../../commands/compare/differences.ts';
+import type { ConfigurationResult, RunsResult } from '../../commands/run/run.ts';
 import type { LibraryCommand } from './require-fields.ts';
 
 export interface ResultListener<Result> {

@@ -1,7 +1,7 @@
-import type { SimulateOptions } from '../../core/engine/scenario-run.ts';
-import { simulate as simulateRun } from '../../core/engine/simulate.ts';
-import { pickKnownOptions } from '../../core/inputs/check-arguments.ts';
-import type { Scenario } from '../../core/scenario/model.ts';
+import type { SimulateOptions } from '../../engine/scenario-run.ts';
+import { simulate as simulateRun } from '../../engine/simulate.ts';
+import { pickKnownOptions } from '../../inputs/check-arguments.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { type LibraryRun, toLibraryRun } from './library-run.ts';
 
 export interface LibraryRunOptions extends SimulateOptions {

@@ -1,39 +1,34 @@
 /** A regression check as one call, for any test runner. The matchers of `watership/vitest` are built on it. */
-import type { Failure } from '../../core/analysis/result/result.ts';
+import type { Failure } from '../../analysis/result/result.ts';
 import { checkResultFile, writeWhole } from '../shared/output-file.ts';
-import { renderTerminal } from '../../core/document/terminal/render-terminal.ts';
-import { renderHtmlReport } from '../../core/engine/html-report.ts';
-import { checkCount } from '../../core/experiments/check-count.ts';
-import { getDefaultHost } from '../../core/experiments/host.ts';
-import { type FeatureOptions, runFeature } from '../../core/experiments/runner.ts';
-import { SEEDS_MAX } from '../../core/features/run/plan.ts';
-import { repeatForReport } from '../../core/features/run/repeat-for-report.ts';
-import { formatFaultId, planCell } from '../../core/features/survival/index.ts';
-import { describeVerification, listFailures, listWarnings } from '../../core/features/verify/document.ts';
-import { readSubject, type ScenarioInput } from '../../core/features/verify/subject.ts';
+import { renderTerminal } from '../../output/document/terminal/render-terminal.ts';
+import { renderHtmlReport } from '../../engine/html-report.ts';
+import { checkCount } from '../../runs/check-count.ts';
+import { getDefaultHost } from '../../runs/host.ts';
+import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import { SEEDS_MAX } from '../../commands/run/plan.ts';
+import { repeatForReport } from '../../commands/run/repeat-for-report.ts';
+import { formatFaultId, planCell } from '../../commands/survival/index.ts';
+import { describeVerification, listFailures, listWarnings } from '../../commands/verify/document.ts';
+import { readSubject, type ScenarioInput } from '../../commands/verify/subject.ts';
 import {
   adviseOnGrid,
   runSets,
   type VerificationStatus,
   VerifiedSet,
-} from '../../core/features/verify/verify-runs.ts';
-import { tryIfValid } from '../../core/fixes/edits/change.ts';
-import { checkOptionTypes } from '../../core/inputs/check-arguments.ts';
-import {
-  applyStrict,
-  applySurvives,
-  toReaderOptions,
-  type SetOptions,
-} from '../../core/inputs/load-options.ts';
-import { listInputFiles } from '../../core/inputs/scenario-files.ts';
-import { UsageError } from '../../core/inputs/usage-error.ts';
-import type { ScenarioDefinition } from '../../core/scenario/scenario-definition.ts';
-import { findKeys } from '../../core/scenario/checks/schema-keys.ts';
-import { scenario as schema } from '../../core/scenario/schema/scenario.ts';
+} from '../../commands/verify/verify-runs.ts';
+import { tryIfValid } from '../../fixes/edits/change.ts';
+import { checkOptionTypes } from '../../inputs/check-arguments.ts';
+import { applyStrict, applySurvives, toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
+import { listInputFiles } from '../../inputs/scenario-files.ts';
+import { UsageError } from '../../inputs/usage-error.ts';
+import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
+import { findKeys } from '../../scenario/checks/schema-keys.ts';
+import { scenario as schema } from '../../scenario/schema/scenario.ts';
 import { rulesHook } from '../shared/rules-hook.ts';
-import type { SurvivalScope } from '../../core/scenario/results.ts';
-import type { JsonResult } from '../../core/analysis/result/json-result.ts';
-import { writeResult } from '../../core/document/json/write-result.ts';
+import type { SurvivalScope } from '../../scenario/results.ts';
+import type { JsonResult } from '../../analysis/result/json-result.ts';
+import { writeResult } from '../../output/document/json/write-result.ts';
 
 export interface VerifyOptions extends SetOptions {
   /** The number of seeds of each configuration. By default the scenario's `seeds`, or else 5 if it has a fault. */

@@ -1,10 +1,10 @@
 /** A ready-made command for a feature whose output is just its answer. Such a feature needs no file in this folder. */
-import type { Answer } from '../../core/analysis/result/answer.ts';
-import { describeChoice, describeTried } from '../../core/document/tried-changes.ts';
-import { describeAnswer } from '../../core/document/answer.ts';
-import { command, firstScreen, only, TERMINAL } from '../../core/document/blocks.ts';
-import { formatCommandLine } from '../../core/engine/replay.ts';
-import type { FeatureOptions } from '../../core/experiments/runner.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
+import { describeAnswer } from '../../output/document/answer.ts';
+import { command, firstScreen, only, TERMINAL } from '../../output/document/blocks.ts';
+import { formatCommandLine } from '../../engine/replay.ts';
+import type { FeatureOptions } from '../../runs/runner.ts';
 import { callFeature } from './call-feature.ts';
 import type { ParsedArguments, Perform } from './command.ts';
 import { ExitCode } from '../shared/errors.ts';

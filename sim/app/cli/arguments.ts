@@ -1,5 +1,5 @@
 /** Turns the command line into a command with its operands and options. */
-import { didYouMean } from '../../core/scenario/text/suggest.ts';
+import { didYouMean } from '../../scenario/text/suggest.ts';
 import type { Command, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
 import { completionCommand, completionHelp, formatOverview } from './help.ts';

@@ -1,13 +1,13 @@
 /** Reports the runs that a bug in Watership cost. The rest of the answer stands. */
 import path from 'node:path';
-import { formatCounted } from '../../core/output/words/phrases.ts';
-import { toPrintable } from '../../core/output/words/printable.ts';
-import { formatCommandLine } from '../../core/engine/replay.ts';
-import type { BrokenRun } from '../../core/experiments/runner.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
+import { toPrintable } from '../../output/words/printable.ts';
+import { formatCommandLine } from '../../engine/replay.ts';
+import type { BrokenRun } from '../../runs/runner.ts';
 import type { CommandContext } from './command.ts';
 import { describeDefect } from '../shared/errors.ts';
 import { isDisposable, findUnusedName, writeWhole } from '../shared/output-file.ts';
-import { redactScenarioText } from '../../core/scenario/redaction/scenario-text.ts';
+import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 
 /** Counts the runs, and saves the scenario of the first one as `broken.yaml` in `folder`. */
 export function reportBrokenExperiments(

@@ -1,5 +1,5 @@
 /** The parts of the help that yargs does not generate: the overview, exit codes, and `completion --help`. */
-import { wrapWords } from '../../core/document/terminal/lines.ts';
+import { wrapWords } from '../../output/document/terminal/lines.ts';
 import type { Command, CommandGroup, ExitCodes } from './command.ts';
 
 const headings: { readonly [group in CommandGroup]: string } = {

@@ -1,9 +1,9 @@
 /** Lists the parts of imported definitions that a run leaves out. */
-import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
-import type { LeftOutPart } from '../../core/scenario/model.ts';
-import { formatNumber, formatShortList } from '../../core/output/words/phrases.ts';
-import { toExcerpt, toPrintable } from '../../core/output/words/printable.ts';
-import type { LoadedFile } from '../../core/inputs/scenario-files.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import type { LeftOutPart } from '../../scenario/model.ts';
+import { formatNumber, formatShortList } from '../../output/words/phrases.ts';
+import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
+import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Terminal } from './terminal.ts';
 
 const partsShown = 3;

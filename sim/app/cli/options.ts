@@ -1,10 +1,10 @@
 /** Declares options of commands, and reads their values. Yargs leaves all values as text. */
 import type { Options } from 'yargs';
-import type { Budget } from '../../core/experiments/runner.ts';
-import type { TextLoadOptions } from '../../core/scenario/load.ts';
-import type { Override } from '../../core/scenario/settings/overrides.ts';
-import { amount, describeExcess, parseQuantity, time } from '../../core/scenario/units.ts';
-import { didYouMean } from '../../core/scenario/text/suggest.ts';
+import type { Budget } from '../../runs/runner.ts';
+import type { TextLoadOptions } from '../../scenario/load.ts';
+import type { Override } from '../../scenario/settings/overrides.ts';
+import { amount, describeExcess, parseQuantity, time } from '../../scenario/units.ts';
+import { didYouMean } from '../../scenario/text/suggest.ts';
 import type { CommandOption, ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
 

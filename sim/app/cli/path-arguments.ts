@@ -1,5 +1,5 @@
 /** Resolves the paths on a command line, so that no command sees how they were spelt. */
-import { findTypedPath, toForwardSlashes } from '../../core/scenario/files/user-path.ts';
+import { findTypedPath, toForwardSlashes } from '../../scenario/files/user-path.ts';
 import { UsageError } from '../shared/errors.ts';
 import type { Command, CommandOption, ParsedArguments } from './command.ts';
 
@@ -33,7 +33,7 @@ async function resolveInputs(words: readonly string[]): Promise<readonly string[
 async function resolveInput(word: string): Promise<readonly string[]> {
   const file = findTypedPath(word);
   if (file !== null || !/[*?]/.test(word)) return [file ?? word];
-  const { expandWildcards } = await import('../../core/scenario/files/wildcards.ts');
+  const { expandWildcards } = await import('../../scenario/files/wildcards.ts');
   const matches = expandWildcards(word);
   return matches.length > 0 ? matches : [word];
 }

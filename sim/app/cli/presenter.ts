@@ -1,9 +1,9 @@
 /** The output of every feature: text, `--details`, `--answer`, `--json`, `--report`, `--open` and `--junit`. */
 import type { Drawings } from '../../../reports/page/render-page.ts';
-import type { Answer } from '../../core/analysis/result/answer.ts';
-import type { Blocks } from '../../core/document/blocks.ts';
-import type { Document } from '../../core/document/document.ts';
-import { renderMarkdown } from '../../core/document/render-markdown.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import type { Blocks } from '../../output/document/blocks.ts';
+import type { Document } from '../../output/document/document.ts';
+import { renderMarkdown } from '../../output/document/render-markdown.ts';
 import type { ParsedArguments } from './command.ts';
 import { UsageError } from '../shared/errors.ts';
 import { type JunitReport, formatJunitXml } from './junit-xml.ts';
@@ -11,9 +11,9 @@ import { type AnswerForm, readAnswerForm, readJobs, readReportFile, readTextOpti
 import { type OutputFile, writeWhole } from '../shared/output-file.ts';
 import { printOut } from './print-blocks.ts';
 import type { Terminal } from './terminal.ts';
-import type { RunResult } from '../../core/analysis/result/result.ts';
-import { publishAnswers } from '../../core/document/json/write-answer.ts';
-import { RESULT_FORMAT, writeResult } from '../../core/document/json/write-result.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { publishAnswers } from '../../output/document/json/write-answer.ts';
+import { RESULT_FORMAT, writeResult } from '../../output/document/json/write-result.ts';
 
 /** The flags that mean the same in all features. */
 export interface OutputOptions {

@@ -1,6 +1,6 @@
 /** Prints blocks with the colours and the width of a stream. */
-import { type Blocks, caveat } from '../../core/document/blocks.ts';
-import { renderTerminal, type TerminalOptions } from '../../core/document/terminal/render-terminal.ts';
+import { type Blocks, caveat } from '../../output/document/blocks.ts';
+import { renderTerminal, type TerminalOptions } from '../../output/document/terminal/render-terminal.ts';
 import type { Terminal } from './terminal.ts';
 
 type PrintOptions = Omit<TerminalOptions, 'paint' | 'columns'>;

@@ -1,9 +1,9 @@
 /** Prints the errors that a user can correct. */
-import { ScenarioError, printScenarioError } from '../../core/scenario/problem.ts';
+import { ScenarioError, printScenarioError } from '../../scenario/problem.ts';
 import { wantsColour, type Terminal } from './terminal.ts';
-import { UsageError } from '../../core/inputs/usage-error.ts';
+import { UsageError } from '../../inputs/usage-error.ts';
 import { isDiskFull, OutputError, toOutputError } from '../shared/output-file.ts';
-import { toPrintable } from '../../core/output/words/printable.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 
 /** False, without printing, for any other error. */
 export function printMistake(error: unknown, terminal: Terminal): boolean {

@@ -1,5 +1,5 @@
 /** The command `watership schema`: the JSON Schema for editors. */
-import { generateJsonSchema } from '../../core/scenario/generators/json-schema.ts';
+import { generateJsonSchema } from '../../scenario/generators/json-schema.ts';
 import type { CommandContext, ParsedArguments } from './command.ts';
 import { ExitCode } from '../shared/errors.ts';
 

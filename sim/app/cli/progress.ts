@@ -1,8 +1,8 @@
 /** Progress line on stderr. It disappears when there is other output. The clock decides only when it is drawn. */
-import { formatNumber, formatSeconds } from '../../core/output/words/phrases.ts';
-import { toExcerpt, toPrintable } from '../../core/output/words/printable.ts';
+import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
 import type { Terminal } from './terminal.ts';
-import type { FeatureProgress, RunProgress } from '../../core/experiments/progress.ts';
+import type { FeatureProgress, RunProgress } from '../../runs/progress.ts';
 
 /** Time until the line first appears. Shorter waits need no explanation. */
 const delayMs = 1_000;

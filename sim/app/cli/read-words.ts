@@ -1,6 +1,6 @@
 /** Reads a command line with yargs, which also generates command help, the version and completions. */
 import yargs, { type Argv } from 'yargs';
-import { didYouMean } from '../../core/scenario/text/suggest.ts';
+import { didYouMean } from '../../scenario/text/suggest.ts';
 import { UsageError } from '../shared/errors.ts';
 import type { Command } from './command.ts';
 import { completionCommand, completionSummary, formatExitCodes } from './help.ts';

@@ -1,7 +1,7 @@
 /** The option `--shard` of `test` and `find`. */
 import { UsageError } from '../shared/errors.ts';
-import type { Shard } from '../../core/features/test/report.ts';
-import { SHARDS_MAX } from '../../core/features/test/test-plan.ts';
+import type { Shard } from '../../commands/test/report.ts';
+import { SHARDS_MAX } from '../../commands/test/test-plan.ts';
 
 /** Reads a shard: `2/3`. Throws UsageError. */
 export function parseShard(written: string | null): Shard | null {

@@ -7,9 +7,9 @@
  * more (medians of 9 runs each, in turn).
  */
 import process from 'node:process';
-import type { Scenario } from '../../core/scenario/model.ts';
-import { countPlannedMessages } from '../../core/scenario/queries/planned-size.ts';
-import type { SeededRunOptions, Simulate } from '../../core/experiments/engine-types.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
+import type { SeededRunOptions, Simulate } from '../../runs/engine-types.ts';
 import {
   compileForLongWork,
   compileForManyMessages,

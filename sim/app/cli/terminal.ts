@@ -2,7 +2,7 @@
 import { closeSync, fstatSync } from 'node:fs';
 import { styleText } from 'node:util';
 import { type Context, createContext, runInContext } from 'node:vm';
-import type { Paint } from '../../core/document/terminal/lines.ts';
+import type { Paint } from '../../output/document/terminal/lines.ts';
 import { ExitCode } from '../shared/errors.ts';
 import { isStdoutTaken } from '../shared/output-file.ts';
 

@@ -1,12 +1,12 @@
 /** Command line as a function. All errors of commands become one message and one exit code here. */
-import { trackFilesRead } from '../../core/scenario/files/files-read.ts';
-import { readPackageVersion } from '../../core/engine/package.ts';
-import { createSecretMask } from '../../core/scenario/redaction/secret-mask.ts';
+import { trackFilesRead } from '../../scenario/files/files-read.ts';
+import { readPackageVersion } from '../../engine/package.ts';
+import { createSecretMask } from '../../scenario/redaction/secret-mask.ts';
 import { parseArguments, type CommandOrText } from './arguments.ts';
-import { importEngine } from '../../core/experiments/engine.ts';
-import type { Workers } from '../../core/experiments/worker.ts';
+import { importEngine } from '../../runs/engine.ts';
+import type { Workers } from '../../runs/worker.ts';
 import { commands } from './commands.ts';
-import type { Simulate } from '../../core/experiments/engine-types.ts';
+import type { Simulate } from '../../runs/engine-types.ts';
 import { describeDefect, ExitCode, Interrupted } from '../shared/errors.ts';
 import { sendNoticesTo } from '../shared/output-file.ts';
 import type { Terminal } from './terminal.ts';
@@ -55,7 +55,7 @@ async function report(
     return error.signal === 'SIGINT' ? ExitCode.interrupted : ExitCode.terminated;
   }
   // It loads the YAML parser, which `--help` must not wait for.
-  const { formatCommandLine } = await import('../../core/engine/replay.ts');
+  const { formatCommandLine } = await import('../../engine/replay.ts');
   // The words after `--` belong to the user's application.
   const words = args.filter((word, at) => word !== '--debug' || args.slice(0, at).includes('--'));
   const again = formatCommandLine(words.map(createSecretMask(args, {})));

@@ -5,11 +5,10 @@
  * second file.
  */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type Plugin } from 'esbuild';
-import { makeImportsDirect } from './direct-imports.ts';
+import { build } from 'esbuild';
 
 const TOP = fileURLToPath(
   new URL(import.meta.url.endsWith('.ts') ? '../../..' : '../../../..', import.meta.url),
@@ -20,7 +19,7 @@ const SCRIPTS = {
   play: 'reports/script/play.ts',
   gallery: 'reports/script/gallery.ts',
   'several-runs': 'reports/script/several-runs.ts',
-  live: 'sim/tools/live/serve/page/main.ts',
+  live: 'sim/tools/serve/page/main.ts',
 };
 
 /** Writes each script and its hash (base64), such as `page.js` and `page.sha256`. Throws the errors of esbuild. */
@@ -28,19 +27,8 @@ export async function bundlePageScript(): Promise<void> {
   for (const [name, source] of Object.entries(SCRIPTS)) await bundle(name, source);
 }
 
-const withDirectImports: Plugin = {
-  name: 'with direct imports',
-  setup(bundling) {
-    bundling.onLoad({ filter: /\.ts$/ }, ({ path: file }) => ({
-      contents: makeImportsDirect(readFileSync(file, 'utf8'), file),
-      loader: 'ts',
-    }));
-  },
-};
-
 async function bundle(name: string, source: string): Promise<void> {
   const { outputFiles } = await build({
-    plugins: [withDirectImports],
     absWorkingDir: TOP,
     entryPoints: [source],
     bundle: true,

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Zstd } from '@hpcc-js/wasm-zstd';
 import { rolldown } from 'rolldown';
-import { listBundledFiles, root, withDirectImports } from './bundling.ts';
+import { listBundledFiles, root } from './bundling.ts';
 
 const ZSTD_LEVEL = 19;
 
@@ -14,9 +14,8 @@ export async function bundlePlayPage(): Promise<readonly string[]> {
   // The names that Rolldown's minifier chooses compress better than esbuild's: the page is 4% smaller.
   const build = await rolldown({
     cwd: root,
-    input: 'sim/tools/live/play/page/main.ts',
+    input: 'sim/tools/play/page/main.ts',
     platform: 'browser',
-    plugins: [withDirectImports],
     transform: { target: 'es2022', define: { WATERSHIP_VERSION: JSON.stringify(version) } },
   });
   const { output } = await build.generate({ format: 'iife', minify: true, comments: false });

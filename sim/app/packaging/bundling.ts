@@ -1,8 +1,6 @@
 /** What the steps of the build share. */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { OutputChunk, Plugin } from 'rolldown';
-import { makeImportsDirect } from './direct-imports.ts';
+import type { OutputChunk } from 'rolldown';
 
 /** Folder of package.json. Tests run this module from its source, and the build runs it from `dist`. */
 export const root = path.join(
@@ -10,14 +8,6 @@ export const root = path.join(
   import.meta.url.endsWith('.ts') ? '../../..' : '../../../..',
 );
 export const compiled = path.join(root, 'dist');
-
-export const withDirectImports: Plugin = {
-  name: 'with direct imports',
-  load: {
-    filter: { id: /[/\\](?:sim|reports)[/\\].*\.[jt]s$/ },
-    handler: (file) => makeImportsDirect(readFileSync(file, 'utf8'), file),
-  },
-};
 
 /** The files in these chunks, relative to `root`. */
 export function listBundledFiles(chunks: readonly OutputChunk[]): readonly string[] {

@@ -1,6 +1,6 @@
 /** Licences of the packages of others that are bundled into Watership. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { getOrInsert } from '../../model/kernel/get-or-insert.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { PackageManifest } from './bundled-packages.ts';
 import path from 'node:path';
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
-import { GRAMMAR_FOLDER, WASM_MODULES } from '../../tools/review/readers/application/grammars.ts';
+import { GRAMMAR_FOLDER, WASM_MODULES } from '../../tools/readers/application/grammars.ts';
 import { compiled, root } from './bundling.ts';
 
 /** The highest quality takes twenty times as long, and saves a tenth. */

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { chmodSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { build, type Plugin } from 'rolldown';
-import { compiled, listBundledFiles, root, withDirectImports } from './bundling.ts';
+import { compiled, listBundledFiles, root } from './bundling.ts';
 import { makeExportsPlain } from './plain-exports.ts';
 import { shareShapes } from './shared-shapes.ts';
 
@@ -40,7 +40,6 @@ export async function writeProgram(): Promise<readonly string[]> {
       withNodeStreams,
       withoutInventedSeeds,
       withBuiltinsRequired,
-      withDirectImports,
       withPlainExports,
       withSharedShapes,
     ],

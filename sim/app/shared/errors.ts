@@ -1,8 +1,8 @@
 /** Exit codes, and the errors that end a command. */
-import { toPrintable } from '../../core/output/words/printable.ts';
-import type { Paint } from '../../core/document/terminal/lines.ts';
+import { toPrintable } from '../../output/words/printable.ts';
+import type { Paint } from '../../output/document/terminal/lines.ts';
 
-export { UsageError } from '../../core/inputs/usage-error.ts';
+export { UsageError } from '../../inputs/usage-error.ts';
 
 /** Exit codes for scripts. A command with several runs exits with the highest of their codes. */
 export const ExitCode = {

@@ -1,7 +1,7 @@
 /** Finds out from its content what an output would replace. */
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { decodeLeniently } from '../../core/scenario/files/decode-text.ts';
+import { decodeLeniently } from '../../scenario/files/decode-text.ts';
 import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum, removeChecksum } from './checksum.ts';
 import { isResult } from './result-signatures.ts';
 

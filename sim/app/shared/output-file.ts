@@ -25,12 +25,12 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { listFilesRead } from '../../core/scenario/files/files-read.ts';
+import { listFilesRead } from '../../scenario/files/files-read.ts';
 import { deferSignals } from './defer-signals.ts';
 import { ExitCode } from './errors.ts';
 import { classifyFile, isPreservedIn } from './existing-file.ts';
 import { appendChecksum } from './checksum.ts';
-import { toPrintable } from '../../core/output/words/printable.ts';
+import { toPrintable } from '../../output/words/printable.ts';
 import { workUnderLock } from './file-lock.ts';
 
 export class OutputError extends Error {

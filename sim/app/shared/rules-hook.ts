@@ -1,10 +1,10 @@
 /** Gives the core the rules for static risks. */
-import type { FeatureOptions } from '../../core/experiments/runner.ts';
+import type { FeatureOptions } from '../../runs/runner.ts';
 
 export const rulesHook: FeatureOptions = {
-  loadRules: async () => (await import('../../tools/review/rules/setup-risks.ts')).findSetupRisks,
+  loadRules: async () => (await import('../../tools/rules/setup-risks.ts')).findSetupRisks,
 };
 
 export async function loadRiskExplainer() {
-  return (await import('../../tools/review/rules/explain-risk.ts')).explainRisk;
+  return (await import('../../tools/rules/explain-risk.ts')).explainRisk;
 }

@@ -3,14 +3,9 @@
  * settings that need Erlang terms. The laboratory adds settings so that several brokers fit on a small machine. No rule
  * depends on these.
  */
-import { classifySetting, formatAdvancedTerms, formatConfLines } from '../../core/public/rabbitmq.ts';
-import type {
-  BrokerConfig,
-  FieldTable,
-  FieldValue,
-  Scenario,
-  StaticShovel,
-} from '../../core/public/scenario.ts';
+import { classifySetting } from '../../scenario/queries/classify-setting.ts';
+import { formatAdvancedTerms, formatConfLines } from '../../scenario/generators/format-conf.ts';
+import type { BrokerConfig, FieldTable, FieldValue, Scenario, StaticShovel } from '../../scenario/model.ts';
 import type { NodeAddress } from './addresses.ts';
 
 const toSeconds = (us: number): number => Math.round(us / 1_000_000);

@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { CommandLine } from '../../core/public/clients.ts';
+import type { CommandLine } from '../../scenario/chaos/target.ts';
 import { locateDatabaseFolder, type NodeAddress, stateFolder } from './addresses.ts';
 import { type ProcessResult, run } from './command.ts';
 import { HostProcess } from './host-process.ts';

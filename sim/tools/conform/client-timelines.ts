@@ -2,15 +2,11 @@
  * Dates the messages of a run by what its clients saw. A real cluster does not show when it discards a message, so
  * simulated runs are dated here too, and not by their results.
  */
-import {
-  getWorkloadClients,
-  isFireAndForget,
-  isPublisher,
-  isReceiver,
-  type Scenario,
-  type Workload,
-} from '../../core/public/scenario.ts';
-import { groupBy, SECOND_US } from '../../core/public/utilities.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { isFireAndForget, isPublisher, isReceiver } from '../../scenario/workload-roles.ts';
+import type { Scenario, Workload } from '../../scenario/model.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { SECOND_US } from '../../time.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
 import type { ClientTimelines, CountsBySecond } from './conformance/timelines.ts';
 import { MessageRoutes } from './message-routes.ts';

@@ -2,7 +2,7 @@
  * The real clock of an experiment. Time 0 is the start of the scenario. Logs have timestamps of the same machine, so
  * events and logs fit on one time axis.
  */
-import type { ExternalClock } from '../../core/public/clients.ts';
+import type { ExternalClock } from '../adapters/clients/paced-loop.ts';
 
 export class LaboratoryClock implements ExternalClock {
   /** Time 0, in milliseconds since 1970. */

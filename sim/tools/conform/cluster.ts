@@ -5,17 +5,11 @@
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
-import { METRICS_PLUGIN } from '../../core/public/measurements.ts';
-import { toQueueKey } from '../../core/public/rabbitmq.ts';
-import {
-  type BrokerConfig,
-  findClusterKey,
-  listClusters,
-  type Scenario,
-  type ScenarioCluster,
-  findTicktimeUs,
-  type StaticShovel,
-} from '../../core/public/scenario.ts';
+import { METRICS_PLUGIN } from '../../engine/metrics/endpoints.ts';
+import { toQueueKey } from '../../world/records/queue-key.ts';
+import type { BrokerConfig, Scenario, StaticShovel } from '../../scenario/model.ts';
+import { findClusterKey, listClusters, type ScenarioCluster } from '../../scenario/clusters.ts';
+import { findTicktimeUs } from '../../scenario/ticktimes.ts';
 import { assignAddresses, amqpPort, type NodeAddress } from './addresses.ts';
 import { formatAdvancedConfig, formatRabbitmqConf } from './broker-config.ts';
 import { RealBrokerNode } from './broker-node.ts';

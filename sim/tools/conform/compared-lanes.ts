@@ -1,6 +1,7 @@
 /** Turns the timelines of real runs and of seeds into the lanes of a run, all on one time axis. */
-import type { CountLane, RunLanes } from '../../core/public/results.ts';
-import { listRoles, type Scenario } from '../../core/public/scenario.ts';
+import type { CountLane, RunLanes } from '../../analysis/result/lanes.ts';
+import { listRoles } from '../../scenario/chaos/action-nodes.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import type { ConformanceRecording } from './conformance/recording.ts';
 import {
   type ClientTimelines,

@@ -2,14 +2,9 @@
  * Definitions of a scenario that no AMQP client can declare, in the format for `rabbitmqctl import_definitions`:
  * virtual hosts with their limits, users, permissions, policies, and the parameters of shovels and federation.
  */
-import { DEFAULT_VHOST } from '../../core/public/rabbitmq.ts';
-import {
-  type FieldTable,
-  type FieldValue,
-  findClusterKey,
-  type Policy,
-  type Scenario,
-} from '../../core/public/scenario.ts';
+import { DEFAULT_VHOST } from '../../world/records/resource-name.ts';
+import type { FieldTable, FieldValue, Policy, Scenario } from '../../scenario/model.ts';
+import { findClusterKey } from '../../scenario/clusters.ts';
 import { derivePassword } from './real-connection.ts';
 
 type DefinitionsJson = Readonly<Record<string, readonly unknown[]>>;

@@ -1,6 +1,6 @@
 /** The first lines of a comparison that failed: why, and what to do. */
-import { type Blocks, paragraph, tint } from '../../core/public/documents.ts';
-import { chooseVerb, formatCounted, list } from '../../core/public/wording.ts';
+import { type Blocks, paragraph, tint } from '../../output/document/blocks.ts';
+import { chooseVerb, formatCounted, list } from '../../output/words/phrases.ts';
 import type { SeedsComparison } from './compare-with-seeds.ts';
 
 const ADVICE =

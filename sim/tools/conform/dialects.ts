@@ -2,8 +2,8 @@
  * Dialects hold the differences between versions of real brokers: the Erlang functions that answer questions about the
  * cluster, and the installation. No other file of the laboratory depends on the version.
  */
-import type { Scenario } from '../../core/public/scenario.ts';
-import { compareVersions, getVersion } from '../../core/public/versions.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { compareVersions, getVersion } from '../../catalog/versions/versions.ts';
 
 /** Erlang expressions that are evaluated on a node. */
 export interface Questions {

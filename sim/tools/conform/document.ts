@@ -2,8 +2,9 @@
  * One experiment: the shares of its outcomes, every metric, and each fact and time that does not simply agree, with the
  * values of the real cluster, the values of the seeds, and the verdict.
  */
-import { type Blocks, column, group, paragraph, table } from '../../core/public/documents.ts';
-import { formatCounted, toExcerpt } from '../../core/public/wording.ts';
+import { type Blocks, column, group, paragraph, table } from '../../output/document/blocks.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
 import { type ConformanceEvidence, formatStoredLeaders } from './conformance/evidence.ts';
 import type { ConformanceRow, ConformanceVerdict } from './conformance/judge.ts';
 import type { ComparedShare } from './conformance/outcome.ts';

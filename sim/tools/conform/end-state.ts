@@ -3,7 +3,7 @@
  * its output. Each question has its own time limit, because a queue without its leader, or a busy node monitor, does
  * not answer.
  */
-import type { QueueAtEnd } from '../../core/public/results.ts';
+import type { QueueAtEnd } from '../../analysis/result/result.ts';
 import type { Questions } from './dialects.ts';
 
 /** One node's view of the cluster. */

@@ -6,10 +6,11 @@
 import os from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout } from 'node:timers/promises';
-import type { WorkloadEvent } from '../../core/public/clients.ts';
-import type { Collection } from '../../core/public/measurements.ts';
-import type { TimelineEvent } from '../../core/public/results.ts';
-import { listClusters, type Scenario, findClusterKey } from '../../core/public/scenario.ts';
+import type { WorkloadEvent } from '../adapters/events/workload-events.ts';
+import type { Collection } from '../../engine/metrics/collect.ts';
+import type { TimelineEvent } from '../../analysis/result/result.ts';
+import { listClusters, findClusterKey } from '../../scenario/clusters.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { measureTimelines } from './client-timelines.ts';
 import type { RealCluster } from './cluster.ts';
 import type { ComparedMetrics } from './conformance/match.ts';

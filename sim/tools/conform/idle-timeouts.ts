@@ -2,7 +2,8 @@
  * The idle timeouts of links, as rules of the packet filter in the switch. A set holds the connections that have had a
  * packet lately. Only the first packet of a connection may pass without an entry.
  */
-import { createLinkLookup, type Scenario } from '../../core/public/scenario.ts';
+import { createLinkLookup } from '../../engine/run/topology.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { clientPort, type NodeAddress } from './addresses.ts';
 
 const FLOW = 'ip saddr . tcp sport . ip daddr . tcp dport';

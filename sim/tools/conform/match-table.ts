@@ -1,5 +1,5 @@
 /** The metrics of real runs beside those of the seeds, and the runs that few seeds or none are near. */
-import { type Blocks, column, group, paragraph, table } from '../../core/public/documents.ts';
+import { type Blocks, column, group, paragraph, table } from '../../output/document/blocks.ts';
 import {
   COMPARED_METRICS,
   type ComparedMetric,

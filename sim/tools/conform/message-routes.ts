@@ -1,17 +1,13 @@
 /** The queues that a client's message is meant for. A real broker does not say, so this follows from the scenario. */
-import { DEFAULT_VHOST, toQueueKey, toResourceName, getVhost } from '../../core/public/rabbitmq.ts';
-import {
-  BindingGraph,
-  collectDeclarations,
-  describeRole,
-  type FieldTable,
-  getWorkloadClients,
-  listClusters,
-  listPossibleHeaders,
-  type Scenario,
-  ScenarioQueueSettings,
-  type Workload,
-} from '../../core/public/scenario.ts';
+import { DEFAULT_VHOST, toResourceName, getVhost } from '../../world/records/resource-name.ts';
+import { toQueueKey } from '../../world/records/queue-key.ts';
+import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
+import { collectDeclarations } from '../../scenario/declared.ts';
+import { describeRole, listPossibleHeaders } from '../../scenario/workload-roles.ts';
+import type { FieldTable, Scenario, Workload } from '../../scenario/model.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { listClusters } from '../../scenario/clusters.ts';
+import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
 
 export interface RoutedSender {
   readonly spec: Workload;

@@ -4,7 +4,7 @@
  * free space, as in the simulator: less than any sensible `disk_free_limit`, but enough for the broker to keep writing.
  */
 import { readFileSync, statfsSync } from 'node:fs';
-import type { Scenario } from '../../core/public/scenario.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { locateDatabaseFolder, type NodeAddress } from './addresses.ts';
 import { run, runOrThrow } from './command.ts';
 

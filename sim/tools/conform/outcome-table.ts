@@ -1,5 +1,5 @@
 /** The shares of outcomes, real beside simulated. */
-import { type Blocks, column, group, table } from '../../core/public/documents.ts';
+import { type Blocks, column, group, table } from '../../output/document/blocks.ts';
 import { isUnreached, isWithinInterval, type ComparedShare } from './conformance/outcome.ts';
 
 const HEADINGS = ['outcome', 'real', '95% interval', 'simulated', 'verdict'];

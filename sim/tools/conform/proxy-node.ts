@@ -5,7 +5,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type { Proxy } from '../../core/public/scenario.ts';
+import type { Proxy } from '../../scenario/model.ts';
 import { amqpPort, type NodeAddress } from './addresses.ts';
 import { HostProcess } from './host-process.ts';
 import { LaboratoryError } from './laboratory-error.ts';

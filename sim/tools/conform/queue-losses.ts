@@ -2,15 +2,14 @@
  * What each queue lost: the messages for it that were neither delivered from it nor left in it, whatever other queues
  * did with their copies. Of a client with confirms, only confirmed messages count.
  */
-import { DEFAULT_VHOST, formatDisplayName, toQueueKey } from '../../core/public/rabbitmq.ts';
-import {
-  createHostClusterLookup,
-  describeRole,
-  getWorkloadClients,
-  type Scenario,
-  ScenarioQueueSettings,
-} from '../../core/public/scenario.ts';
-import { getOrInsert } from '../../core/public/utilities.ts';
+import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
+import { toQueueKey } from '../../world/records/queue-key.ts';
+import { createHostClusterLookup } from '../../scenario/declared.ts';
+import { describeRole } from '../../scenario/workload-roles.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { QueueTotals, UnknownLoss } from './conformance/timelines.ts';
 import type { MessageRoutes } from './message-routes.ts';
 import { mayRemoveUndelivered } from './recording.ts';

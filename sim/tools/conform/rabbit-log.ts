@@ -2,8 +2,9 @@
  * Reads a node's log and returns events of the timeline. Log lines without an event in the timeline are ignored. So are
  * added and synchronised mirrors, because the log counts them by the node that wrote the line.
  */
-import { formatDisplayName, toQueueKey } from '../../core/public/rabbitmq.ts';
-import type { TimelineEvent } from '../../core/public/results.ts';
+import { formatDisplayName } from '../../world/records/resource-name.ts';
+import { toQueueKey } from '../../world/records/queue-key.ts';
+import type { TimelineEvent } from '../../analysis/result/result.ts';
 import { LogLines } from '../incident/logs/log-lines.ts';
 import { extractEvents, type LogEvent, type LogEventName } from '../incident/logs/table.ts';
 

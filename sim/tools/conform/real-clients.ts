@@ -1,7 +1,7 @@
 /** The surroundings in which the simulator's clients work on real nodes. */
 import { randomUUID } from 'node:crypto';
-import { ClientSession } from '../../core/public/clients.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
+import { ClientSession } from '../adapters/clients/client-session.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { LaboratoryClock } from './clock.ts';
 import { setUpUser } from './definitions.ts';
 import { type BrokerAddress, RealConnection } from './real-connection.ts';

@@ -5,21 +5,17 @@
  */
 import type { Socket } from 'node:net';
 import type { ChannelModel } from 'amqplib';
-import {
-  BasicMessage,
-  type BasicProperties,
-  type BasicPublish,
-  type ChannelMethodFromServer,
-  type ClientMethod,
-} from '../../core/public/amqp.ts';
+import { BasicMessage, type BasicProperties } from '../../rabbitmq/broker/amqp/basic-message.ts';
+import type { BasicPublish } from '../../rabbitmq/broker/amqp/message-methods.ts';
+import type { ChannelMethodFromServer, ClientMethod } from '../../rabbitmq/broker/amqp/methods.ts';
+import type { ClientLoop } from '../adapters/clients/paced-loop.ts';
+import type { ConnectionOwner } from '../../clients/connection.ts';
 import type {
-  ClientLoop,
-  ConnectionOwner,
   ConnectionRequest,
   ExternalConnection,
   MessageIds,
-} from '../../core/public/clients.ts';
-import { DEFAULT_VHOST } from '../../core/public/rabbitmq.ts';
+} from '../adapters/clients/external-connections.ts';
+import { DEFAULT_VHOST } from '../../world/records/resource-name.ts';
 
 type FrameFields = Readonly<Record<string, unknown>>;
 

@@ -2,19 +2,11 @@
  * Links of a real cluster, as steps of `chaos` use them. Cuts and losses are rules of the packet filter; bandwidths are
  * set with traffic control.
  */
-import type {
-  DirectedLink,
-  Lasting,
-  LinkParameters,
-  Step,
-  ExternalLinks,
-} from '../../core/public/clients.ts';
-import {
-  createLinkLookup,
-  type LinkProperties,
-  type NodePair,
-  type Scenario,
-} from '../../core/public/scenario.ts';
+import type { DirectedLink, Lasting, Step } from '../../scenario/chaos/target.ts';
+import type { LinkParameters } from '../../world/network/network.ts';
+import type { ExternalLinks } from '../adapters/clients/external-target.ts';
+import { createLinkLookup } from '../../engine/run/topology.ts';
+import type { LinkProperties, NodePair, Scenario } from '../../scenario/model.ts';
 import type { RealCluster } from './cluster.ts';
 import { applyFaults, applyWidths } from './network.ts';
 import {

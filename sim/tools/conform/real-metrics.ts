@@ -2,15 +2,11 @@
  * Measures the compared metrics from what clients saw. A metric that they cannot know is left out, never guessed. Given
  * the clients of a simulated run, it arrives at the metrics of that run's result.
  */
-import { LONG_WAIT_US } from '../../core/public/clients.ts';
-import type { QueueAtEnd } from '../../core/public/results.ts';
-import {
-  getWorkloadClients,
-  getWorkloadQueues,
-  isPublisher,
-  isSubscriber,
-  type Scenario,
-} from '../../core/public/scenario.ts';
+import { LONG_WAIT_US } from '../../analysis/facts/messages/accounts.ts';
+import type { QueueAtEnd } from '../../analysis/result/result.ts';
+import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
+import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
 import { isServing } from './conformance/outcome.ts';
 import { MessageRoutes } from './message-routes.ts';

@@ -1,12 +1,9 @@
 /** Scrapes the nodes of a real cluster at regular intervals, as Prometheus does. */
-import type { ClientLoop } from '../../core/public/clients.ts';
-import {
-  type Collection,
-  METRICS_PORT,
-  parseSamples,
-  type Sample,
-  type ScrapeRequest,
-} from '../../core/public/measurements.ts';
+import type { ClientLoop } from '../adapters/clients/paced-loop.ts';
+import type { Collection } from '../../engine/metrics/collect.ts';
+import { METRICS_PORT } from '../../engine/metrics/endpoints.ts';
+import { parseSamples } from '../../engine/metrics/read-text.ts';
+import type { Sample, ScrapeRequest } from '../../engine/metrics/sample.ts';
 import type { RealCluster } from './cluster.ts';
 
 /** Prometheus gives up after this time (`scrape_timeout`), and `up` is 0. */

@@ -6,8 +6,10 @@
  *
  * All methods only start their work. Errors end the run. The ends of faults are not recorded.
  */
-import type { ClientLoop, CommandLine, ExternalCluster, TargetHost } from '../../core/public/clients.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
+import type { ClientLoop } from '../adapters/clients/paced-loop.ts';
+import type { CommandLine, TargetHost } from '../../scenario/chaos/target.ts';
+import type { ExternalCluster } from '../adapters/clients/external-target.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import type { RealCluster } from './cluster.ts';
 import { prepareImport } from './definitions.ts';
 import { resetConnections } from './network.ts';

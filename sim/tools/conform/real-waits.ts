@@ -1,21 +1,10 @@
 /** The longest waits of real clients, as a result defines them (`analysis/facts/messages/availability.ts`). */
-import {
-  computeTurnUs,
-  GapMeter,
-  type GapSpan,
-  listUnattendedSpans,
-  LONG_WAIT_US,
-  SHORT_WAIT_US,
-} from '../../core/public/clients.ts';
-import {
-  computeLongestWorkUs,
-  getWorkloadClients,
-  getWorkloadQueues,
-  isPublisher,
-  isSubscriber,
-  type Scenario,
-  type Workload,
-} from '../../core/public/scenario.ts';
+import { computeTurnUs, listUnattendedSpans } from '../../analysis/facts/messages/availability.ts';
+import { GapMeter, type GapSpan } from '../../analysis/facts/messages/gap-meter.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../analysis/facts/messages/accounts.ts';
+import { computeLongestWorkUs, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
+import type { Scenario, Workload } from '../../scenario/model.ts';
 import type { ComparedMetrics } from './conformance/match.ts';
 import type { MessageTally } from './tally.ts';
 

@@ -5,14 +5,10 @@
 import { collectTimelineAnswers, getLeader, formatQueue } from './conformance/evidence.ts';
 import { type ClusterOutcome, classifyOutcome } from './conformance/outcome.ts';
 import type { ConformanceRecording } from './conformance/recording.ts';
-import {
-  type FieldTable,
-  isPublisher,
-  isSubscriber,
-  type Scenario,
-  getWorkloadClients,
-} from '../../core/public/scenario.ts';
-import { getOrInsert } from '../../core/public/utilities.ts';
+import type { FieldTable, Scenario } from '../../scenario/model.ts';
+import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { RealNodeView } from './end-state.ts';
 import type { Observations } from './experiment.ts';
 import { hashScenario } from './scenario-hash.ts';

@@ -4,18 +4,14 @@
  * disk), faults that need a kernel feature which the laboratory does not require (latency), and scenarios that last too
  * long.
  */
-import { findExternalObstacle } from '../../core/public/clients.ts';
-import { createProblem, ScenarioError } from '../../core/public/parsing.ts';
-import {
-  isPublisher,
-  isSubscriber,
-  type LinkProperties,
-  listWrittenRows,
-  refuseDelayedExchanges,
-  requireAmqp091,
-  type Scenario,
-  computeScheduledEndUs,
-} from '../../core/public/scenario.ts';
+import { findExternalObstacle } from '../adapters/clients/external-target.ts';
+import { createProblem, ScenarioError } from '../../scenario/problem.ts';
+import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import type { LinkProperties, Scenario } from '../../scenario/model.ts';
+import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
+import { refuseDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
+import { requireAmqp091 } from '../../scenario/protocol-support.ts';
+import { computeScheduledEndUs } from '../../engine/run/schedule.ts';
 import { sumPublishingRate } from './conformance/tolerance.ts';
 
 /** Names that are valid for a host, a file and an Erlang node. */

@@ -2,9 +2,9 @@
  * Ties a recording to its scenario. The hash covers the values as written, without the model's defaults, so that it
  * outlives both comments and corrections of the model.
  */
-import { readSourceData } from '../../core/public/files.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
-import { hashText } from '../../core/public/utilities.ts';
+import { readSourceData } from '../../scenario/reading/source-data.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { hashText } from '../../kernel/digest.ts';
 
 /** Keys that a real run ignores. The content of `definitions` counts, but not its path. */
 const IGNORED: ReadonlySet<string> = new Set([

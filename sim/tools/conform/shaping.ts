@@ -4,7 +4,7 @@
  * of a small router. If the queue is full, packets are dropped, and TCP repeats them and slows down. Latency and jitter
  * are not possible here, because they need a queueing discipline (netem) that small kernels lack.
  */
-import type { LinkParameters } from '../../core/public/clients.ts';
+import type { LinkParameters } from '../../world/network/network.ts';
 import type { NodeAddress } from './addresses.ts';
 import type { Throttle } from './packet-filter.ts';
 

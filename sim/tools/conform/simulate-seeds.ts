@@ -1,13 +1,12 @@
 /** The simulated side of `conform`. */
-import { watchRun } from '../../core/public/clients.ts';
-import {
-  type AsyncFeature,
-  defineProbe,
-  type FeatureOptions,
-  runFeature,
-} from '../../core/public/experiments.ts';
-import type { RunLanes } from '../../core/public/results.ts';
-import { computePlannedEndUs, fixEnd, type Scenario } from '../../core/public/scenario.ts';
+import { watchRun } from '../adapters/events/watch-run.ts';
+import type { AsyncFeature } from '../../runs/rounds.ts';
+import { defineProbe } from '../../runs/probe.ts';
+import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import type { RunLanes } from '../../analysis/result/lanes.ts';
+import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
+import { fixEnd } from '../../engine/run/schedule.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { measureTimelines } from './client-timelines.ts';
 import { type ConformanceEvidence, collectEvidence } from './conformance/evidence.ts';
 import type { ClientTimelines, QueueTotals } from './conformance/timelines.ts';

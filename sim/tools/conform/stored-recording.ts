@@ -1,12 +1,13 @@
 /** Opens a recording that `conform --out` saved. */
-import { parseJsonFile } from '../../core/public/files.ts';
+import { parseJsonFile } from '../../inputs/json-file.ts';
 import {
   renameFormerMetric,
   renameFormerMetrics,
   renameFormerMetricsOfEach,
-} from '../../core/public/results.ts';
-import { isPublisher, type Scenario } from '../../core/public/scenario.ts';
-import { quote } from '../../core/public/wording.ts';
+} from '../../analysis/result/former-metrics.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { quote } from '../../output/words/phrases.ts';
 import { type ConformanceRecording, recordingShape } from './conformance/recording.ts';
 import { LaboratoryError } from './laboratory-error.ts';
 import { MessageRoutes } from './message-routes.ts';

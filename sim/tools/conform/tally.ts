@@ -4,8 +4,8 @@
  * as lost, even if an unreadable queue may still hold it. Clients cannot know whether a rule of the scenario (a length
  * limit, a time to live) removed a message; `never_seen` counts these messages without a cause.
  */
-import type { WorkloadEvent, ClientMessage } from '../../core/public/clients.ts';
-import { getOrInsert } from '../../core/public/utilities.ts';
+import type { WorkloadEvent, ClientMessage } from '../adapters/events/workload-events.ts';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
 
 /** Facts about one message. */
 export interface TalliedMessage {

@@ -1,9 +1,9 @@
 /** Real timelines above simulated ones: for the terminal, for a picture, and in JSON. */
-import { type Blocks, column, group, paragraph, strong, table } from '../../core/public/documents.ts';
-import type { ComparisonPicture } from '../../core/public/figures.ts';
-import type { Scenario } from '../../core/public/scenario.ts';
-import { groupBy } from '../../core/public/utilities.ts';
-import { formatCounted, formatMoment, formatNumber, list } from '../../core/public/wording.ts';
+import { type Blocks, column, group, paragraph, strong, table } from '../../output/document/blocks.ts';
+import type { ComparisonPicture } from '../../../reports/picture/comparison-picture.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { formatCounted, formatMoment, formatNumber, list } from '../../output/words/phrases.ts';
 import { showsLosses } from './client-timelines.ts';
 import {
   buildComparedLanes,

@@ -10,20 +10,15 @@ import { describeImpacts } from './answer/incident-answer.ts';
 import {
   abridge,
   aside,
-  type Block,
   type Blocks,
   bullets,
-  describeCaveats,
   item,
   remark,
   titledCommand,
   topic,
   code,
   column,
-  describeRecovery,
-  describeRunbook,
   details,
-  type Document,
   field,
   figure,
   firstScreen,
@@ -38,10 +33,14 @@ import {
   table,
   TERMINAL,
   TERMINAL_AND_PAGE,
-  type TimelineBlockEvent,
   tint,
-} from '../../core/public/documents.ts';
-import { formatCommandLine, formatCounted, toExcerpt } from '../../core/public/wording.ts';
+} from '../../output/document/blocks.ts';
+import type { Block, Document, TimelineBlockEvent } from '../../output/document/document.ts';
+import { describeCaveats } from '../../output/document/caveats.ts';
+import { describeRecovery, describeRunbook } from '../../output/document/recovery.ts';
+import { formatCommandLine } from '../../engine/replay.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
+import { toExcerpt } from '../../output/words/printable.ts';
 import type { ExplainedIncident } from './replay/explanations.ts';
 import type { InternalIncidentResult } from './incident.ts';
 

@@ -1,15 +1,10 @@
 /** Diagnoses a cluster from the logs of its nodes, and replays its faults in the simulator. */
-import {
-  type AsyncFeature,
-  type FeatureOptions,
-  type Rounds,
-  runFeature,
-  type Session,
-} from '../../core/public/experiments.ts';
-import { readText } from '../../core/public/files.ts';
-import type { Answer } from '../../core/public/results.ts';
-import type { ConfSetting } from '../review/readers/cluster/conf-file.ts';
-import { joinSettings, readSettingsFile } from '../review/readers/project/settings-file.ts';
+import type { AsyncFeature, Rounds } from '../../runs/rounds.ts';
+import { type FeatureOptions, runFeature, type Session } from '../../runs/runner.ts';
+import { readText } from '../../inputs/text-file.ts';
+import type { Answer } from '../../analysis/result/answer.ts';
+import type { ConfSetting } from '../readers/cluster/conf-file.ts';
+import { joinSettings, readSettingsFile } from '../readers/project/settings-file.ts';
 import type { IncidentReport, LogReport } from './answer/report-data.ts';
 import { buildIncidentAnswer } from './answer/incident-answer.ts';
 import type { Logs } from './logs/log-book.ts';
@@ -32,7 +27,7 @@ import { countIncidentEvents, isLogged, listLoggedEvents } from './replay/event-
 import { type ReplayScenario, writeReplayScenario } from './replay/write-scenario.ts';
 import { isAutohealPending } from './evidence/split.ts';
 import { chooseSetup, type ReplaySetup } from './replay/cluster-setup.ts';
-import { parseOldRelease } from '../review/readers/cluster/broker-version.ts';
+import { parseOldRelease } from '../readers/cluster/broker-version.ts';
 import { addOldRelease } from './answer/old-release.ts';
 import { listLoggedQueues } from './replay/queue-homes.ts';
 

@@ -1,8 +1,8 @@
 /** The questions that `audit` and `init` ask about guessed facts: one for each fact, with the line that answers it. */
-import { type Blocks, code, field, section } from '../../core/public/documents.ts';
-import { FACTS_FILE, type FactName } from './readers/cluster-answers.ts';
-import type { DecidingFacts } from './rules/index.ts';
-import { lacks, QUORUM_QUEUES } from '../../core/public/versions.ts';
+import { type Blocks, code, field, section } from '../../output/document/blocks.ts';
+import { FACTS_FILE, type FactName } from '../readers/cluster-answers.ts';
+import type { DecidingFacts } from '../rules/index.ts';
+import { lacks, QUORUM_QUEUES } from '../../catalog/versions/old-releases/additions.ts';
 
 export interface FactQuestion {
   readonly fact: FactName;

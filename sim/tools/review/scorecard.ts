@@ -1,6 +1,8 @@
 /** Tiles with a count each, for the first screen of a page that has no run to draw. */
-import { chooseTextColour, type Html, html, type Tone } from '../../core/public/figures.ts';
-import { formatNumber } from '../../core/public/wording.ts';
+import { chooseTextColour } from '../../../reports/page/palette.ts';
+import { type Html, html } from '../../../reports/page/markup.ts';
+import type { Tone } from '../../output/document/document.ts';
+import { formatNumber } from '../../output/words/phrases.ts';
 
 /** A count of zero is grey, whatever its tone. */
 export function renderScorecard(

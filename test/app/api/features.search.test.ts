@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { commands, parseScenario, UsageError } from '../../../sim/app/api/index.ts';
-import { hostWithWorkers } from '../../core/experiments/in-process-workers.ts';
+import { hostWithWorkers } from '../../runs/in-process-workers.ts';
 import { fileWith, perform } from '../cli/captured.ts';
 
 const text = `name: shop

@@ -1,11 +1,11 @@
 // `run`, `sweep`, `matrix` and `gallery` as functions, and baselines through `test`.
 import { expect, test } from 'vitest';
 import { commands, UsageError } from '../../../sim/app/api/index.ts';
-import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
-import { getDefaultHost } from '../../../sim/core/experiments/host.ts';
-import type { FeatureOptions } from '../../../sim/core/experiments/runner.ts';
+import type { Simulate } from '../../../sim/runs/engine-types.ts';
+import { getDefaultHost } from '../../../sim/runs/host.ts';
+import type { FeatureOptions } from '../../../sim/runs/runner.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../cli/captured.ts';
-import { hostWithWorkers } from '../../core/experiments/in-process-workers.ts';
+import { hostWithWorkers } from '../../runs/in-process-workers.ts';
 
 const idle = fileWith('idle.yaml', scenarioText);
 const lossy = engine(({ netTicktimeUs }, { seed }) => ({

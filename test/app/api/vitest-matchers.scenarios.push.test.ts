@@ -10,8 +10,8 @@ import {
   verify,
 } from '../../../sim/app/api/index.ts';
 import '../../../sim/app/api/vitest.ts';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import { splitWords } from '../../../sim/core/scenario/text/shell-words.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import { splitWords } from '../../../sim/scenario/text/shell-words.ts';
 import { fileWith, inFolder, perform } from '../cli/captured.ts';
 
 /** The consumer starts after the first messages have expired. */

@@ -2,20 +2,20 @@
  * Helpers for tests of the command line: a terminal that keeps its output, a folder for files, and an engine with
  * prepared answers.
  */
-import { answerProblems } from '../../../sim/core/output/single-run/answer-problems.ts';
-import { History } from '../../../sim/core/analysis/facts/cluster/history.ts';
-import { fail } from '../../../sim/model/kernel/invariant.ts';
-import { Journal } from '../../../sim/model/kernel/journal.ts';
+import { answerProblems } from '../../../sim/output/single-run/answer-problems.ts';
+import { History } from '../../../sim/analysis/facts/cluster/history.ts';
+import { fail } from '../../../sim/kernel/invariant.ts';
+import { Journal } from '../../../sim/kernel/journal.ts';
 import { writeFileSync } from 'node:fs';
-import type { SeededRunOptions, Simulate, ScenarioRun } from '../../../sim/core/experiments/engine-types.ts';
-import type { RunWithHistory } from '../../../sim/core/engine/scenario-run.ts';
+import type { SeededRunOptions, Simulate, ScenarioRun } from '../../../sim/runs/engine-types.ts';
+import type { RunWithHistory } from '../../../sim/engine/scenario-run.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
-import { countJobs } from '../../../sim/core/output/single-run/message-sentences.ts';
-import { inventWork } from '../../core/analysis/facts/jobs/sample-work.ts';
-import type { MessageMetrics, RunResult } from '../../../sim/core/analysis/result/result.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
-import { messageMetrics } from '../../../sim/core/scenario/results.ts';
+import { countJobs } from '../../../sim/output/single-run/message-sentences.ts';
+import { inventWork } from '../../analysis/facts/jobs/sample-work.ts';
+import type { MessageMetrics, RunResult } from '../../../sim/analysis/result/result.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
+import { messageMetrics } from '../../../sim/scenario/results.ts';
 import { inFolder } from '../../file-folder.ts';
 import { sampleReport } from '../../reports/sample.ts';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { CheckResult } from '../../../sim/tools/review/check/check.ts';
+import type { CheckResult } from '../../../sim/tools/check/check.ts';
 import { fileWith, perform, scenarioText } from './captured.ts';
 
 const quiet = fileWith('quiet.yaml', scenarioText);

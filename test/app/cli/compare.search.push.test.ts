@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Comparison } from '../../../sim/core/features/compare/differences.ts';
-import { compareRuns } from '../../../sim/core/features/compare/parting.ts';
-import type { ScenarioRun } from '../../../sim/core/experiments/engine-types.ts';
+import type { Comparison } from '../../../sim/commands/compare/differences.ts';
+import { compareRuns } from '../../../sim/commands/compare/parting.ts';
+import type { ScenarioRun } from '../../../sim/runs/engine-types.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 const text = `name: pair

@@ -2,7 +2,7 @@
 // line, the trace and the report must agree.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 const cluster = `nodes: [rabbit1, rabbit2, rabbit3]

@@ -2,7 +2,7 @@
 // Watership.
 import { mkdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { InvariantError } from '../../../sim/model/kernel/invariant.ts';
+import { InvariantError } from '../../../sim/kernel/invariant.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from './captured.ts';
 import { createLink, needPosix } from '../../posix.ts';
 

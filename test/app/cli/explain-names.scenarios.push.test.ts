@@ -1,10 +1,10 @@
 // Promise: `explain` knows every name of a hazard or risk that another command prints.
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { impactWords } from '../../../sim/core/features/find/wording.ts';
-import { unavoidableHazardNames } from '../../../sim/core/scenario/results.ts';
-import { RISK_RULES } from '../../../sim/tools/review/rules/catalog/index.ts';
-import { OBSTACLE_KINDS } from '../../../sim/tools/review/rules/upgrade/obstacle.ts';
+import { impactWords } from '../../../sim/commands/find/wording.ts';
+import { unavoidableHazardNames } from '../../../sim/scenario/results.ts';
+import { RISK_RULES } from '../../../sim/tools/rules/catalog/index.ts';
+import { OBSTACLE_KINDS } from '../../../sim/tools/rules/upgrade/obstacle.ts';
 import { perform } from './captured.ts';
 
 test('each name has an entry, which points to a page of the manual', async () => {

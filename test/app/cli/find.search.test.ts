@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { clusterWith, quorumQueue } from '../../core/features/find/find-in.ts';
+import { clusterWith, quorumQueue } from '../../commands/find/find-in.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { appendChecksum } from '../../../sim/app/shared/checksum.ts';
 import { fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';

@@ -2,10 +2,10 @@
 // whether all hazards behaved as expected.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { hazards } from '../../../sim/model/catalog/rules/registry.ts';
-import { notShown } from '../../../sim/model/catalog/rules/rule-status.ts';
-import { InvariantError } from '../../../sim/model/kernel/invariant.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import { hazards } from '../../../sim/catalog/rules/registry.ts';
+import { notShown } from '../../../sim/catalog/rules/rule-status.ts';
+import { InvariantError } from '../../../sim/kernel/invariant.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 import { engine, inFolder, perform } from './captured.ts';
 
 const judged = (hazard: boolean) => ({

@@ -3,13 +3,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { JsonResult } from '../../../sim/core/analysis/result/json-result.ts';
+import type { JsonResult } from '../../../sim/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/core/engine/simulate.ts';
-import { parse } from '../../../sim/core/inputs/load.ts';
-import { applyAdvice } from '../../../sim/core/features/run/apply-advice.ts';
-import { findSetupRisks } from '../../../sim/tools/review/rules/setup-risks.ts';
+import { simulate } from '../../../sim/engine/simulate.ts';
+import { parse } from '../../../sim/inputs/load.ts';
+import { applyAdvice } from '../../../sim/commands/run/apply-advice.ts';
+import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 
 const file = fileWith(
   'transient.yaml',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { tallyHits } from '../../../sim/core/analysis/result/hit-services.ts';
-import { listHitLines } from '../../../sim/core/output/words/hit-lines.ts';
+import { tallyHits } from '../../../sim/analysis/result/hit-services.ts';
+import { listHitLines } from '../../../sim/output/words/hit-lines.ts';
 import { CRASHES, TWO_PIPELINES } from '../../language/two-pipelines.ts';
 import { fileWith, perform } from './captured.ts';
 

@@ -1,10 +1,10 @@
 /** Promise: the commands that rank or check runs judge them by the work that got done, and open released files. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Answer, AnswerTable } from '../../../sim/core/analysis/result/answer.ts';
-import type { Published } from '../../../sim/core/document/json/write-answer.ts';
-import type { Comparison } from '../../../sim/core/features/compare/differences.ts';
-import type { TestReport } from '../../../sim/core/features/test/report.ts';
+import type { Answer, AnswerTable } from '../../../sim/analysis/result/answer.ts';
+import type { Published } from '../../../sim/output/document/json/write-answer.ts';
+import type { Comparison } from '../../../sim/commands/compare/differences.ts';
+import type { TestReport } from '../../../sim/commands/test/report.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 /** A length limit drops 19 of 29 confirmed messages. Version 1.0.0 wrote the JSON files beside it. */

@@ -1,14 +1,14 @@
 // Promise: users learn the size of a long run before it starts, see the time left, and can stop it at any moment.
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
-import { importEngine } from '../../../sim/core/experiments/engine.ts';
-import { loadFile } from '../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import type { Simulate } from '../../../sim/runs/engine-types.ts';
+import { importEngine } from '../../../sim/runs/engine.ts';
+import { loadFile } from '../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { engine, fileWith, perform, terminalTo } from './captured.ts';
-import { createPaceEstimator } from '../../../sim/core/experiments/progress.ts';
+import { createPaceEstimator } from '../../../sim/runs/progress.ts';
 
 const publishing = (publish: string, more = ''): string =>
   fileWith(

@@ -6,8 +6,8 @@ import { parseArguments } from '../../../sim/app/cli/arguments.ts';
 import type { ParsedArguments } from '../../../sim/app/cli/command.ts';
 import { commands } from '../../../sim/app/cli/commands.ts';
 import { describeDefect } from '../../../sim/app/shared/errors.ts';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import { listIncludedFiles } from '../../../sim/core/inputs/included-files.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import { listIncludedFiles } from '../../../sim/inputs/included-files.ts';
 import { createLink, needPosix } from '../../posix.ts';
 import { engine, inFolder, perform, scenarioText } from './captured.ts';
 

@@ -3,17 +3,17 @@ import { expect, test } from 'vitest';
 import { importEstate } from '../../../bench/estate/definitions.ts';
 import { renderQueueTable } from '../../../reports/sections/queue-table.ts';
 import { rulesHook } from '../../../sim/app/shared/rules-hook.ts';
-import { run } from '../../../sim/core/features/run/run.ts';
-import type { QueueSurvey } from '../../../sim/core/analysis/result/queue-risks.ts';
-import { describeExposedQueues, describeQueueClasses } from '../../../sim/core/document/queue-risks.ts';
-import type { Blocks } from '../../../sim/core/document/blocks.ts';
-import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
-import { simulate } from '../../../sim/core/engine/simulate.ts';
-import { addQueueRisks } from '../../../sim/core/features/run/with-queue-risks.ts';
-import { loadText } from '../../../sim/core/scenario/load.ts';
-import { findSetupRisks } from '../../../sim/tools/review/rules/setup-risks.ts';
+import { run } from '../../../sim/commands/run/run.ts';
+import type { QueueSurvey } from '../../../sim/analysis/result/queue-risks.ts';
+import { describeExposedQueues, describeQueueClasses } from '../../../sim/output/document/queue-risks.ts';
+import type { Blocks } from '../../../sim/output/document/blocks.ts';
+import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
+import { simulate } from '../../../sim/engine/simulate.ts';
+import { addQueueRisks } from '../../../sim/commands/run/with-queue-risks.ts';
+import { loadText } from '../../../sim/scenario/load.ts';
+import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import { fileWith, perform } from './captured.ts';
-import { surveyQueues } from '../../../sim/core/experiments/setup-risks.ts';
+import { surveyQueues } from '../../../sim/runs/setup-risks.ts';
 
 const SCENARIO = `name: mixed
 rabbitmq: "4.2"

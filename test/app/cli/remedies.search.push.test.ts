@@ -3,15 +3,15 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Simulate } from '../../../sim/core/experiments/engine-types.ts';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { Simulate } from '../../../sim/runs/engine-types.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';
 import { spawnSync } from '../../../bench/shared/processes.ts';
 import { isDisposable } from '../../../sim/app/shared/output-file.ts';
-import { measureScorecard } from '../../../sim/core/analysis/verdict/scorecard/scorecard.ts';
+import { measureScorecard } from '../../../sim/analysis/scorecard/scorecard.ts';
 import { createLink, needPosix } from '../../posix.ts';
-import type { JsonResult } from '../../../sim/core/analysis/result/json-result.ts';
+import type { JsonResult } from '../../../sim/analysis/result/json-result.ts';
 
 const file = fileWith('healing.yaml', `${scenarioText}cluster_partition_handling: autoheal\n`);
 

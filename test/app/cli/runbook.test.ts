@@ -1,7 +1,7 @@
 // `watership run --runbook` tries the commands of a runbook as they are written, one after the other.
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import { readRunbook } from '../../../sim/core/features/run/runbook/read-runbook.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import { readRunbook } from '../../../sim/commands/run/runbook/read-runbook.ts';
 import { fileWith, perform } from './captured.ts';
 
 const cluster = `name: shop

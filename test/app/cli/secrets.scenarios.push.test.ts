@@ -1,9 +1,9 @@
 // A marker is planted wherever a user's file can hold a secret. No output of any command may contain it.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { redactCommand } from '../../../sim/core/inputs/manifests/allowed-commands.ts';
-import { loadFile } from '../../../sim/core/scenario/load.ts';
-import { redactUri } from '../../../sim/core/scenario/redaction/values.ts';
+import { redactCommand } from '../../../sim/inputs/manifests/allowed-commands.ts';
+import { loadFile } from '../../../sim/scenario/load.ts';
+import { redactUri } from '../../../sim/scenario/redaction/values.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 /** It looks like a keyword, so only the key beside it can keep it out. */

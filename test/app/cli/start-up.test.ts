@@ -43,14 +43,14 @@ test('--help and workers start without yargs and the engine', () => {
 });
 
 test('a run without a report loads no charts', () => {
-  for (const entry of ['run/run-command.ts', '../../core/engine/simulate.ts']) {
+  for (const entry of ['run/run-command.ts', '../../engine/simulate.ts']) {
     const { files } = loadedBy(path.join(cli, entry));
     expect([...files].filter((file) => file.includes('reports/views/'))).toEqual([]);
   }
 });
 
 test('a run loads no module that starts programs', () => {
-  for (const entry of ['program.ts', 'run/run-command.ts', '../../core/engine/simulate.ts'])
+  for (const entry of ['program.ts', 'run/run-command.ts', '../../engine/simulate.ts'])
     expect([...loadedBy(path.join(cli, entry)).packages]).not.toContain('node:child_process');
 });
 
@@ -60,6 +60,6 @@ test('a run or a test loads no file watcher', () => {
 });
 
 test('loadedBy finds the heavy packages of the scenario loader', () => {
-  const { packages } = loadedBy(path.resolve(cli, '../../core/scenario/load.ts'));
+  const { packages } = loadedBy(path.resolve(cli, '../../scenario/load.ts'));
   expect(heavy.filter((name) => packages.has(name))).toEqual(['zod', 'yaml']);
 });

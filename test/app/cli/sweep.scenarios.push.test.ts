@@ -1,7 +1,7 @@
 // The commands `matrix` and `seeds` show many runs on one page. Their exit codes and JSON are those of `run`.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from './captured.ts';
 
 const matrix = fileWith(

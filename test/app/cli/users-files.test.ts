@@ -2,8 +2,8 @@
 import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readOrdinaryFile } from '../../../sim/core/scenario/files/ordinary-file.ts';
-import { trackFilesRead } from '../../../sim/core/scenario/files/files-read.ts';
+import { readOrdinaryFile } from '../../../sim/scenario/files/ordinary-file.ts';
+import { trackFilesRead } from '../../../sim/scenario/files/files-read.ts';
 import { OutputFile, writeWhole } from '../../../sim/app/shared/output-file.ts';
 import { isResult } from '../../../sim/app/shared/result-signatures.ts';
 import { fileWith, inFolder, perform, scenarioText } from './captured.ts';

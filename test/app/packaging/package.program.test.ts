@@ -239,11 +239,7 @@ describe('the packed package', () => {
     expect(existsSync(path.join(installed, 'docs/reference/library.md'))).toBe(true);
     for (const folder of ['sim', 'test', 'bench', 'dist/bench', 'dist/sim'])
       expect(existsSync(path.join(installed, folder))).toBe(false);
-    const { stderr } = node(
-      '--input-type=module',
-      '-e',
-      "import 'watership/dist/sim/model/kernel/journal.js';",
-    );
+    const { stderr } = node('--input-type=module', '-e', "import 'watership/dist/sim/kernel/journal.js';");
     expect(stderr).toContain('ERR_PACKAGE_PATH_NOT_EXPORTED');
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { QueueLane, RunReport } from '../../../sim/core/output/index.ts';
+import type { QueueLane, RunReport } from '../../../sim/output/report-data/format/run-report.ts';
 import { drawVariant } from '../../../bench/laws/incidents/variant.ts';
 import { applyLaws } from '../../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../../bench/laws/trial.ts';
 import { checkLiveStates } from '../../../bench/laws/live/live.ts';
-import { listPeriods } from '../../../sim/core/adapters/events/periods.ts';
+import { listPeriods } from '../../../sim/tools/adapters/events/periods.ts';
 
 test.each([0, 1, 2, 3, 4, 5, 6, 7])('variant %i of a bundled scenario has true lanes and counts', (index) => {
   const laws = ['live', 'counted'];

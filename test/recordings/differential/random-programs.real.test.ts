@@ -6,7 +6,7 @@ import { generateProgram } from '../../../bench/differential/generate.ts';
 import { ProgramJudge } from '../../../bench/differential/judge.ts';
 import { usesConsumerTimeout } from '../../../bench/differential/program.ts';
 import { TraceRecorder } from '../../../bench/differential/recorder.ts';
-import { parseMinorVersion } from '../../../sim/model/catalog/versions/versions.ts';
+import { parseMinorVersion } from '../../../sim/catalog/versions/versions.ts';
 import { findBrokers } from '../../../sim/tools/conform/installed-broker.ts';
 import { thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { skipped } from '../../real-broker.ts';

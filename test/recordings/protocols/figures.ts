@@ -2,8 +2,8 @@
  * Compares simulated runs with the figures of real ones. Each scenario of this folder ran twice on three real nodes,
  * with MQTT.js, stompit and rhea as its clients.
  */
-import type { RunResult } from '../../../sim/core/analysis/result/result.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import type { RunResult } from '../../../sim/analysis/result/result.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 
 export interface ProtocolCounts {
   readonly confirmed_lost: number;

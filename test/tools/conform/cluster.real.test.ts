@@ -12,7 +12,7 @@ import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { LaboratoryError } from '../../../sim/tools/conform/laboratory-error.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
 import { recordOnRealCluster } from '../../../sim/tools/conform/laboratory.ts';
-import type { Scenario } from '../../../sim/core/scenario/model.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
 import { program } from '../../build.ts';
 import { scenarioWith } from './scenario.ts';
 import { execFileSync, spawnSync } from '../../../bench/shared/processes.ts';

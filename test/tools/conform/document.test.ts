@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
+import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { collectEvidence } from '../../../sim/tools/conform/conformance/evidence.ts';
 import { describeExperiment } from '../../../sim/tools/conform/document.ts';
 import { simulateResult } from '../../language/one-run.ts';

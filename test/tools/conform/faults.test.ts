@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { assignAddresses, formatHostsFile } from '../../../sim/tools/conform/addresses.ts';
 import { listBothDirections, PacketFilter } from '../../../sim/tools/conform/packet-filter.ts';
 import { buildShapingCommands, listLimitedLinks } from '../../../sim/tools/conform/shaping.ts';
-import { createLinkLookup } from '../../../sim/core/engine/run/topology.ts';
+import { createLinkLookup } from '../../../sim/engine/run/topology.ts';
 import { scenarioWith } from './scenario.ts';
 
 const partition = [...listBothDirections('n1', 'n2'), ...listBothDirections('n1', 'n3')];

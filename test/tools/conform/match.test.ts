@@ -1,7 +1,7 @@
 // When a seed matches a real run, and that both are measured alike.
 import { expect, test } from 'vitest';
-import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
-import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
+import { simulate } from '../../../sim/engine/simulate.ts';
 import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
 import {
   type ComparedMetric,

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { execPath } from 'node:process';
 import { expect, test } from 'vitest';
-import { judgeName } from '../../../sim/core/engine/metrics/names.ts';
+import { judgeName } from '../../../sim/engine/metrics/names.ts';
 import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
-import { parseMinorVersion, getVersion } from '../../../sim/model/catalog/versions/versions.ts';
-import { listNames, simulatedSamples } from '../../core/engine/metrics/simulated-names.ts';
+import { parseMinorVersion, getVersion } from '../../../sim/catalog/versions/versions.ts';
+import { listNames, simulatedSamples } from '../../engine/metrics/simulated-names.ts';
 import { spawnSync } from '../../../bench/shared/processes.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';

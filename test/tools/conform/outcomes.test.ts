@@ -1,6 +1,6 @@
 // Real and simulated runs have one definition of an outcome, and `conform` compares how often each occurs.
 import { describe, expect, test } from 'vitest';
-import { renderTerminal } from '../../../sim/core/document/terminal/render-terminal.ts';
+import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { compareWithSeeds } from '../../../sim/tools/conform/compare-with-seeds.ts';
 import {
   classifySimulatedRun,

@@ -1,7 +1,7 @@
 // What clients can tell of the losses of each queue. The run's own table of outcomes has the right answer.
 import { expect, test } from 'vitest';
-import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
-import { simulate } from '../../../sim/core/engine/simulate.ts';
+import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
+import { simulate } from '../../../sim/engine/simulate.ts';
 import { measureTimelines } from '../../../sim/tools/conform/client-timelines.ts';
 import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
 import { addQueueLosses } from '../../../sim/tools/conform/conformance/outcome.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { refuseUndoable } from '../../../sim/tools/conform/refusals.ts';
-import { ScenarioError } from '../../../sim/core/scenario/problem.ts';
+import { ScenarioError } from '../../../sim/scenario/problem.ts';
 import { scenarioWith } from './scenario.ts';
 
 function listProblems(more: string, nodes?: string): readonly string[] {

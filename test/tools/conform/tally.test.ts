@@ -1,16 +1,16 @@
 // The tally of the real clients counts as the result format describes.
 
 import { expect, test } from 'vitest';
-import { Simulation } from '../../../sim/model/kernel/simulation.ts';
+import { Simulation } from '../../../sim/kernel/virtual-clock.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
-import * as records from '../../../sim/model/world/records/messages.ts';
+import * as records from '../../../sim/world/records/messages.ts';
 import {
   recordAcked,
   recordConfirmed,
   recordDelivered,
   recordPublished,
-} from '../../../sim/model/world/records/message-path.ts';
-import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
+} from '../../../sim/world/records/message-path.ts';
+import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
 
 /** A journal in which the application `shop` publishes and the application `reader` consumes. */
 function tallied() {

@@ -1,27 +1,27 @@
 // The simulator's clients on real connections. The broker is a simulated node that listens on a port of this machine.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { AmqpCall } from '../../../sim/model/world/rabbitmq/broker/amqp/amqp-call.ts';
-import type { ClientContext, ConnectionOwner } from '../../../sim/model/world/clients/connection.ts';
-import type { Client } from '../../../sim/model/world/clients/client.ts';
-import { askOnce } from '../../../sim/model/world/clients/one-shot.ts';
+import type { AmqpCall } from '../../../sim/rabbitmq/broker/amqp/amqp-call.ts';
+import type { ClientContext, ConnectionOwner } from '../../../sim/clients/connection.ts';
+import type { Client } from '../../../sim/clients/client.ts';
+import { askOnce } from '../../../sim/clients/one-shot.ts';
 import { LaboratoryClock } from '../../../sim/tools/conform/clock.ts';
 import { RealConnection, type BrokerAddress } from '../../../sim/tools/conform/real-connection.ts';
 import { runWithClients } from '../../../sim/tools/conform/real-clients.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
-import { consumerStarted } from '../../../sim/model/world/records/cluster.ts';
-import { drainClusters } from '../../../sim/core/engine/run/drain-clusters.ts';
-import { makeClients } from '../../../sim/core/engine/run/workloads.ts';
-import { listClusters } from '../../../sim/core/scenario/clusters.ts';
-import { serve } from '../live/serve/live-cluster.ts';
+import { consumerStarted } from '../../../sim/world/records/cluster.ts';
+import { drainClusters } from '../../../sim/engine/run/drain-clusters.ts';
+import { makeClients } from '../../../sim/engine/run/workloads.ts';
+import { listClusters } from '../../../sim/scenario/clusters.ts';
+import { serve } from '../serve/live-cluster.ts';
 import { scenarioWith } from './scenario.ts';
-import { PacedLoop } from '../../../sim/core/adapters/clients/paced-loop.ts';
+import { PacedLoop } from '../../../sim/tools/adapters/clients/paced-loop.ts';
 import {
   type ConnectionRequest,
   createExternalContext,
   createMessageIds,
-} from '../../../sim/core/adapters/clients/external-connections.ts';
-import { watchWorkloads } from '../../../sim/core/adapters/events/workload-events.ts';
+} from '../../../sim/tools/adapters/clients/external-connections.ts';
+import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
 import { setUpUser } from '../../../sim/tools/conform/definitions.ts';
 
 const SURROUNDINGS = `vhosts: [{ name: shop }]

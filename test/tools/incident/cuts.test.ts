@@ -1,7 +1,7 @@
 // An excerpt states nothing that the whole log does not. `npm run bench -- incident-cuts` checks a larger sample.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../../sim/model/kernel/random.ts';
+import { RandomStream } from '../../../sim/kernel/random.ts';
 import { prepareCuts, readRecordedLogs } from '../../../bench/incident-cuts/cuts.ts';
 
 test('random cuts of recorded logs invent nothing', () => {

@@ -1,18 +1,18 @@
 /** The commands of the tools as functions. */
-import { alerts, type AlertsRequest, type AlertsResult } from '../../../tools/review/alerts/alerts.ts';
-import { audit, type AuditRequest, type AuditResult } from '../../../tools/review/audit/audit.ts';
-import { capacity, type CapacityResult } from '../../../tools/review/capacity/capacity.ts';
-import type { CapacityRequest } from '../../../tools/review/capacity/request.ts';
-import { check, type CheckRequest, type CheckResult } from '../../../tools/review/check/check.ts';
+import { alerts, type AlertsRequest, type AlertsResult } from '../../../tools/alerts/alerts.ts';
+import { audit, type AuditRequest, type AuditResult } from '../../../tools/audit/audit.ts';
+import { capacity, type CapacityResult } from '../../../tools/capacity/capacity.ts';
+import type { CapacityRequest } from '../../../tools/capacity/request.ts';
+import { check, type CheckRequest, type CheckResult } from '../../../tools/check/check.ts';
 import {
   type ExportRequest,
   type ExportResult,
   exportRun,
 } from '../../../tools/conform/export/export-run.ts';
-import { find, type FindResult } from '../../../core/features/find/find.ts';
+import { find, type FindResult } from '../../../commands/find/find.ts';
 import { incident, type IncidentRequest, type IncidentResult } from '../../../tools/incident/incident.ts';
-import { init } from '../../../tools/review/init/init.ts';
-import { upgrade, type UpgradeRequest, type UpgradeResult } from '../../../tools/review/upgrade/upgrade.ts';
+import { init } from '../../../tools/init/init.ts';
+import { upgrade, type UpgradeRequest, type UpgradeResult } from '../../../tools/upgrade/upgrade.ts';
 import {
   allowFields,
   type LibraryCommand,
@@ -20,12 +20,9 @@ import {
   SEARCH_FIELDS,
   SET_FIELDS,
 } from '../require-fields.ts';
-import type { FeatureOptions } from '../../../core/experiments/runner.ts';
-import {
-  createClusterReader,
-  type FindRequest,
-} from '../../../tools/review/rules/cluster/searched-cluster.ts';
-import { warnOfUnknownOptions } from '../../../core/inputs/check-arguments.ts';
+import type { FeatureOptions } from '../../../runs/runner.ts';
+import { createClusterReader, type FindRequest } from '../../../tools/rules/cluster/searched-cluster.ts';
+import { warnOfUnknownOptions } from '../../../inputs/check-arguments.ts';
 
 /** Rejects with UsageError or ScenarioError if the request is wrong. */
 function findInCluster(request: FindRequest, options?: FeatureOptions): Promise<FindResult> {

@@ -1,6 +1,6 @@
-import { type Published, publishAnswers } from '../../../core/document/json/write-answer.ts';
-import type { DrillResult } from '../../../tools/live/drill/drill.ts';
-import { drill as runDrill } from '../../../tools/live/drill/library.ts';
+import { type Published, publishAnswers } from '../../../output/document/json/write-answer.ts';
+import type { DrillResult } from '../../../tools/drill/drill.ts';
+import { drill as runDrill } from '../../../tools/drill/library.ts';
 
 export type PublicDrillResult = Published<DrillResult>;
 

@@ -1,11 +1,11 @@
-import type { Scenario } from '../../../core/scenario/model.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 import {
   type RehearsalCluster,
   rehearse as serveCluster,
   type RehearseOptions,
-} from '../../../tools/live/serve/rehearse.ts';
+} from '../../../tools/serve/rehearse.ts';
 import { type LibraryRun, toLibraryRun } from '../library-run.ts';
-import type { RunWithHistory } from '../../../core/engine/scenario-run.ts';
+import type { RunWithHistory } from '../../../engine/scenario-run.ts';
 
 /**
  * Runs a cluster while `application` runs, and returns what became of the application's messages. `scenario` is a

@@ -1,18 +1,18 @@
 /** The command `watership compare`. */
-import { pointToFile } from '../../../core/document/blocks.ts';
-import type { DrawnConfiguration } from '../../../core/document/stacked-runs.ts';
-import { buildComparisonAnswer } from '../../../core/features/compare/compare-pair.ts';
-import { compareAndJudge, SEEDS_MAX } from '../../../core/features/compare/compare.ts';
-import type { Comparison } from '../../../core/features/compare/differences.ts';
+import { pointToFile } from '../../../output/document/blocks.ts';
+import type { DrawnConfiguration } from '../../../output/document/stacked-runs.ts';
+import { buildComparisonAnswer } from '../../../commands/compare/compare-pair.ts';
+import { compareAndJudge, SEEDS_MAX } from '../../../commands/compare/compare.ts';
+import type { Comparison } from '../../../commands/compare/differences.ts';
 import {
   describeComparison,
   describeSeedsVerdict,
   describeTotals,
   namePair,
-} from '../../../core/features/compare/document.ts';
-import type { SeedsVerdict } from '../../../core/features/compare/over-seeds.ts';
-import { listInputFiles } from '../../../core/inputs/scenario-files.ts';
-import { formatCommandLine } from '../../../core/engine/replay.ts';
+} from '../../../commands/compare/document.ts';
+import type { SeedsVerdict } from '../../../commands/compare/over-seeds.ts';
+import { listInputFiles } from '../../../inputs/scenario-files.ts';
+import { formatCommandLine } from '../../../engine/replay.ts';
 import { callFeature } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { ExitCode } from '../../shared/errors.ts';

@@ -1,24 +1,24 @@
 /** `watership explain`: prints a rule or a hazard, searches by words, lists scenarios or runs the gallery. */
-import { lookUp, UnknownRuleError } from '../../../model/catalog/rules/registry.ts';
-import { isPatchRelease } from '../../../model/catalog/versions/find-known-bugs.ts';
-import { command } from '../../../core/document/blocks.ts';
-import { formatCommandLine } from '../../../core/engine/replay.ts';
-import { describeEntry, describeEvidence, ENTRY_COLUMNS } from '../../../core/features/explain/document.ts';
-import { describeReleaseBugs } from '../../../core/features/explain/known-bugs.ts';
+import { lookUp, UnknownRuleError } from '../../../catalog/rules/registry.ts';
+import { isPatchRelease } from '../../../catalog/versions/find-known-bugs.ts';
+import { command } from '../../../output/document/blocks.ts';
+import { formatCommandLine } from '../../../engine/replay.ts';
+import { describeEntry, describeEvidence, ENTRY_COLUMNS } from '../../../commands/explain/document.ts';
+import { describeReleaseBugs } from '../../../commands/explain/known-bugs.ts';
 import {
   describeScenarioOverview,
   describeScenarios,
   findScenarios,
-} from '../../../core/features/explain/list-scenarios.ts';
+} from '../../../commands/explain/list-scenarios.ts';
 import { describeNameEntry, findNameEntries } from './names.ts';
-import { describeMatches, isCatalogWord } from '../../../core/features/explain/search.ts';
-import { listHazardScenarioPaths, isNamedAfter } from '../../../core/features/gallery/hazard-demos.ts';
+import { describeMatches, isCatalogWord } from '../../../commands/explain/search.ts';
+import { listHazardScenarioPaths, isNamedAfter } from '../../../commands/gallery/hazard-demos.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { galleryOptions } from '../shared-options.ts';
 import { ExitCode, UsageError } from '../../shared/errors.ts';
 import { printOut } from '../print-blocks.ts';
 import type { Terminal } from '../terminal.ts';
-import { toFirstRelease } from '../../../model/catalog/versions/old-releases/releases.ts';
+import { toFirstRelease } from '../../../catalog/versions/old-releases/releases.ts';
 
 /** Letters and then a number, such as `MIR-16`, `haz8` or `HAZ4-Q-1`. */
 const ID_SHAPE = /^[a-z][a-z\d-]*?[-_]?\d+$/i;

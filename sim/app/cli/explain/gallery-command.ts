@@ -1,9 +1,9 @@
 /** `watership explain --gallery`. */
-import type { GalleryReport } from '../../../core/output/index.ts';
-import { pointToFile } from '../../../core/document/blocks.ts';
-import { describeGallery } from '../../../core/features/gallery/document.ts';
-import { gallery, GALLERY_SEEDS_MAX } from '../../../core/features/gallery/gallery.ts';
-import { listHazardScenarioPaths } from '../../../core/features/gallery/hazard-demos.ts';
+import type { GalleryReport } from '../../../output/report-data/gallery.ts';
+import { pointToFile } from '../../../output/document/blocks.ts';
+import { describeGallery } from '../../../commands/gallery/document.ts';
+import { gallery, GALLERY_SEEDS_MAX } from '../../../commands/gallery/gallery.ts';
+import { listHazardScenarioPaths } from '../../../commands/gallery/hazard-demos.ts';
 import { callFeature } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { describeDefect, ExitCode } from '../../shared/errors.ts';

@@ -1,9 +1,9 @@
 /** `watership explain NAME`, for the names of hazards, weaknesses and risks that other commands print. */
-import { type Blocks, field, section } from '../../../core/document/blocks.ts';
-import { unavoidableHazardNames } from '../../../core/scenario/results.ts';
-import { impactWords } from '../../../core/features/find/wording.ts';
+import { type Blocks, field, section } from '../../../output/document/blocks.ts';
+import { unavoidableHazardNames } from '../../../scenario/results.ts';
+import { impactWords } from '../../../commands/find/wording.ts';
 import { loadRiskExplainer } from '../../shared/rules-hook.ts';
-import { describeWayOut, unavoidableHazardWords } from '../../../core/output/words/unavoidable-hazards.ts';
+import { describeWayOut, unavoidableHazardWords } from '../../../output/words/unavoidable-hazards.ts';
 
 interface NameEntry {
   readonly name: string;

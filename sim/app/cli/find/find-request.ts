@@ -1,6 +1,6 @@
 /** Reads the options of `watership find`. */
-import type { Racks } from '../../../core/faults/racks.ts';
-import type { SearchSettings } from '../../../core/features/find/search-plan.ts';
+import type { Racks } from '../../../faults/racks.ts';
+import type { SearchSettings } from '../../../commands/find/search-plan.ts';
 import {
   readBudget,
   readSeed,

@@ -1,20 +1,20 @@
 /** File that keeps the results of experiments, so that a search can go on later, and shards can be merged. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import type { ExperimentResult, FaultTimes, Memory } from '../../../core/features/find/memory.ts';
-import { groupQueues } from '../../../core/fixes/large-clusters/groups.ts';
-import type { Racks } from '../../../core/faults/racks.ts';
-import { noteFileRead } from '../../../core/scenario/files/files-read.ts';
-import type { Scenario } from '../../../core/scenario/model.ts';
-import { readPackageVersion } from '../../../core/engine/package.ts';
+import type { ExperimentResult, FaultTimes, Memory } from '../../../commands/find/memory.ts';
+import { groupQueues } from '../../../fixes/large-clusters/groups.ts';
+import type { Racks } from '../../../faults/racks.ts';
+import { noteFileRead } from '../../../scenario/files/files-read.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { readPackageVersion } from '../../../engine/package.ts';
 import { UsageError } from '../../shared/errors.ts';
 import { AppendedFile } from '../../shared/output-file.ts';
-import { tryParseJson } from '../../../core/scenario/text/json.ts';
-import { readText } from '../../../core/inputs/text-file.ts';
-import type { Shard } from '../../../core/features/test/report.ts';
-import type { SearchPlan } from '../../../core/features/find/search-plan.ts';
-import { loadText } from '../../../core/scenario/load.ts';
-import { redactSource } from '../../../core/scenario/redaction/scenario-text.ts';
-import { maskSetting } from '../../../core/scenario/redaction/passwords.ts';
+import { tryParseJson } from '../../../scenario/text/json.ts';
+import { readText } from '../../../inputs/text-file.ts';
+import type { Shard } from '../../../commands/test/report.ts';
+import type { SearchPlan } from '../../../commands/find/search-plan.ts';
+import { loadText } from '../../../scenario/load.ts';
+import { redactSource } from '../../../scenario/redaction/scenario-text.ts';
+import { maskSetting } from '../../../scenario/redaction/passwords.ts';
 
 /** Largest file that is read, in bytes. A line has some hundred bytes. */
 const BYTES_MAX = 500_000_000;

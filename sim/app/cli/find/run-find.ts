@@ -1,12 +1,12 @@
 /** The command `watership find`, and `watership merge` for the shards of a search. */
 import path from 'node:path';
-import type { BrokenRun, FeatureOptions } from '../../../core/experiments/runner.ts';
-import { describeInterruptedSearch, describeSearch } from '../../../core/features/find/document.ts';
-import { find, findInShard, type InternalFindResult, runSearch } from '../../../core/features/find/find.ts';
-import type { FindingFile } from '../../../core/features/find/search.ts';
-import type { Weakness } from '../../../core/features/find/weaknesses.ts';
-import type { SearchHooks, SearchRequest } from '../../../core/features/find/search-plan.ts';
-import { toPrintable } from '../../../core/output/words/printable.ts';
+import type { BrokenRun, FeatureOptions } from '../../../runs/runner.ts';
+import { describeInterruptedSearch, describeSearch } from '../../../commands/find/document.ts';
+import { find, findInShard, type InternalFindResult, runSearch } from '../../../commands/find/find.ts';
+import type { FindingFile } from '../../../commands/find/search.ts';
+import type { Weakness } from '../../../commands/find/weaknesses.ts';
+import type { SearchHooks, SearchRequest } from '../../../commands/find/search-plan.ts';
+import { toPrintable } from '../../../output/words/printable.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
 import { callFeature } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
@@ -20,7 +20,7 @@ import { parseShard } from '../shard-option.ts';
 
 import { readSearchSettings } from './find-request.ts';
 import { buildHead, joinParts, keepIn, keepsUngroupedSearch, restorePlan } from './kept-search.ts';
-import { formatCounted } from '../../../core/output/words/phrases.ts';
+import { formatCounted } from '../../../output/words/phrases.ts';
 
 type NoteListener = (note: string) => void;
 
@@ -147,7 +147,7 @@ async function presentFindings(
       data,
       document: describeSearch(result, { files, report }),
       sheet: { about: name, answer },
-      draw: async () => (await import('../../../core/features/find/figures.ts')).drawSearch(result),
+      draw: async () => (await import('../../../commands/find/figures.ts')).drawSearch(result),
       inputs: [name],
     },
     output,

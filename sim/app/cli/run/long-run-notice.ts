@@ -1,12 +1,12 @@
 /** Tells the user before a run what validation found, how large a long run is, and whether it can finish. */
-import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../core/engine/size-warnings.ts';
-import { formatNumber } from '../../../core/output/words/phrases.ts';
-import type { RunPlan } from '../../../core/features/run/plan.ts';
-import { countPlannedMessages } from '../../../core/scenario/queries/planned-size.ts';
-import { printWarnings } from '../../../core/scenario/problem.ts';
+import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../engine/size-warnings.ts';
+import { formatNumber } from '../../../output/words/phrases.ts';
+import type { RunPlan } from '../../../commands/run/plan.ts';
+import { countPlannedMessages } from '../../../scenario/queries/planned-size.ts';
+import { printWarnings } from '../../../scenario/problem.ts';
 import { type Terminal, wantsColour } from '../terminal.ts';
-import { checkHeap } from '../../../core/engine/heap-check.ts';
-import { listValidationWarnings } from '../../../core/scenario/warnings/list-warnings.ts';
+import { checkHeap } from '../../../engine/heap-check.ts';
+import { listValidationWarnings } from '../../../scenario/warnings/list-warnings.ts';
 
 /** A run with this many messages takes a quarter of a minute or more. */
 const LONG_RUN_MESSAGES = 500_000;

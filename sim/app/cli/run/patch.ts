@@ -1,11 +1,11 @@
 /** `--patch`: the fix of a run as a file for `git apply`. The scenario itself is never written. */
 import { readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import type { Advice } from '../../../core/analysis/result/answer.ts';
-import type { Scenario } from '../../../core/scenario/model.ts';
-import { isStream } from '../../../core/scenario/files/named-file.ts';
+import type { Advice } from '../../../analysis/result/answer.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { isStream } from '../../../scenario/files/named-file.ts';
 import type { OutputFile } from '../../shared/output-file.ts';
-import { hasPasswords } from '../../../core/scenario/redaction/passwords.ts';
+import { hasPasswords } from '../../../scenario/redaction/passwords.ts';
 import { appendChecksum } from '../../shared/checksum.ts';
 
 const BYTE_ORDER_MARK = '\uFEFF';
@@ -29,8 +29,8 @@ export async function writePatch(
   if (stored !== mark + text) return 'git can only patch UTF-8 text whose lines end with LF or CRLF';
   if (kind === 'repair' || set.every((change) => change.startsWith('chaos.')))
     return "the advice is an operator's step, not a setting";
-  const { createPatch } = await import('../../../core/fixes/patch-file/patch.ts');
-  const { diffLines, formatUnifiedDiff } = await import('../../../core/fixes/patch-file/diff.ts');
+  const { createPatch } = await import('../../../fixes/patch-file/patch.ts');
+  const { diffLines, formatUnifiedDiff } = await import('../../../fixes/patch-file/diff.ts');
   const patch = createPatch(scenario, set);
   if (patch === null) return 'the fix changes the matrix, a value of --set or an imported binding';
   const patched = patch.lines.flatMap((line) => (line.sign === '-' ? [] : line.text)).join('');

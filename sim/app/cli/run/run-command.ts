@@ -1,13 +1,13 @@
 /** The command `watership run`. */
 import path from 'node:path';
-import { formatCounted, formatNumber, formatSeconds } from '../../../core/output/words/phrases.ts';
-import { pointToNext, type WrittenFiles } from '../../../core/document/first-screen.ts';
-import type { RunPlan } from '../../../core/features/run/plan.ts';
-import type { RunListener } from '../../../core/features/run/run-sets.ts';
-import { runScenarios, type InternalRunsResult } from '../../../core/features/run/run.ts';
-import { hasMoreToTry } from '../../../core/fixes/measures/needs-fix.ts';
-import { listInputFiles } from '../../../core/inputs/scenario-files.ts';
-import { UsageError } from '../../../core/inputs/usage-error.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { pointToNext, type WrittenFiles } from '../../../output/document/first-screen.ts';
+import type { RunPlan } from '../../../commands/run/plan.ts';
+import type { RunListener } from '../../../commands/run/run-sets.ts';
+import { runScenarios, type InternalRunsResult } from '../../../commands/run/run.ts';
+import { hasMoreToTry } from '../../../fixes/measures/needs-fix.ts';
+import { listInputFiles } from '../../../inputs/scenario-files.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
 import { callFeature, clearProgressOnOutput } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
@@ -19,7 +19,7 @@ import { writePatch } from './patch.ts';
 import { writePicture } from './picture.ts';
 import { type RunCommandOptions, readRunOptions } from './run-options.ts';
 import { RunPrinter } from './run-printer.ts';
-import { replaceResult } from '../../../core/features/run/known-answers.ts';
+import { replaceResult } from '../../../commands/run/known-answers.ts';
 
 type OutputFiles = Partial<Record<'report' | 'trace' | 'picture' | 'patch', OutputFile | null>>;
 
@@ -80,7 +80,7 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
         if (!report || report.isStream || run.report === null || !hasMoreToTry(set.plan.scenario, run))
           return;
         // The report is there while fixes are tested, and is written again with the fix.
-        const { renderHtmlReport } = await import('../../../core/engine/html-report.ts');
+        const { renderHtmlReport } = await import('../../../engine/html-report.ts');
         const { answer } = run.result;
         const early = replaceResult(run, {
           ...run.result,

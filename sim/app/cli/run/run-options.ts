@@ -1,8 +1,8 @@
 /** Reads the options of `run`. */
 import path from 'node:path';
-import { formatCommandLine } from '../../../core/engine/replay.ts';
-import { type RunKind, SEEDS_MAX } from '../../../core/features/run/plan.ts';
-import { UsageError } from '../../../core/inputs/usage-error.ts';
+import { formatCommandLine } from '../../../engine/replay.ts';
+import { type RunKind, SEEDS_MAX } from '../../../commands/run/plan.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import type { ParsedArguments } from '../command.ts';
 import { singleRunOptions } from '../shared-options.ts';
 import {

@@ -1,38 +1,34 @@
 /** Prints the results of `run`: each set of runs as it ends, then the overall answer. */
-import type { SweepReport } from '../../../core/analysis/verdict/index.ts';
-import type { RunResult } from '../../../core/analysis/result/result.ts';
-import { describePassedCheck } from '../../../core/features/run/documents/pass.ts';
-import { toPrintable } from '../../../core/output/words/printable.ts';
-import { flatten, group, paragraph, pointToMore } from '../../../core/document/blocks.ts';
-import { describeOtherLengths } from '../../../core/document/first-screen.ts';
-import type { ScenarioRun } from '../../../core/experiments/engine-types.ts';
-import type { BrokenRun } from '../../../core/experiments/runner.ts';
+import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
+import type { RunResult } from '../../../analysis/result/result.ts';
+import { describePassedCheck } from '../../../commands/run/documents/pass.ts';
+import { toPrintable } from '../../../output/words/printable.ts';
+import { flatten, group, paragraph, pointToMore } from '../../../output/document/blocks.ts';
+import { describeOtherLengths } from '../../../output/document/first-screen.ts';
+import type { ScenarioRun } from '../../../runs/engine-types.ts';
+import type { BrokenRun } from '../../../runs/runner.ts';
 import {
   describeAcceptingLines,
   formatFailure,
   omitRepetitions,
-} from '../../../core/features/run/documents/failures.ts';
-import {
-  describeRun,
-  describeRunHead,
-  describeRunRecovery,
-} from '../../../core/features/run/documents/run.ts';
-import { describeRunbook } from '../../../core/features/run/documents/runbook.ts';
+} from '../../../commands/run/documents/failures.ts';
+import { describeRun, describeRunHead, describeRunRecovery } from '../../../commands/run/documents/run.ts';
+import { describeRunbook } from '../../../commands/run/documents/runbook.ts';
 import {
   describeRunInShort,
   describeSeeds,
   describeSet,
   formatTotals,
-} from '../../../core/features/run/documents/sets.ts';
-import { describeSurvival } from '../../../core/features/run/documents/survival.ts';
-import type { RunPlan } from '../../../core/features/run/plan.ts';
-import type { RunListener } from '../../../core/features/run/run-sets.ts';
-import { SeedSet } from '../../../core/features/run/seed-set.ts';
-import { listKeyedSetNames } from '../../../core/features/run/set-names.ts';
+} from '../../../commands/run/documents/sets.ts';
+import { describeSurvival } from '../../../commands/run/documents/survival.ts';
+import type { RunPlan } from '../../../commands/run/plan.ts';
+import type { RunListener } from '../../../commands/run/run-sets.ts';
+import { SeedSet } from '../../../commands/run/seed-set.ts';
+import { listKeyedSetNames } from '../../../commands/run/set-names.ts';
 import { rulesHook } from '../../shared/rules-hook.ts';
-import { WorstRuns } from '../../../core/features/run/worst-runs.ts';
-import { addWrittenFaultCaveat } from '../../../core/features/run/written-fault-caveat.ts';
-import { printScenarioError, type ScenarioError } from '../../../core/scenario/problem.ts';
+import { WorstRuns } from '../../../commands/run/worst-runs.ts';
+import { addWrittenFaultCaveat } from '../../../commands/run/written-fault-caveat.ts';
+import { printScenarioError, type ScenarioError } from '../../../scenario/problem.ts';
 import type { CommandContext } from '../command.ts';
 import { describeDefect } from '../../shared/errors.ts';
 import { type Terminal, wantsColour } from '../terminal.ts';
@@ -46,7 +42,7 @@ import {
   collectSpeedHints,
 } from './long-run-notice.ts';
 import { formatCommand, type RunCommandOptions } from './run-options.ts';
-import { writeResult } from '../../../core/document/json/write-result.ts';
+import { writeResult } from '../../../output/document/json/write-result.ts';
 
 export class RunPrinter {
   /** For the progress line, by the name of the scenario. */
@@ -191,8 +187,8 @@ export class RunPrinter {
     const started = sets.filter(({ ended }) => ended > 0);
     if (this.options.json || this.isSummaryPrinted || started.length === 0) return;
     for (const set of started) if (set.ended < set.size) this.printSet(set);
-    const { buildSweepReport } = await import('../../../core/features/run/sweep-report.ts');
-    const { markInterrupted } = await import('../../../core/features/run/withhold-choice.ts');
+    const { buildSweepReport } = await import('../../../commands/run/sweep-report.ts');
+    const { markInterrupted } = await import('../../../commands/run/withhold-choice.ts');
     const sweep = this.hasOneAnswer
       ? buildSweepReport(started, new WorstRuns(0), rerun, await rulesHook.loadRules!())
       : null;
@@ -279,7 +275,7 @@ export class RunPrinter {
     const totals = group(paragraph(`${formatTotals(sets)}${notRun === 0 ? '' : `; ${notRun} not run`}`));
     const hasTotals = sets.length > 1 && form === null && (sweep === null || (details && this.plan.isSweep));
     if (sweep === null) return printOut(this.terminal, hasTotals && totals, { continues: true });
-    const { describeSweep } = await import('../../../core/features/run/documents/sweep.ts');
+    const { describeSweep } = await import('../../../commands/run/documents/sweep.ts');
     const document = describeSweep(sweep, {
       sets,
       rerun: formatCommand(this.options),

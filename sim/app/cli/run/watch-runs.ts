@@ -5,9 +5,9 @@ import { type ChangeSource, announceWait, announceChange, runUntilChanged } from
 import { printMistake } from '../print-mistake.ts';
 import type { RunCommandOptions } from './run-options.ts';
 import type { Terminal } from '../terminal.ts';
-import { listInputFiles } from '../../../core/inputs/scenario-files.ts';
-import { isStream } from '../../../core/scenario/files/named-file.ts';
-import { UsageError } from '../../../core/inputs/usage-error.ts';
+import { listInputFiles } from '../../../inputs/scenario-files.ts';
+import { isStream } from '../../../scenario/files/named-file.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 
 /** Returns the exit code of the last answer. Throws UsageError for an input that cannot change. */
 export async function watchRuns(

@@ -1,6 +1,6 @@
 /** The baseline of a command, and the file that `--update` writes. */
-import { Baseline, type BaselineRequest } from '../../../core/features/test/baseline.ts';
-import type { TestReport } from '../../../core/features/test/report.ts';
+import { Baseline, type BaselineRequest } from '../../../commands/test/baseline.ts';
+import type { TestReport } from '../../../commands/test/report.ts';
 import { type OpenOutput, OutputError } from '../../shared/output-file.ts';
 
 export interface OpenBaseline {

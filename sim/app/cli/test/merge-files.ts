@@ -1,23 +1,18 @@
 /** The command `watership merge`: reports the shards of a test or a search as if one process had run them all. */
-import { readPackageVersion } from '../../../core/engine/package.ts';
+import { readPackageVersion } from '../../../engine/package.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
 import { type ExitCode, UsageError } from '../../shared/errors.ts';
 import { keepsSearch } from '../find/kept-search.ts';
 import { mergeFind } from '../find/run-find.ts';
 import { guardOutputs } from '../../shared/output-file.ts';
-import { parseJsonFile } from '../../../core/inputs/json-file.ts';
-import { mergeReports } from '../../../core/features/test/merge-reports.ts';
+import { parseJsonFile } from '../../../inputs/json-file.ts';
+import { mergeReports } from '../../../commands/test/merge-reports.ts';
 import { openBaseline, listProtectedFiles } from './baseline-output.ts';
-import { isInvalid } from '../../../core/features/test/wording.ts';
-import {
-  Durations,
-  type FileReport,
-  type TestReport,
-  testReport,
-} from '../../../core/features/test/report.ts';
+import { isInvalid } from '../../../commands/test/wording.ts';
+import { Durations, type FileReport, type TestReport, testReport } from '../../../commands/test/report.ts';
 import { Reporters } from './reporters.ts';
 import { readReportRequest } from './test-request.ts';
-import { migrateTestReport } from '../../../core/features/test/migrate-report.ts';
+import { migrateTestReport } from '../../../commands/test/migrate-report.ts';
 import * as z from 'zod';
 
 export function merge(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {

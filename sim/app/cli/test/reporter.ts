@@ -1,7 +1,7 @@
 /** Reporter: receives each case in order, and the whole report at the end. */
-import type { Blocks } from '../../../core/document/blocks.ts';
-import type { Paint } from '../../../core/document/terminal/lines.ts';
-import type { CaseReport, Durations, FileReport, TestReport } from '../../../core/features/test/report.ts';
+import type { Blocks } from '../../../output/document/blocks.ts';
+import type { Paint } from '../../../output/document/terminal/lines.ts';
+import type { CaseReport, Durations, FileReport, TestReport } from '../../../commands/test/report.ts';
 
 export interface Reporter {
   fileInvalid?(file: FileReport): void;

@@ -1,8 +1,8 @@
 /** Reporters of one command. `default` writes to stdout, too, unless another reporter does. */
-import { renderTerminal } from '../../../core/document/terminal/render-terminal.ts';
-import { isInvalid } from '../../../core/features/test/wording.ts';
-import { printScenarioError, ScenarioError } from '../../../core/scenario/problem.ts';
-import { didYouMean } from '../../../core/scenario/text/suggest.ts';
+import { renderTerminal } from '../../../output/document/terminal/render-terminal.ts';
+import { isInvalid } from '../../../commands/test/wording.ts';
+import { printScenarioError, ScenarioError } from '../../../scenario/problem.ts';
+import { didYouMean } from '../../../scenario/text/suggest.ts';
 import { ExitCode, UsageError, pickWorse } from '../../shared/errors.ts';
 import type { OpenOutput, OutputFile } from '../../shared/output-file.ts';
 import { printOut } from '../print-blocks.ts';
@@ -13,7 +13,7 @@ import type {
   FileReport,
   CaseStatus,
   TestReport,
-} from '../../../core/features/test/report.ts';
+} from '../../../commands/test/report.ts';
 import type { MakeReporter, Reporter } from './reporter.ts';
 import { makeDefault } from './reporters/default.ts';
 import { makeDot } from './reporters/dot.ts';

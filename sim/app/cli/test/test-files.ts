@@ -1,12 +1,12 @@
 /** Tests files once: loads and runs them, compares them with the baseline, and reports them. */
 import path from 'node:path';
-import { toPrintable } from '../../../core/output/words/printable.ts';
-import { readPackageVersion } from '../../../core/engine/package.ts';
-import type { Durations, TestReport } from '../../../core/features/test/report.ts';
-import { runTests, type TestOptions } from '../../../core/features/test/run-tests.ts';
-import { renderSuitePage } from '../../../core/features/test/suite-page.ts';
-import { listSuiteFiles, planTests } from '../../../core/features/test/test-plan.ts';
-import { listInputFiles, loadFiles } from '../../../core/inputs/scenario-files.ts';
+import { toPrintable } from '../../../output/words/printable.ts';
+import { readPackageVersion } from '../../../engine/package.ts';
+import type { Durations, TestReport } from '../../../commands/test/report.ts';
+import { runTests, type TestOptions } from '../../../commands/test/run-tests.ts';
+import { renderSuitePage } from '../../../commands/test/suite-page.ts';
+import { listSuiteFiles, planTests } from '../../../commands/test/test-plan.ts';
+import { listInputFiles, loadFiles } from '../../../inputs/scenario-files.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
 import { callFeature, clearProgressOnOutput } from '../call-feature.ts';
 import type { CommandContext } from '../command.ts';

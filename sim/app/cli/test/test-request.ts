@@ -10,10 +10,10 @@ import {
   readWholeNumber,
 } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
-import { type BaselineRequest, parseFailOn } from '../../../core/features/test/baseline.ts';
+import { type BaselineRequest, parseFailOn } from '../../../commands/test/baseline.ts';
 import { readReporters } from './reporters.ts';
-import { parseTolerances } from '../../../core/features/test/tolerance.ts';
-import { applyStrict, applySurvives } from '../../../core/inputs/load-options.ts';
+import { parseTolerances } from '../../../commands/test/tolerance.ts';
+import { applyStrict, applySurvives } from '../../../inputs/load-options.ts';
 import { parseShard } from '../shard-option.ts';
 
 export type TestCommandRequest = ReturnType<typeof readTestRequest>;

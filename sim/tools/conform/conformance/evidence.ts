@@ -4,14 +4,9 @@
  * log always shows, so that a missing entry means that nothing happened. Events that the timeline and the log count
  * differently are left out (mirrors added, synchronisations begun).
  */
-import {
-  measureLongestWait,
-  measureScorecard,
-  type QueueAtEnd,
-  type RunResult,
-  type TimelineEvent,
-  omitQueueWaits,
-} from '../../../core/public/results.ts';
+import { measureLongestWait, omitQueueWaits } from '../../../analysis/result/waits.ts';
+import { measureScorecard } from '../../../analysis/scorecard/scorecard.ts';
+import type { QueueAtEnd, RunResult, TimelineEvent } from '../../../analysis/result/result.ts';
 import type { ComparedMetrics } from './match.ts';
 import { type ClusterOutcome, classifyOutcome, isServing, measureEnding } from './outcome.ts';
 import { ALL_CONFIRMED_KEY, toFinalStateKey, toMetricKey } from './question-keys.ts';

@@ -2,7 +2,8 @@
  * The outcome of a run, defined by what both a real and a simulated cluster show at the end. A failure is a race, so
  * the two sides are compared by how often each outcome occurs.
  */
-import { computeShareInterval, type Interval, type QueueAtEnd } from '../../../core/public/results.ts';
+import { computeShareInterval, type Interval } from '../../../analysis/sweep/intervals.ts';
+import type { QueueAtEnd } from '../../../analysis/result/result.ts';
 import type { ComparedMetrics } from './match.ts';
 import type { QueueTotals } from './timelines.ts';
 

@@ -3,7 +3,8 @@
  * Tolerances cover effects of the laboratory's clients and machine that no rule of RabbitMQ decides. Each metric has
  * its tolerance. The notes of an experiment may widen a tolerance and give the reason.
  */
-import { isPublisher, type Workload } from '../../../core/public/scenario.ts';
+import { isPublisher } from '../../../scenario/workload-roles.ts';
+import type { Workload } from '../../../scenario/model.ts';
 import type { ConformanceRecording } from './recording.ts';
 
 const clientTimers =

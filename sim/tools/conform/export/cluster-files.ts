@@ -1,27 +1,19 @@
 /** Files for a real cluster. They cannot express links, disks, passwords, or where a queue is declared. */
-import { classifySetting, formatAdvancedTerms, formatConfLines } from '../../../core/public/rabbitmq.ts';
+import { classifySetting } from '../../../scenario/queries/classify-setting.ts';
+import { formatAdvancedTerms, formatConfLines } from '../../../scenario/generators/format-conf.ts';
+import type { BrokerConfig, FieldTable, FieldValue, NodeSpec, Scenario } from '../../../scenario/model.ts';
+import { listClusters, type ScenarioCluster } from '../../../scenario/clusters.ts';
+import { refuseDelayedExchanges } from '../../../scenario/delayed-exchanges.ts';
+import { requireAmqp091 } from '../../../scenario/protocol-support.ts';
+import { getVersion } from '../../../catalog/versions/versions.ts';
+import { CONF_FILE, lacks, TICKTIME_IN_CONF } from '../../../catalog/versions/old-releases/additions.ts';
+import { findRelease } from '../../../scenario/series.ts';
+import { formatErlangTerms } from '../../../catalog/versions/old-releases/erlang-terms.ts';
 import {
-  type BrokerConfig,
-  type FieldTable,
-  type FieldValue,
-  listClusters,
-  type NodeSpec,
-  type Scenario,
-  type ScenarioCluster,
-  refuseDelayedExchanges,
-  requireAmqp091,
-} from '../../../core/public/scenario.ts';
-import {
-  getVersion,
-  CONF_FILE,
-  findRelease,
-  formatErlangTerms,
   isOldRelease,
-  lacks,
-  TICKTIME_IN_CONF,
   toLastRelease,
   applyFormerDefaults,
-} from '../../../core/public/versions.ts';
+} from '../../../catalog/versions/old-releases/releases.ts';
 import { chooseDialect, formatAdvancedConfig, toOperatorParameter, toVhostRow } from '../index.ts';
 
 export interface ClusterFile {

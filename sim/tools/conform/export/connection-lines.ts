@@ -1,5 +1,6 @@
 /** The lines that a node logs about the connection of a client, in each protocol. */
-import { PROTOCOL_PORTS, type Scenario } from '../../../core/public/scenario.ts';
+import { PROTOCOL_PORTS } from '../../../world/records/protocols.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 
 interface ConnectionLines {
   readonly opened: string;

@@ -1,17 +1,17 @@
 /** Writes a run or a cluster in the format of another tool. Output is streamed, so long runs need no more memory. */
-import { listOutcomes, watchRun } from '../../../core/public/clients.ts';
-import {
-  defineProbe,
-  exportMap,
-  type FeatureOptions,
-  measureAll,
-  planFault,
-  type ProbeContext,
-  runFeature,
-} from '../../../core/public/experiments.ts';
-import { readScenario, type SetOptions } from '../../../core/public/files.ts';
-import { didYouMean, UsageError } from '../../../core/public/parsing.ts';
-import { refuseDelayedMessages, requireAmqp091, type Scenario } from '../../../core/public/scenario.ts';
+import { listOutcomes, watchRun } from '../../adapters/events/watch-run.ts';
+import { defineProbe, type ProbeContext } from '../../../runs/probe.ts';
+import { exportMap } from '../../../commands/run/map/export-map.ts';
+import { type FeatureOptions, runFeature } from '../../../runs/runner.ts';
+import { measureAll } from '../../../runs/rounds.ts';
+import { planFault } from '../../../commands/run/plan-fault.ts';
+import { readScenario } from '../../../inputs/scenario-files.ts';
+import type { SetOptions } from '../../../inputs/load-options.ts';
+import { didYouMean } from '../../../scenario/text/suggest.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
+import { refuseDelayedMessages } from '../../../scenario/delayed-exchanges.ts';
+import { requireAmqp091 } from '../../../scenario/protocol-support.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 import { exportClusterFiles } from './cluster-files.ts';
 import { type Exporter, createNdjsonExporter, type Write } from './exporter.ts';
 import { asEdn, asJson } from './jepsen-operation.ts';

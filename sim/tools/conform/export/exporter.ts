@@ -1,6 +1,8 @@
 /** The common parts of exporters, and the journal as NDJSON. */
-import type { RunEvents, WatchedRun } from '../../../core/public/clients.ts';
-import { describeRole, getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
+import type { RunEvents, WatchedRun } from '../../adapters/events/watch-run.ts';
+import { describeRole } from '../../../scenario/workload-roles.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 
 export type Write = (text: string) => void;
 

@@ -8,9 +8,10 @@
  * broker removed by policy (expired, or dropped by a limit), or that nobody had subscribed to, looks lost to such a
  * checker.
  */
-import type { WorkloadEvent, ClientMessage, RunEvents, WatchedRun } from '../../../core/public/clients.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import type { WorkloadEvent, ClientMessage } from '../../adapters/events/workload-events.ts';
+import type { RunEvents, WatchedRun } from '../../adapters/events/watch-run.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';
 import type { JepsenOperation, OperationType, WriteOperation } from './jepsen-operation.ts';
 

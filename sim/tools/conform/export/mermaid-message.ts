@@ -1,8 +1,10 @@
 /** Draws the life of a message. Steps name no senders, so these follow from the rules of the broker. */
-import type { RunEvents, MessageStep } from '../../../core/public/clients.ts';
-import { UsageError } from '../../../core/public/parsing.ts';
-import { getWorkloadClients, type Scenario } from '../../../core/public/scenario.ts';
-import { chooseVocabulary, type Vocabulary } from '../../../core/public/wording.ts';
+import type { RunEvents } from '../../adapters/events/watch-run.ts';
+import type { MessageStep } from '../../adapters/events/message-steps.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { chooseVocabulary, type Vocabulary } from '../../../output/words/vocabulary.ts';
 import type { Exporter, Write } from './exporter.ts';
 import { SequenceDiagram } from './mermaid-text.ts';
 

@@ -1,7 +1,7 @@
 /** Writes Mermaid text. Many characters have a meaning there, so texts from outside go through `escaped`. */
-import type { TimelineLine } from '../../../core/public/results.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
-import { toPrintable } from '../../../core/public/wording.ts';
+import type { TimelineLine } from '../../../output/report-data/format/run-report.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { toPrintable } from '../../../output/words/printable.ts';
 
 const entities: Readonly<Record<string, string>> = {
   '#': '#35;',

@@ -1,6 +1,6 @@
 /** The table of outcomes as CSV. */
-import type { WatchedRun } from '../../../core/public/clients.ts';
-import { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../../../core/public/wording.ts';
+import type { WatchedRun } from '../../adapters/events/watch-run.ts';
+import { formatOutcomeLine, OUTCOME_CSV_HEADER } from '../../../output/words/outcome-csv.ts';
 import type { Write } from './exporter.ts';
 
 const SLICE_CHARACTERS = 65_536;

@@ -2,9 +2,10 @@
  * Writes the logs that the nodes of a run would have written, in RabbitMQ's own format. Only lines that say something
  * about the cluster and its clients are there. The run begins at midnight of the first day of 2026.
  */
-import type { RabbitNodeEvent, OutageKind } from '../../../core/public/clients.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
-import type { Version } from '../../../core/public/versions.ts';
+import type { RabbitNodeEvent } from '../../adapters/events/node-events.ts';
+import type { OutageKind } from '../../../world/records/cluster.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import type { Version } from '../../../catalog/versions/versions.ts';
 import { toUtcMs, toWallClock } from '../../incident/logs/calendar.ts';
 import { formatConnectionLines } from './connection-lines.ts';
 

@@ -1,14 +1,12 @@
 /** Writes the scrapes of Prometheus during a run, as `promtool tsdb create-blocks-from openmetrics` reads them. */
-import {
-  type Labels,
-  METRICS_PORT,
-  openMetricsText,
-  type Sample,
-  MonitoredRun,
-} from '../../../core/public/measurements.ts';
-import { listClusters, type Scenario } from '../../../core/public/scenario.ts';
+import type { Labels, Sample } from '../../../engine/metrics/sample.ts';
+import { METRICS_PORT } from '../../../engine/metrics/endpoints.ts';
+import { openMetricsText } from '../../../engine/metrics/text.ts';
+import { MonitoredRun } from '../../adapters/measurements/monitored-run.ts';
+import { listClusters } from '../../../scenario/clusters.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 import type { Write } from './exporter.ts';
-import { SECOND_US } from '../../../core/public/utilities.ts';
+import { SECOND_US } from '../../../time.ts';
 
 const US_PER_MS = 1_000;
 

@@ -1,7 +1,9 @@
 /** Writes a run for Perfetto: a slice for each step of a message, spans for states and faults, and counters. */
-import type { WorkloadEvent, RunEvents, WatchedRun, JournalEntry } from '../../../core/public/clients.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import type { WorkloadEvent } from '../../adapters/events/workload-events.ts';
+import type { RunEvents, WatchedRun } from '../../adapters/events/watch-run.ts';
+import type { JournalEntry } from '../../adapters/events/journal-entries.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { type Exporter, type Write, listUnansweredClients } from './exporter.ts';
 import { TraceEvents, type Station } from './trace-events.ts';
 

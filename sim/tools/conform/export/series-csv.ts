@@ -1,6 +1,6 @@
 /** The series of a run as CSV. The long format suits pivot tables, pandas and Grafana alike. */
-import type { WatchedRun } from '../../../core/public/clients.ts';
-import { listStuckGroups } from '../../../core/public/figures.ts';
+import type { WatchedRun } from '../../adapters/events/watch-run.ts';
+import { listStuckGroups } from '../../../output/report-data/format/result-lanes.ts';
 
 /**
  * One row per point, in time order. `at` is in seconds. The lanes of the timeline have their own names, the broker's

@@ -1,8 +1,8 @@
 /** A run as a Vega-Lite specification with its data: the faults and the lanes of the report, on one time axis. */
 import type { TopLevelSpec } from 'vega-lite';
-import type { WatchedRun } from '../../../core/public/clients.ts';
-import { LANE_TITLES, type ResultLane } from '../../../core/public/figures.ts';
-import { formatNumber } from '../../../core/public/wording.ts';
+import type { WatchedRun } from '../../adapters/events/watch-run.ts';
+import { LANE_TITLES, type ResultLane } from '../../../output/report-data/format/result-lanes.ts';
+import { formatNumber } from '../../../output/words/phrases.ts';
 
 type Concatenation = Extract<TopLevelSpec, { vconcat: unknown }>;
 type LaneSpec = Concatenation['vconcat'][number];

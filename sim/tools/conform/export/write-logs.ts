@@ -1,6 +1,6 @@
 /** Makes a run and writes the logs of its nodes. Pauses after each slice of the run. */
-import { streamNodeEvents } from '../../../core/public/clients.ts';
-import type { Scenario } from '../../../core/public/scenario.ts';
+import { streamNodeEvents } from '../../adapters/events/stream-node-events.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 import { NodeLogs, type WriteLine } from './node-logs.ts';
 
 export function* writeLogs(scenario: Scenario, writeLine: WriteLine, seed: number): Generator<void, void> {

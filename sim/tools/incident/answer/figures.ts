@@ -1,5 +1,7 @@
 /** The figures of an incident: the cluster at its worst moment, and the logs on a time axis. */
-import { type Drawings, type Html, renderClusterFigure } from '../../../core/public/figures.ts';
+import type { Drawings } from '../../../../reports/page/render-page.ts';
+import type { Html } from '../../../../reports/page/markup.ts';
+import { renderClusterFigure } from '../../../../reports/replay/cluster-picture.ts';
 import { renderIncidentAxis } from './incident-axis.ts';
 import type { IncidentReport, WorstMoment } from './report-data.ts';
 

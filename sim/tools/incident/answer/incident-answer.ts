@@ -1,5 +1,6 @@
 /** The answer about an incident, which its page and `--answer` share. */
-import { type Answer, createAnswer } from '../../../core/public/results.ts';
+import type { Answer } from '../../../analysis/result/answer.ts';
+import { createAnswer } from '../../../output/words/create-answer.ts';
 import type { IncidentReport, LogReport } from './report-data.ts';
 
 /** What possibly followed from the headline, in a sentence each. */

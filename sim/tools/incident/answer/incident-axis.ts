@@ -1,7 +1,9 @@
 /** The time axis of an incident: its faults, and a lane for each diagnosis. */
 import type { DiagnosisReport, IncidentReport, ReportedPeriod } from './report-data.ts';
-import { type Html, renderLanesFigure, type Tone } from '../../../core/public/figures.ts';
-import { capitalise } from '../../../core/public/wording.ts';
+import type { Html } from '../../../../reports/page/markup.ts';
+import { renderLanesFigure } from '../../../../reports/sections/timelines.ts';
+import type { Tone } from '../../../output/document/document.ts';
+import { capitalise } from '../../../output/words/phrases.ts';
 
 const DAY_MS = 86_400_000;
 /** The axis shows times of day, so it cannot be longer than one. */

@@ -1,7 +1,7 @@
 /** Adds the faults and their replay to what the logs show, for the page about an incident. */
 import type { FaultReport, IncidentReport, LogReport, ReplayReport } from './report-data.ts';
-import { readPackageVersion } from '../../../core/public/experiments.ts';
-import { toPrintable } from '../../../core/public/wording.ts';
+import { readPackageVersion } from '../../../engine/package.ts';
+import { toPrintable } from '../../../output/words/printable.ts';
 import { MINUTE_MS, toWallClock } from '../logs/calendar.ts';
 import type { Logs } from '../logs/log-book.ts';
 import type { Reconstruction } from '../reconstruction.ts';
@@ -13,7 +13,7 @@ import { createProseNamer } from '../node-names.ts';
 import { describeLikeness, describeLoss, describeInterpretations, describeRemedy } from './replay-words.ts';
 import type { IncidentReplay } from '../replay/replay.ts';
 import { findWorstMoment } from './worst-moment.ts';
-import { listSeriesCaveats } from '../../../core/public/versions.ts';
+import { listSeriesCaveats } from '../../../scenario/series.ts';
 
 export interface Replayed {
   readonly scenario: string;

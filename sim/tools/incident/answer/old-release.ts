@@ -1,6 +1,6 @@
 /** What the answer adds if the logs are those of a release that is older than any model. */
-import { ADVISED_SERIES } from '../../../core/public/versions.ts';
-import { describeKnownBugs } from '../../../core/public/wording.ts';
+import { ADVISED_SERIES } from '../../../catalog/versions/releases.ts';
+import { describeKnownBugs } from '../../../output/words/known-bugs.ts';
 import type { LogReport } from './report-data.ts';
 
 const EVENTS_OF_FAILURES = {

@@ -1,6 +1,7 @@
 /** What `incident` found, as the terminal and the page show it. Times in texts are on the clock of the logs. */
-import type { RecoveryPlan } from '../../../core/public/fixes.ts';
-import type { Rating, Severity } from '../../../core/public/results.ts';
+import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
+import type { Rating } from '../../../analysis/result/result.ts';
+import type { Severity } from '../../../analysis/result/finding.ts';
 import type { IncidentKind } from '../faults/summary.ts';
 
 /** Everything that the logs show by themselves, before any simulation. */

@@ -1,5 +1,5 @@
 /** The names under which diagnoses show what the logs name. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { NewNames } from '../rename/rename.ts';
 import type { LogSubjectKind } from './signature.ts';
 

@@ -2,7 +2,7 @@
 import type { CrashReport } from '../logs/crash-reports.ts';
 import type { BrokerLogEntry, LogSource } from '../logs/entry.ts';
 import { unwrapErrors } from '../logs/wrapped-errors.ts';
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { BootAttempts } from './boot-attempts.ts';
 import { BootErrorReader } from './boot-error.ts';
 import { BootMeter } from './boot-meter.ts';

@@ -1,5 +1,5 @@
 /** A problem that was recognized in the logs, and its form in `--json`. */
-import type { Severity } from '../../../core/public/results.ts';
+import type { Severity } from '../../../analysis/result/finding.ts';
 import { formatIsoTime } from '../logs/calendar.ts';
 import type { Signature, LogSubjectKind } from './signature.ts';
 

@@ -1,6 +1,6 @@
 /** Turns the subjects of a diagnosis into the phrases that signatures use. */
-import { chooseTerm, noteLacking } from '../../../core/public/versions.ts';
-import { capitalise, formatNumber, formatSeconds, list, quote } from '../../../core/public/wording.ts';
+import { chooseTerm, noteLacking } from '../../../catalog/versions/old-releases/needs.ts';
+import { capitalise, formatNumber, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
 import type { DiagnosisFacts, Prose, LogSubjectKind } from './signature.ts';
 import { VALUES_MAX } from './tally.ts';
 

@@ -1,5 +1,5 @@
 /** Matches hundreds of formats at given places in a text. It tries only those that begin with the letters there. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 
 export interface Match<Owner> {
   readonly owner: Owner;

@@ -1,5 +1,5 @@
 /** Orders diagnoses: the most pressing problem first, and each root cause before its consequences. */
-import type { Severity } from '../../../core/public/results.ts';
+import type { Severity } from '../../../analysis/result/finding.ts';
 import { isOver } from '../faults/open-matters.ts';
 import type { Reconstruction } from '../reconstruction.ts';
 import type { InferredFault } from '../faults/fault.ts';

@@ -1,7 +1,7 @@
 /** Places the tallies on the nodes and the clock of the cluster, and decides which startups failed and what is over. */
 import type { LogSource } from '../logs/entry.ts';
 import type { Logs } from '../logs/log-book.ts';
-import { getOrInsert, groupBy } from '../../../core/public/utilities.ts';
+import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Collector } from './collector.ts';
 import type { DiagnosisStatus } from './diagnosis.ts';
 import type { Recovery, Signature } from './signature.ts';

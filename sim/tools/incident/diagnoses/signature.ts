@@ -1,5 +1,5 @@
 /** What the catalog is made of. A signature identifies the messages of one problem, and explains it. */
-import type { Severity } from '../../../core/public/results.ts';
+import type { Severity } from '../../../analysis/result/finding.ts';
 import type { LogEventName } from '../logs/table.ts';
 import type { IncidentKind } from '../faults/summary.ts';
 

@@ -1,5 +1,5 @@
 /** Counts the occurrences of one thing in one log, in bounded memory. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { detachText, type Subject } from './entry-text.ts';
 import type { LogSubjectKind } from './signature.ts';
 

@@ -1,5 +1,5 @@
 /** A node that keeps failing to start, as its peers see it: the VM connects, and is gone before RabbitMQ is up. */
-import { groupBy } from '../../../core/public/utilities.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Absence, LoggedFact } from './evidence.ts';
 
 export interface BriefVisits {

@@ -3,7 +3,7 @@
  * kind does not compile until it has one. Every event also proves that the nodes which it names exist
  * (`listNamedNodes`).
  */
-import { FIRST_SERIES_TO_LOG } from '../../../core/public/versions.ts';
+import { FIRST_SERIES_TO_LOG } from '../../../catalog/versions/log-lines.ts';
 import type { LogEvent, LogEventName } from '../logs/table.ts';
 
 /** The values of `cluster_partition_handling`, the most common first. */

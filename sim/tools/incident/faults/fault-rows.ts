@@ -1,6 +1,6 @@
 /** Faults as data: rows of `chaos` with the times of the logs. */
 import { formatIsoTime } from '../logs/calendar.ts';
-import type { DataMap } from '../../../core/public/parsing.ts';
+import type { DataMap } from '../../../scenario/text/document.ts';
 import type { InferredFault } from './fault.ts';
 
 export type FaultRow = DataMap;

@@ -1,5 +1,5 @@
 /** Finds the faults behind the events in the logs of a cluster. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Logs, TimedEvent } from '../logs/log-book.ts';
 import { endFaults, findExplainedLosses } from './end-faults.ts';
 import { type InferredFault, createFault } from './fault.ts';

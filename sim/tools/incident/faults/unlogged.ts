@@ -1,5 +1,5 @@
 /** Ends of nodes that only the others saw: nodes without a log, and logs that end with their node. */
-import { groupBy } from '../../../core/public/utilities.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Logs, TimedEvent } from '../logs/log-book.ts';
 import { findReturnMs } from './returns.ts';
 import { isSilence } from '../evidence/silence.ts';

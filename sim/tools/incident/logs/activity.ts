@@ -1,7 +1,7 @@
 /**
  * Remembers in which tenths of a second a node wrote anything. The memory grows with the hours of a log, not its lines.
  */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 
 export const SLOT_MS = 100;
 const SLOTS_PER_HOUR = 36_000;

@@ -1,5 +1,5 @@
 /** Finds out how far the clocks of nodes differ, from events that two nodes note in the same moment. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { SLOT_MS } from './activity.ts';
 import type { TimedEvent } from './log-book.ts';
 

@@ -2,7 +2,7 @@
  * Reads log lines that are JSON: those of RabbitMQ itself (`log.file.formatter = json`), and those in which Docker,
  * journald and log stores wrap the lines of others.
  */
-import { decodeLeniently } from '../../../core/public/files.ts';
+import { decodeLeniently } from '../../../scenario/files/decode-text.ts';
 import { parseLevel, type LogLevel } from './entry.ts';
 import { type Stamp, parseStamp } from './stamps.ts';
 

@@ -1,5 +1,5 @@
 /** Collects the events of log files, file by file, and merges them into one history of the cluster. */
-import { getOrInsert } from '../../../core/public/utilities.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { Activity } from './activity.ts';
 import { MINUTE_MS, toWallClock } from './calendar.ts';
 import { estimateClockShifts } from './clocks.ts';

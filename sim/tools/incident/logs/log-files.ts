@@ -1,8 +1,9 @@
 /** Finds the logs among the files that a user names, and in folders and support bundles. */
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { describeFileError, suggestPath } from '../../../core/public/files.ts';
-import { UsageError } from '../../../core/public/parsing.ts';
+import { describeFileError } from '../../../scenario/files/ordinary-file.ts';
+import { suggestPath } from '../../../scenario/files/near-path.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 
 const logName =
   /\.(?:log|txt|json|out)(?:[.\d-][^/]*)?$|(?:^|\/)(?:messages|syslog|dmesg|journal[^/]*|(?:startup|shutdown)_(?:log|err))(?:[.\d-][^/]*)?$/i;

@@ -1,8 +1,9 @@
 /** Reads a log file, a support bundle or standard input line by line, so that memory stays flat. */
 import { statSync } from 'node:fs';
 import type { Readable } from 'node:stream';
-import { describeFileError, openNamedFile } from '../../../core/public/files.ts';
-import { UsageError } from '../../../core/public/parsing.ts';
+import { describeFileError } from '../../../scenario/files/ordinary-file.ts';
+import { openNamedFile } from '../../../scenario/files/named-file.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import type { LogBook } from './log-book.ts';
 import { readLines } from './text-lines.ts';
 import { type Packed, readTexts } from './unpack.ts';

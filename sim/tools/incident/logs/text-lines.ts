@@ -1,5 +1,5 @@
 /** Decodes a stream of bytes into lines. */
-import { createDecoder } from '../../../core/public/files.ts';
+import { createDecoder } from '../../../scenario/files/decode-text.ts';
 
 /** Longer lines are truncated. */
 const lineCharactersMax = 1_000_000;

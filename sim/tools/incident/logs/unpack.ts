@@ -5,7 +5,7 @@ import { on } from 'node:events';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import type { Entry, ZipFile } from 'yauzl';
-import { UsageError } from '../../../core/public/parsing.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import { mayBeLog } from './log-files.ts';
 
 type Chunks = AsyncIterable<Uint8Array>;

@@ -1,5 +1,5 @@
 /** Unwraps the errors that RabbitMQ prints into a binary before it logs them, so that they read like any other. */
-import { decodeLeniently } from '../../../core/public/files.ts';
+import { decodeLeniently } from '../../../scenario/files/decode-text.ts';
 
 const errorBytes = /(\{error,\s*)<<(\d[\d,\s]*)(?:\.\.\.)?(?:>>|$)/g;
 const errorTerm = /(\{error,\s*)<<"(\{[a-z{](?:[^"\\]|\\.)*)\\?(?:"(?:\/utf8)?(?:\.\.\.)?>>|$)/gs;

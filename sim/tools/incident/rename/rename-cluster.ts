@@ -1,15 +1,9 @@
 /** Replaces names in the settings, definitions and clients of a cluster, and leaves out what could identify it. */
-import {
-  type Data,
-  type DataMap,
-  isDataMap,
-  toList,
-  toMap,
-  UsageError,
-} from '../../../core/public/parsing.ts';
+import { type Data, type DataMap, isDataMap, toList, toMap } from '../../../scenario/text/document.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import type { NewNames } from './rename.ts';
-import type { ConfSetting } from '../../review/readers/cluster/conf-file.ts';
-import { readTextField, readVhost } from '../../review/readers/cluster/definitions.ts';
+import type { ConfSetting } from '../../readers/cluster/conf-file.ts';
+import { readTextField, readVhost } from '../../readers/cluster/definitions.ts';
 
 /** Settings that say how a cluster behaves, and nothing about its owner. */
 const behavioural =

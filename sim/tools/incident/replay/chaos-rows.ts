@@ -1,5 +1,5 @@
 /** Faults as rows of `chaos`, on the clock of the scenario. */
-import type { DataMap } from '../../../core/public/parsing.ts';
+import type { DataMap } from '../../../scenario/text/document.ts';
 import type { InferredFault, BrokenLink } from '../faults/fault.ts';
 import { toActions } from '../faults/fault-rows.ts';
 import type { ScenarioClock } from './scenario-clock.ts';

@@ -8,13 +8,12 @@ import {
   DEFAULT_VERSION,
   getVersion,
   knownVersions,
-  lacks,
-  QUORUM_QUEUES,
-  supportsStore,
-} from '../../../core/public/versions.ts';
-import { parseVersion, type VersionNumber } from '../../review/readers/cluster/broker-version.ts';
-import type { ConfSetting } from '../../review/readers/cluster/conf-file.ts';
-import { chooseModelledVersion } from '../../review/readers/cluster/write-scenario.ts';
+} from '../../../catalog/versions/versions.ts';
+import { lacks, QUORUM_QUEUES } from '../../../catalog/versions/old-releases/additions.ts';
+import { supportsStore } from '../../../catalog/versions/feature-flags.ts';
+import { parseVersion, type VersionNumber } from '../../readers/cluster/broker-version.ts';
+import type { ConfSetting } from '../../readers/cluster/conf-file.ts';
+import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import {
   findImplication,
   type HandlingStrategy,

@@ -1,16 +1,16 @@
 /** The definitions of a replay: the user's own, completed and corrected by what the logs show of each queue. */
-import { isDataMap } from '../../../core/public/parsing.ts';
-import { groupBy } from '../../../core/public/utilities.ts';
-import { getVersion } from '../../../core/public/versions.ts';
-import { formatCounted, quote } from '../../../core/public/wording.ts';
+import { isDataMap } from '../../../scenario/text/document.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
+import { getVersion } from '../../../catalog/versions/versions.ts';
+import { formatCounted, quote } from '../../../output/words/phrases.ts';
 import {
   type DefinitionFields,
   type DefinitionLists,
   readDefinitions,
   readTextField,
   readVhost,
-} from '../../review/readers/cluster/definitions.ts';
-import { createDefinitionResolver } from '../../review/readers/cluster/queue-uses.ts';
+} from '../../readers/cluster/definitions.ts';
+import { createDefinitionResolver } from '../../readers/cluster/queue-uses.ts';
 import type { ReplaySetup } from './cluster-setup.ts';
 import type { LoggedQueue } from './queue-homes.ts';
 

@@ -1,5 +1,5 @@
 /** The queues that logs name, and the nodes that led them before an incident. */
-import { groupBy } from '../../../core/public/utilities.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Logs, TimedEvent } from '../logs/log-book.ts';
 import { findImplication } from '../evidence/implications.ts';
 import type { Incident } from '../faults/incidents.ts';

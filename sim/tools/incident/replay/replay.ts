@@ -1,12 +1,15 @@
 /**
  * Runs an incident again in the simulator, finds the runs that reproduce the logs, and says what became of messages.
  */
-import { type Rounds, runAll } from '../../../core/public/experiments.ts';
-import { loadText } from '../../../core/public/files.ts';
-import { answerWithRemedies, planAssumedRecovery, type RecoveryPlan } from '../../../core/public/fixes.ts';
-import { type Override, parseOverride } from '../../../core/public/language.ts';
-import type { RunResult } from '../../../core/public/results.ts';
-import { isPublisher, type Scenario } from '../../../core/public/scenario.ts';
+import { type Rounds, runAll } from '../../../runs/rounds.ts';
+import { loadText } from '../../../scenario/load.ts';
+import { answerWithRemedies } from '../../../fixes/remedy-probe.ts';
+import { planAssumedRecovery } from '../../../fixes/recovery/assumed-recovery.ts';
+import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
+import { type Override, parseOverride } from '../../../scenario/settings/overrides.ts';
+import type { RunResult } from '../../../analysis/result/result.ts';
+import { isPublisher } from '../../../scenario/workload-roles.ts';
+import type { Scenario } from '../../../scenario/model.ts';
 import {
   type IsLogged,
   type Likeness,

@@ -1,5 +1,6 @@
 /** Writes the scenario that repeats an incident, with the cluster's own queues, settings and timings. */
-import { type DataMap, isDataMap, redactScenarioText } from '../../../core/public/parsing.ts';
+import { type DataMap, isDataMap } from '../../../scenario/text/document.ts';
+import { redactScenarioText } from '../../../scenario/redaction/scenario-text.ts';
 import type { Logs } from '../logs/log-book.ts';
 import { chooseConsumerNodes, choosePublisherNodes } from './assumed-clients.ts';
 import { isSilent } from './beginnings.ts';
@@ -11,11 +12,11 @@ import { type LoggedQueue, listLoggedQueues } from './queue-homes.ts';
 import { type ScenarioClock, createScenarioClock } from './scenario-clock.ts';
 import { measureTimings } from '../evidence/timings.ts';
 import { boundNetTicktimeMs } from '../evidence/silence.ts';
-import { readTicktimeS } from '../../review/readers/cluster/cluster-rows.ts';
-import { parseVersion, parseOldRelease } from '../../review/readers/cluster/broker-version.ts';
-import { writeFirstScenario } from '../../review/readers/cluster/write-scenario.ts';
-import { DEFAULT_VERSION, getVersion } from '../../../core/public/versions.ts';
-import { formatCounted, list } from '../../../core/public/wording.ts';
+import { readTicktimeS } from '../../readers/cluster/cluster-rows.ts';
+import { parseVersion, parseOldRelease } from '../../readers/cluster/broker-version.ts';
+import { writeFirstScenario } from '../../readers/cluster/write-scenario.ts';
+import { DEFAULT_VERSION, getVersion } from '../../../catalog/versions/versions.ts';
+import { formatCounted, list } from '../../../output/words/phrases.ts';
 import type { ReplaySetup } from './cluster-setup.ts';
 import { buildDefinitions, isSameQueue } from './queue-definitions.ts';
 

@@ -1,5 +1,5 @@
 /** Reads the part of the logs that a request asks for. */
-import { UsageError } from '../../../core/public/parsing.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import { formatMoment } from '../logs/calendar.ts';
 import type { LogListener } from '../logs/entry.ts';
 import { LogBook, type Logs, TooManyEvents } from '../logs/log-book.ts';

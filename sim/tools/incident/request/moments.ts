@@ -1,7 +1,7 @@
 /** Reads the moments and time zones of a request. */
 import { parseOffsetMinutes, parseStamp } from '../logs/stamps.ts';
 import type { LogTime } from './time-windows.ts';
-import { UsageError } from '../../../core/public/parsing.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 
 const moment = /^(?=\d)(?:(\d{4}-\d\d-\d\d)(?:[T ]|$))?(?:(\d{1,2}):(\d\d)(.*))?$/;
 

@@ -1,13 +1,8 @@
 /** The request to explain an incident, and the files that it names besides the logs. */
-import { readText } from '../../../core/public/files.ts';
-import {
-  readExportPart,
-  type DataMap,
-  isDataMap,
-  readYaml,
-  toList,
-  UsageError,
-} from '../../../core/public/parsing.ts';
+import { readText } from '../../../inputs/text-file.ts';
+import { readExportPart } from '../../../inputs/manifests/export-part.ts';
+import { type DataMap, isDataMap, readYaml, toList } from '../../../scenario/text/document.ts';
+import { UsageError } from '../../../inputs/usage-error.ts';
 import { parseMoment, parseZone } from './moments.ts';
 import { findLogFiles } from '../logs/log-files.ts';
 

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tryJoinedEdit } from '../../../../bench/checks/baseline.ts';
-import { describeVerdict } from '../../../../sim/core/features/test/baseline-verdict.ts';
-import { listNewlyDamaged } from '../../../../sim/core/features/test/damaged-services.ts';
-import type { Resilience, TestReport } from '../../../../sim/core/features/test/report.ts';
-import { ServiceMatches } from '../../../../sim/core/features/test/service-matches.ts';
+import { describeVerdict } from '../../../../sim/commands/test/baseline-verdict.ts';
+import { listNewlyDamaged } from '../../../../sim/commands/test/damaged-services.ts';
+import type { Resilience, TestReport } from '../../../../sim/commands/test/report.ts';
+import { ServiceMatches } from '../../../../sim/commands/test/service-matches.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 function writePair(queue: string, via: string): string {

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { commands } from '../../../../sim/app/api/index.ts';
 import { readTestRequest } from '../../../../sim/app/cli/test/test-request.ts';
 import { watchTests } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
 import { engine, inFolder, perform, terminalTo } from '../captured.ts';
 
 const runner = engine(() => ({}));

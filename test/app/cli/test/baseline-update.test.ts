@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { expect, test, vi } from 'vitest';
 import { workUnderLock } from '../../../../sim/app/shared/file-lock.ts';
-import { readBaseline } from '../../../../sim/core/features/test/baseline-file.ts';
+import { readBaseline } from '../../../../sim/commands/test/baseline-file.ts';
 import { engine, fileWith, inFolder, perform } from '../captured.ts';
 import { scenario } from './setting.ts';
 

@@ -2,10 +2,10 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { MessageMetrics } from '../../../../sim/core/analysis/result/result.ts';
-import { compareWithBaseline } from '../../../../sim/core/features/test/baseline-verdict.ts';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
-import type { StoredRun } from '../../../../sim/core/features/test/stored-scorecard.ts';
+import type { MessageMetrics } from '../../../../sim/analysis/result/result.ts';
+import { compareWithBaseline } from '../../../../sim/commands/test/baseline-verdict.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
+import type { StoredRun } from '../../../../sim/commands/test/stored-scorecard.ts';
 import { engine, fileWith, inFolder, perform } from '../captured.ts';
 import { scenario } from './setting.ts';
 

@@ -1,12 +1,12 @@
 // The states of cells: faults that really happen, also on Kubernetes, and damage that is accepted.
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { formatFaultId, SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
-import { loadFile } from '../../../../sim/core/scenario/load.ts';
+import { simulate } from '../../../../sim/engine/simulate.ts';
+import { formatFaultId, SurvivalCheck } from '../../../../sim/commands/survival/index.ts';
+import { loadFile } from '../../../../sim/scenario/load.ts';
 import { fileWith, perform } from '../captured.ts';
 import { testOne, writeShop } from './shop.ts';
-import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
 interface DepotSetup {
   readonly cluster: string;

@@ -1,7 +1,7 @@
 // A check of a scenario with a fault has five seeds, unless the file or the caller says otherwise.
 import { expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
 import { engine, fileWith, perform } from '../captured.ts';
 
 const FAULT = 'chaos: [{ at: 1s, kill: a, for: 2s }]';

@@ -1,8 +1,8 @@
 // A baseline tells edits that only change names from those that do less work, or test less.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { computeFingerprint, isOnlyRenamed } from '../../../../sim/core/features/test/fingerprint.ts';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
-import { parse } from '../../../../sim/core/inputs/load.ts';
+import { computeFingerprint, isOnlyRenamed } from '../../../../sim/commands/test/fingerprint.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
+import { parse } from '../../../../sim/inputs/load.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const sound = `name: depot

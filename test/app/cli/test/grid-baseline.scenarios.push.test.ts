@@ -1,8 +1,8 @@
 // A baseline compares every column of the grid. Two suites are run once, and `merge` judges them.
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { scorecardColumns } from '../../../../sim/core/analysis/verdict/index.ts';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
+import { scorecardColumns } from '../../../../sim/analysis/scorecard/scorecard.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const read = (name: string): string => readFileSync(`test/app/cli/released/2.4.0/${name}`, 'utf8');

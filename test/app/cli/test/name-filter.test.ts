@@ -1,7 +1,7 @@
 // A name filter supports plain text and two wild cards. The filter ends quickly for any pattern.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { matchesName } from '../../../../sim/core/features/test/test-plan.ts';
+import { matchesName } from '../../../../sim/commands/test/test-plan.ts';
 
 describe('a name filter', () => {
   test.each([

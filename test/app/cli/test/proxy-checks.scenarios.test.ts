@@ -1,7 +1,7 @@
 // What a check says about its proxies, with and without a baseline.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { writeZonedSetup } from '../../../core/features/survival/zoned-setup.ts';
+import { writeZonedSetup } from '../../../commands/survival/zoned-setup.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const write = (proxy: string, scopes = 'any_zone', via = '[p, q]'): string =>

@@ -1,8 +1,8 @@
 /** Baselines that earlier releases wrote open whole, and fail what is worse today. */
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readBaseline } from '../../../../sim/core/features/test/baseline-file.ts';
-import { isOfBaseline, type TestReport } from '../../../../sim/core/features/test/report.ts';
+import { readBaseline } from '../../../../sim/commands/test/baseline-file.ts';
+import { isOfBaseline, type TestReport } from '../../../../sim/commands/test/report.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const OTHER = 'name: other\nrabbitmq: "4.2"\nnodes: [mq1]\n';

@@ -1,7 +1,7 @@
 /** Scenarios for `watership test`, and an engine whose runs fail as the names of the scenarios say. */
-import { InvariantError } from '../../../../sim/model/kernel/invariant.ts';
-import type { Scenario } from '../../../../sim/core/scenario/model.ts';
-import { ScenarioError } from '../../../../sim/core/scenario/problem.ts';
+import { InvariantError } from '../../../../sim/kernel/invariant.ts';
+import type { Scenario } from '../../../../sim/scenario/model.ts';
+import { ScenarioError } from '../../../../sim/scenario/problem.ts';
 import { engine, fileWith } from '../captured.ts';
 
 /** A name that would break every output format if it were not escaped. */

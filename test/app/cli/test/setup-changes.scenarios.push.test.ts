@@ -1,11 +1,11 @@
 // What a baseline notices in the failure routes and the pods of a setup, without any run.
 import { expect, test } from 'vitest';
-import { SurvivalCheck } from '../../../../sim/core/features/survival/index.ts';
-import { GridTally } from '../../../../sim/core/features/test/grid-tally.ts';
-import { listResilienceShortfalls } from '../../../../sim/core/features/test/resilience-changes.ts';
-import { reportSurvival } from '../../../../sim/core/features/test/survival-report.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import { findSetupRisks } from '../../../../sim/tools/review/rules/setup-risks.ts';
+import { SurvivalCheck } from '../../../../sim/commands/survival/index.ts';
+import { GridTally } from '../../../../sim/commands/test/grid-tally.ts';
+import { listResilienceShortfalls } from '../../../../sim/commands/test/resilience-changes.ts';
+import { reportSurvival } from '../../../../sim/commands/test/survival-report.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
+import { findSetupRisks } from '../../../../sim/tools/rules/setup-risks.ts';
 
 const PRINT_SHOP = `name: print-shop
 rabbitmq: "4.2"

@@ -1,5 +1,5 @@
 /** A sound setup for tests of `survives`, flows and coverage, and the means to edit it as a pull request would. */
-import type { CaseReport, TestReport } from '../../../../sim/core/features/test/report.ts';
+import type { CaseReport, TestReport } from '../../../../sim/commands/test/report.ts';
 import { fileWith, perform } from '../captured.ts';
 
 export type TextEdit = readonly [from: string, to: string];

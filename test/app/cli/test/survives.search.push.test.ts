@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
+import type { JsonResult } from '../../../../sim/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 import { edits, testOne, type TextEdit, writeShop } from './shop.ts';
 

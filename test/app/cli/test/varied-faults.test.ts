@@ -1,7 +1,7 @@
 // Promise: a pass says what it rests on, and `--vary-faults` also tries the other fault lengths of `run`.
 import { expect, test } from 'vitest';
-import type { TestReport } from '../../../../sim/core/features/test/report.ts';
-import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import type { TestReport } from '../../../../sim/commands/test/report.ts';
+import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { engine, fileWith, perform } from '../captured.ts';
 import { isTrial } from './setting.ts';
 

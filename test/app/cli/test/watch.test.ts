@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../../../sim/app/cli/command.ts';
 import { readTestRequest } from '../../../../sim/app/cli/test/test-request.ts';
 import { watchTests } from '../../../../sim/app/cli/test/watch/watch-tests.ts';
-import { listIncludedFiles } from '../../../../sim/core/inputs/included-files.ts';
+import { listIncludedFiles } from '../../../../sim/inputs/included-files.ts';
 import { inFolder, perform, terminalTo } from '../captured.ts';
 import { byName } from './setting.ts';
 import { Changes, watchFileChanges, type ChangeSource } from '../../../../sim/app/cli/file-changes.ts';

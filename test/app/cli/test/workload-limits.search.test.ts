@@ -1,9 +1,9 @@
 /** The limits of one workload, through `test`: its grid, its reporters, its baseline and its fix. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { SurvivalGrid } from '../../../../sim/core/features/survival/grid.ts';
-import { testReport } from '../../../../sim/core/features/test/report.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { SurvivalGrid } from '../../../../sim/commands/survival/grid.ts';
+import { testReport } from '../../../../sim/commands/test/report.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
 import { CRASHES, TWO_PIPELINES } from '../../../language/two-pipelines.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 

@@ -1,10 +1,10 @@
 // A feature written as docs/internals/extending.md describes gets a working command from `defineAnswerCommand`.
 import { expect, test } from 'vitest';
-import { createAnswer } from '../../../../sim/core/output/words/create-answer.ts';
+import { createAnswer } from '../../../../sim/output/words/create-answer.ts';
 import { defineAnswerCommand } from '../../../../sim/app/cli/answer-command.ts';
-import { runAll } from '../../../../sim/core/experiments/rounds.ts';
-import { type FeatureOptions, runFeature } from '../../../../sim/core/experiments/runner.ts';
-import { type ClusterRequest, readCluster } from '../../../../sim/tools/review/readers/read-cluster.ts';
+import { runAll } from '../../../../sim/runs/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../../../sim/runs/runner.ts';
+import { type ClusterRequest, readCluster } from '../../../../sim/tools/readers/read-cluster.ts';
 import { engine, fileWith, scenarioText, terminalTo } from '../captured.ts';
 
 function worstSeed(request: ClusterRequest, options?: FeatureOptions) {

@@ -2,9 +2,9 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { audit } from '../../../../sim/tools/review/audit/audit.ts';
-import type { AuditData } from '../../../../sim/tools/review/audit/audit-data.ts';
-import { getDefaultHost } from '../../../../sim/core/experiments/host.ts';
+import { audit } from '../../../../sim/tools/audit/audit.ts';
+import type { AuditData } from '../../../../sim/tools/audit/audit-data.ts';
+import { getDefaultHost } from '../../../../sim/runs/host.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const deploy = inFolder('deploy');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import type { DrillResult } from '../../../../sim/tools/live/drill/drill.ts';
+import type { DrillResult } from '../../../../sim/tools/drill/drill.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const quiet = fileWith('quiet.yaml', 'name: quiet\nnodes: [rabbit1]\n');

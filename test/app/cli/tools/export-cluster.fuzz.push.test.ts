@@ -5,12 +5,12 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { exportClusterFiles } from '../../../../sim/tools/conform/export/cluster-files.ts';
-import { readConf } from '../../../../sim/tools/review/readers/cluster/conf-file.ts';
-import { readDefinitions } from '../../../../sim/tools/review/readers/cluster/definitions.ts';
-import { parseVersion } from '../../../../sim/tools/review/readers/cluster/broker-version.ts';
-import { writeFirstScenario } from '../../../../sim/tools/review/readers/cluster/write-scenario.ts';
-import { loadFile, loadText } from '../../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
+import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
+import { parseVersion } from '../../../../sim/tools/readers/cluster/broker-version.ts';
+import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
+import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const rich = `name: rich

@@ -1,6 +1,6 @@
 // `watership export --format messages` writes the table of outcomes.
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../../../sim/core/analysis/result/result.ts';
+import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const SHOP = fileWith(

@@ -4,7 +4,7 @@ import { Ajv } from 'ajv';
 import { parse, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import { expect, test } from 'vitest';
-import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
+import type { JsonResult } from '../../../../sim/analysis/result/json-result.ts';
 import { fileWith, perform, scenarioText } from '../captured.ts';
 
 /** A power failure loses messages that are not on disk yet, and the consumer repeats the others that it held. */

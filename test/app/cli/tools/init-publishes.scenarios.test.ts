@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { readDefinitions } from '../../../../sim/tools/review/readers/cluster/definitions.ts';
-import { writeFirstScenario } from '../../../../sim/tools/review/readers/cluster/write-scenario.ts';
-import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { formatDisplayName } from '../../../../sim/model/world/records/resource-name.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
+import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
+import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
+import { simulate } from '../../../../sim/engine/simulate.ts';
+import { formatDisplayName } from '../../../../sim/world/records/resource-name.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
 
-const realExport = path.join(import.meta.dirname, '../../../core/scenario/definitions/rabbitmq-3.10.8.json');
+const realExport = path.join(import.meta.dirname, '../../../scenario/definitions/rabbitmq-3.10.8.json');
 
 const queue = { vhost: 'shop', name: 'orders', durable: true, auto_delete: false, arguments: {} };
 const everything = { configure: '.*', write: '.*', read: '.*' };

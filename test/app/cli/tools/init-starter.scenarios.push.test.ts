@@ -1,7 +1,7 @@
 // Without a source, `init` writes a scenario that runs, and whose commented lines are valid.
 import { expect, test } from 'vitest';
-import { STARTER_SCENARIO } from '../../../../sim/tools/review/init/starter.ts';
-import { loaded } from '../../../core/scenario/a-file.ts';
+import { STARTER_SCENARIO } from '../../../../sim/tools/init/starter.ts';
+import { loaded } from '../../../scenario/a-file.ts';
 import { fileWith, perform } from '../captured.ts';
 
 test('the starter meets its own expectations', async () => {

@@ -4,16 +4,16 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readConf } from '../../../../sim/tools/review/readers/cluster/conf-file.ts';
-import { readDefinitions } from '../../../../sim/tools/review/readers/cluster/definitions.ts';
-import { formatScalar } from '../../../../sim/core/scenario/text/flow-text.ts';
-import { writeFirstScenario } from '../../../../sim/tools/review/readers/cluster/write-scenario.ts';
-import { simulate } from '../../../../sim/core/engine/simulate.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
+import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
+import { formatScalar } from '../../../../sim/scenario/text/flow-text.ts';
+import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
+import { simulate } from '../../../../sim/engine/simulate.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
-const realExport = path.join(import.meta.dirname, '../../../core/scenario/definitions/rabbitmq-3.10.8.json');
+const realExport = path.join(import.meta.dirname, '../../../scenario/definitions/rabbitmq-3.10.8.json');
 
 const conf = `# comment
 cluster_name = shop

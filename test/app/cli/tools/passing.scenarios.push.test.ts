@@ -1,8 +1,8 @@
 // Promise: with default options, `audit` and `check` pass only what they could vouch for, and JSON says the same.
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { AuditData } from '../../../../sim/tools/review/audit/audit-data.ts';
-import { compose, repository } from '../../../tools/review/readers/project/repository.ts';
+import type { AuditData } from '../../../../sim/tools/audit/audit-data.ts';
+import { compose, repository } from '../../../tools/readers/project/repository.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const SOUND = `apiVersion: rabbitmq.com/v1beta1

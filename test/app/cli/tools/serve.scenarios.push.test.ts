@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { listen } from '../../../../sim/tools/live/serve/ports.ts';
+import { listen } from '../../../../sim/tools/serve/ports.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const one = fileWith('one.yaml', 'name: one\nnodes: [rabbit1]\n');

@@ -1,10 +1,10 @@
 // `watership init --conf` reads the settings of a cluster in each usual format, and points to the place of an error.
 import { expect, test } from 'vitest';
 import { exportClusterFiles } from '../../../../sim/tools/conform/export/cluster-files.ts';
-import { readConf } from '../../../../sim/tools/review/readers/cluster/conf-file.ts';
-import { readTerms, type Term } from '../../../../sim/tools/review/readers/cluster/erlang-terms.ts';
-import { loadText } from '../../../../sim/core/scenario/load.ts';
-import type { Scenario } from '../../../../sim/core/scenario/model.ts';
+import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
+import { readTerms, type Term } from '../../../../sim/tools/readers/cluster/erlang-terms.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
+import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const definitions = (version: string): string =>

@@ -2,7 +2,7 @@
 // rehearsal. Impossible upgrades are refused.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { JsonResult } from '../../../../sim/core/analysis/result/json-result.ts';
+import type { JsonResult } from '../../../../sim/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const shop = fileWith(

@@ -1,7 +1,7 @@
 // Every signature has a log that shows it: a trimmed recording of a real broker, or a line written after its source.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { groupBy } from '../../../../sim/model/kernel/get-or-insert.ts';
+import { groupBy } from '../../../../sim/kernel/get-or-insert.ts';
 import { signatures } from '../../../../sim/tools/incident/diagnoses/catalog/catalog.ts';
 import { components } from '../../../../sim/tools/incident/diagnoses/catalog/components.ts';
 import type { BrokerComponent } from '../../../../sim/tools/incident/diagnoses/signature.ts';

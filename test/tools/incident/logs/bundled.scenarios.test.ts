@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { load } from '../../../../sim/core/inputs/load.ts';
+import { load } from '../../../../sim/inputs/load.ts';
 import { readBack } from '../../../../bench/incident-cuts/read-back.ts';
 import { share } from '../../../share.ts';
 

@@ -1,6 +1,6 @@
 // Incidents with several faults, or in larger clusters, are read from their logs as what they were.
 import { expect, test } from 'vitest';
-import { parse } from '../../../../sim/core/inputs/load.ts';
+import { parse } from '../../../../sim/inputs/load.ts';
 import { readBack } from '../../../../bench/incident-cuts/read-back.ts';
 
 test.each([

@@ -1,7 +1,7 @@
 // Faults of simulated clusters are found again in the logs that their nodes would have written.
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { load } from '../../../../sim/core/inputs/load.ts';
+import { load } from '../../../../sim/inputs/load.ts';
 import { readBack } from '../../../../bench/incident-cuts/read-back.ts';
 
 test.each([

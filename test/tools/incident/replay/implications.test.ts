@@ -1,7 +1,7 @@
 // Promise: the scenario of a replay never contradicts a line of its log, and disagreeing inputs are named.
 import { expect, test } from 'vitest';
-import { load } from '../../../../sim/core/inputs/load.ts';
-import { readYaml } from '../../../../sim/core/public/parsing.ts';
+import { load } from '../../../../sim/inputs/load.ts';
+import { readYaml } from '../../../../sim/scenario/text/document.ts';
 import { describeLikeness } from '../../../../sim/tools/incident/answer/replay-words.ts';
 import {
   extractEvents,

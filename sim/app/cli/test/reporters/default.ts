@@ -1,10 +1,6 @@
 /** Reporter for people: a line for each case as it ends, then everything that failed, then the sums. */
-import {
-  describeCase,
-  describeInvalidFile,
-  describeTestRun,
-} from '../../../../core/features/test/document.ts';
-import { isGood } from '../../../../core/features/test/wording.ts';
+import { describeCase, describeInvalidFile, describeTestRun } from '../../../../commands/test/document.ts';
+import { isGood } from '../../../../commands/test/wording.ts';
 import { BUG_NOTICE } from '../../../shared/errors.ts';
 import type { MakeReporter } from '../reporter.ts';
 

@@ -2,11 +2,11 @@
  * Reporter for long lists: one character for each case (`.` passed, `x` failed, `?` inconclusive, `!` could not run,
  * `-` skipped), then the same end as `default`.
  */
-import { tint } from '../../../../core/document/blocks.ts';
-import type { TextTone } from '../../../../core/document/document.ts';
-import { paintText } from '../../../../core/document/terminal/lines.ts';
-import { chooseCaseTone, describeTestRun } from '../../../../core/features/test/document.ts';
-import { statuses } from '../../../../core/features/test/wording.ts';
+import { tint } from '../../../../output/document/blocks.ts';
+import type { TextTone } from '../../../../output/document/document.ts';
+import { paintText } from '../../../../output/document/terminal/lines.ts';
+import { chooseCaseTone, describeTestRun } from '../../../../commands/test/document.ts';
+import { statuses } from '../../../../commands/test/wording.ts';
 import { BUG_NOTICE } from '../../../shared/errors.ts';
 import type { MakeReporter } from '../reporter.ts';
 

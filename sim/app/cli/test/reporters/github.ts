@@ -1,7 +1,7 @@
 /** Reporter for GitHub Actions: an annotation for each failure, and a summary in `GITHUB_STEP_SUMMARY`. */
-import { toPrintable } from '../../../../core/output/words/printable.ts';
-import { renderMarkdown } from '../../../../core/document/render-markdown.ts';
-import { describeJob } from '../../../../core/features/test/job-summary.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
+import { renderMarkdown } from '../../../../output/document/render-markdown.ts';
+import { describeJob } from '../../../../commands/test/job-summary.ts';
 import { AppendedFile } from '../../../shared/output-file.ts';
 import {
   formatCaseTitle,
@@ -9,13 +9,13 @@ import {
   formatProblem,
   formatExplanationLines,
   listShownFindings,
-} from '../../../../core/features/test/wording.ts';
-import type { CaseReport, FileReport } from '../../../../core/features/test/report.ts';
+} from '../../../../commands/test/wording.ts';
+import type { CaseReport, FileReport } from '../../../../commands/test/report.ts';
 import type { MakeReporter, ReporterContext } from '../reporter.ts';
 import path from 'node:path';
-import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
-import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
-import { describeObsolete } from '../../../../core/features/test/obsolete-entries.ts';
+import { listAssumedLines } from '../../../../output/words/assumed.ts';
+import { formatOpeningLines } from '../../../../commands/test/failure-opening.ts';
+import { describeObsolete } from '../../../../commands/test/obsolete-entries.ts';
 
 export const makeGithub: MakeReporter = (context) => {
   const annotations = new Annotations(context.write);

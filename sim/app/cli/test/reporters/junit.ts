@@ -4,7 +4,7 @@ import type {
   Durations,
   FileReport,
   ObsoleteScenario,
-} from '../../../../core/features/test/report.ts';
+} from '../../../../commands/test/report.ts';
 import { type JunitCase, type JunitProblem, type JunitSuite, formatJunitXml } from '../../junit-xml.ts';
 import {
   formatCaseTitle,
@@ -16,11 +16,11 @@ import {
   showFindings,
   formatProblem,
   formatExplanationLines,
-} from '../../../../core/features/test/wording.ts';
+} from '../../../../commands/test/wording.ts';
 import type { MakeReporter } from '../reporter.ts';
-import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
-import { formatOpeningLines } from '../../../../core/features/test/failure-opening.ts';
-import { describeObsolete, nameObsolete } from '../../../../core/features/test/obsolete-entries.ts';
+import { listAssumedLines } from '../../../../output/words/assumed.ts';
+import { formatOpeningLines } from '../../../../commands/test/failure-opening.ts';
+import { describeObsolete, nameObsolete } from '../../../../commands/test/obsolete-entries.ts';
 
 export const makeJunit: MakeReporter = ({ write, details }) => ({
   ended: ({ files, notes, obsolete = [] }, durations) =>

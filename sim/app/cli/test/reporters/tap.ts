@@ -1,6 +1,6 @@
 /** Reporter for TAP version 14: a test point for each case, with failures in its YAML block as JSON strings. */
-import type { Place } from '../../../../core/scenario/problem.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+import type { Place } from '../../../../scenario/problem.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import {
   formatCaseTitle,
   formatFinding,
@@ -9,11 +9,11 @@ import {
   hasOnlyGaps,
   showFindings,
   formatProblem,
-} from '../../../../core/features/test/wording.ts';
-import type { CaseReport, FileReport, TestReport } from '../../../../core/features/test/report.ts';
+} from '../../../../commands/test/wording.ts';
+import type { CaseReport, FileReport, TestReport } from '../../../../commands/test/report.ts';
 import type { MakeReporter } from '../reporter.ts';
-import { listAssumedLines } from '../../../../core/output/words/assumed.ts';
-import { describeObsolete, nameObsolete } from '../../../../core/features/test/obsolete-entries.ts';
+import { listAssumedLines } from '../../../../output/words/assumed.ts';
+import { describeObsolete, nameObsolete } from '../../../../commands/test/obsolete-entries.ts';
 
 export const makeTap: MakeReporter = ({ write, details }) => ({
   ended: (report) =>

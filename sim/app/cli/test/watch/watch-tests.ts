@@ -1,9 +1,9 @@
 /** Performs `watership test`. With `--watch`, each change reruns the affected scenarios. */
 import path from 'node:path';
-import { listIncludedFiles } from '../../../../core/inputs/included-files.ts';
+import { listIncludedFiles } from '../../../../inputs/included-files.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
-import { findFiles, listFolders } from '../../../../core/features/test/find-files.ts';
+import { findFiles, listFolders } from '../../../../commands/test/find-files.ts';
 import { testFiles } from '../test-files.ts';
 import { type TestCommandRequest, readTestRequest } from '../test-request.ts';
 import {

@@ -1,37 +1,28 @@
 /** Compares alert rules in `conform`: Prometheus evaluates the same rules on real scrapes and on simulated ones. */
-import type { Blocks } from '../../../../core/document/blocks.ts';
-import type { Collection } from '../../../../core/engine/metrics/collect.ts';
-import { judgeName } from '../../../../core/engine/metrics/names.ts';
-import { describeAlertsOfBoth } from '../../../../tools/review/alerts/conformance-document.ts';
+import type { Blocks } from '../../../../output/document/blocks.ts';
+import type { Collection } from '../../../../engine/metrics/collect.ts';
+import { judgeName } from '../../../../engine/metrics/names.ts';
+import { describeAlertsOfBoth } from '../../../../tools/alerts/conformance-document.ts';
 import type { ConformanceRecording } from '../../../../tools/conform/conformance/recording.ts';
-import { Schedule } from '../../../../core/engine/run/schedule.ts';
-import type { Scenario } from '../../../../core/scenario/model.ts';
-import { DEFAULT_VERSION, getVersion } from '../../../../model/catalog/versions/versions.ts';
-import { listFailureCaveats } from '../../../../tools/review/alerts/caveats.ts';
-import {
-  INTERVAL_US,
-  observe,
-  createScrapeBook,
-  type Watch,
-} from '../../../../tools/review/alerts/observed-run.ts';
-import { listSelectorNames } from '../../../../tools/review/alerts/promql.ts';
-import {
-  type PrometheusRule,
-  type RuleGroup,
-  readRuleGroups,
-} from '../../../../tools/review/alerts/rule-file.ts';
+import { Schedule } from '../../../../engine/run/schedule.ts';
+import type { Scenario } from '../../../../scenario/model.ts';
+import { DEFAULT_VERSION, getVersion } from '../../../../catalog/versions/versions.ts';
+import { listFailureCaveats } from '../../../../tools/alerts/caveats.ts';
+import { INTERVAL_US, observe, createScrapeBook, type Watch } from '../../../../tools/alerts/observed-run.ts';
+import { listSelectorNames } from '../../../../tools/alerts/promql.ts';
+import { type PrometheusRule, type RuleGroup, readRuleGroups } from '../../../../tools/alerts/rule-file.ts';
 import {
   compareAlerts,
   findDifferingMetrics,
   type SeriesByKey,
-} from '../../../../tools/review/alerts/same-alerts.ts';
-import { checkRules } from '../../../../tools/review/alerts/check-rules.ts';
-import { formatAllSeries, type SeriesBook, parseValues } from '../../../../tools/review/alerts/series.ts';
-import { planRequests, chooseTargetLabels } from '../../../../tools/review/alerts/targets.ts';
-import type { Evaluation } from '../../../../tools/review/alerts/tried-rules.ts';
-import { evaluate } from '../../../../tools/review/alerts/evaluate.ts';
-import { findPromtool, Promtool } from '../../../../tools/review/alerts/promtool.ts';
-import { readText } from '../../../../core/inputs/text-file.ts';
+} from '../../../../tools/alerts/same-alerts.ts';
+import { checkRules } from '../../../../tools/alerts/check-rules.ts';
+import { formatAllSeries, type SeriesBook, parseValues } from '../../../../tools/alerts/series.ts';
+import { planRequests, chooseTargetLabels } from '../../../../tools/alerts/targets.ts';
+import type { Evaluation } from '../../../../tools/alerts/tried-rules.ts';
+import { evaluate } from '../../../../tools/alerts/evaluate.ts';
+import { findPromtool, Promtool } from '../../../../tools/alerts/promtool.ts';
+import { readText } from '../../../../inputs/text-file.ts';
 import { Interrupted, UsageError } from '../../../shared/errors.ts';
 import type { Terminal } from '../../terminal.ts';
 

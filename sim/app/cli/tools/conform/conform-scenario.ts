@@ -3,8 +3,8 @@
  * machine.
  */
 import path from 'node:path';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
-import { group } from '../../../../core/document/blocks.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
+import { group } from '../../../../output/document/blocks.ts';
 import { compareWithSeeds } from '../../../../tools/conform/compare-with-seeds.ts';
 import type { ConformanceRecording } from '../../../../tools/conform/conformance/recording.ts';
 import { sumPublishingRate } from '../../../../tools/conform/conformance/tolerance.ts';
@@ -22,21 +22,21 @@ import {
   describeTimelines,
   summariseTimelines,
 } from '../../../../tools/conform/timelines-document.ts';
-import { readPackageVersion } from '../../../../core/engine/package.ts';
+import { readPackageVersion } from '../../../../engine/package.ts';
 import { inlineColours } from '../../../../../reports/picture/colours.ts';
 import { drawComparisonPicture } from '../../../../../reports/picture/comparison-picture.ts';
 import { checkPicture, writePicture } from '../../run/picture.ts';
 import { callFeature } from '../../call-feature.ts';
 import { type OutputOptions, readOutputOptions } from '../../presenter.ts';
-import type { Scenario } from '../../../../core/scenario/model.ts';
+import type { Scenario } from '../../../../scenario/model.ts';
 import type { ParsedArguments, CommandContext } from '../../command.ts';
 import { AlertsOfBoth } from './conform-alerts.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { readLoadOptions, readTextOption, readWholeNumber } from '../../options.ts';
 import { guardOutputs } from '../../../shared/output-file.ts';
-import { listInputFiles, loadOnlyScenario } from '../../../../core/inputs/scenario-files.ts';
+import { listInputFiles, loadOnlyScenario } from '../../../../inputs/scenario-files.ts';
 import { printOut } from '../../print-blocks.ts';
-import { requireHeap } from '../../../../core/engine/heap-check.ts';
+import { requireHeap } from '../../../../engine/heap-check.ts';
 
 const BROKER_OPTIONS = ['repeat', 'broker', 'rules', 'out'] as const;
 

@@ -1,13 +1,13 @@
 /** The command `watership export`. */
 import path from 'node:path';
-import { listInputFiles } from '../../../../core/inputs/scenario-files.ts';
+import { listInputFiles } from '../../../../inputs/scenario-files.ts';
 import {
   type ExportedFile,
   parseExportFormat,
   exportFormats,
   exportRun,
 } from '../../../../tools/conform/export/export-run.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { readSeed, readSetOptions, readTextOption } from '../../options.ts';
@@ -15,7 +15,7 @@ import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
 import { createHost } from '../../call-feature.ts';
 import { readScrapeOptions } from './scrape-options.ts';
 import { appendChecksum, CHECKSUM_HOLDER, formatSiblingChecksum } from '../../../shared/checksum.ts';
-import { hasPasswords } from '../../../../core/scenario/redaction/passwords.ts';
+import { hasPasswords } from '../../../../scenario/redaction/passwords.ts';
 import { rulesHook } from '../../../shared/rules-hook.ts';
 
 export async function exportScenario(

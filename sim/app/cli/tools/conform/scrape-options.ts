@@ -1,5 +1,5 @@
 /** The options of `export --format openmetrics`: how often nodes are scraped, and when the run begins. */
-import { parseQuantity, time } from '../../../../core/scenario/units.ts';
+import { parseQuantity, time } from '../../../../scenario/units.ts';
 import type { ParsedArguments } from '../../command.ts';
 import { UsageError } from '../../../shared/errors.ts';
 import { readTextOption } from '../../options.ts';

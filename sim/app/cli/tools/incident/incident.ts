@@ -3,7 +3,7 @@
 import { describeIncident, describeLogs, describeSimulation } from '../../../../tools/incident/document.ts';
 import { incident, type IncidentRequest } from '../../../../tools/incident/incident.ts';
 import { SEEDS_MAX } from '../../../../tools/incident/request/request.ts';
-import { formatCommandLine } from '../../../../core/engine/replay.ts';
+import { formatCommandLine } from '../../../../engine/replay.ts';
 import { callFeature } from '../../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';

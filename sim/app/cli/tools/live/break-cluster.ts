@@ -1,12 +1,12 @@
 /** Sends a step of `chaos` to a served cluster, at the cluster's own address. */
 import process from 'node:process';
-import { type Data, type DataMap, isDataMap, readYaml } from '../../../../core/scenario/text/document.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+import { type Data, type DataMap, isDataMap, readYaml } from '../../../../scenario/text/document.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import {
   CONTROL_VARIABLE,
   listRunningClusters,
   type RunningCluster,
-} from '../../../../tools/live/serve/live/running.ts';
+} from '../../../../tools/serve/live/running.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { readTextOption } from '../../options.ts';

@@ -1,22 +1,22 @@
 /** Writes the page of `watership play`, and opens it if asked. */
 import path from 'node:path';
 import { readdirSync, readFileSync } from 'node:fs';
-import { noteFileRead } from '../../../../core/scenario/files/files-read.ts';
-import { loadFile, type TextLoadOptions } from '../../../../core/scenario/load.ts';
-import { findPackageRoot, readPackageVersion } from '../../../../core/engine/package.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
-import type { PlayExperiment } from '../../../../core/adapters/playground/experiment.ts';
-import { applyOverrides } from '../../../../core/adapters/playground/plain-scenario.ts';
-import { renderPlay } from '../../../../tools/live/play/write-page.ts';
+import { noteFileRead } from '../../../../scenario/files/files-read.ts';
+import { loadFile, type TextLoadOptions } from '../../../../scenario/load.ts';
+import { findPackageRoot, readPackageVersion } from '../../../../engine/package.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
+import type { PlayExperiment } from '../../../../tools/adapters/playground/experiment.ts';
+import { applyOverrides } from '../../../../tools/adapters/playground/plain-scenario.ts';
+import { renderPlay } from '../../../../tools/play/write-page.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
 import { openPage } from '../../open-page.ts';
 import { readLoadOptions, readSeed, readTextOption } from '../../options.ts';
 import { OutputFile } from '../../../shared/output-file.ts';
 import { ProgressDisplay } from '../../progress.ts';
-import { listInputFiles } from '../../../../core/inputs/scenario-files.ts';
-import { redactScenarioText, redactSource } from '../../../../core/scenario/redaction/scenario-text.ts';
-import { requireHeap } from '../../../../core/engine/heap-check.ts';
+import { listInputFiles } from '../../../../inputs/scenario-files.ts';
+import { redactScenarioText, redactSource } from '../../../../scenario/redaction/scenario-text.ts';
+import { requireHeap } from '../../../../engine/heap-check.ts';
 
 /** Nobody expects that writing a page takes long, so a log soon says why. */
 const FIRST_LOGGED_MS = 5_000;

@@ -1,29 +1,29 @@
 /** Serves a scenario to real clients until a program has ended or the user interrupts, and prints the result. */
 import { readFileSync } from 'node:fs';
-import type { Scenario } from '../../../../core/scenario/model.ts';
-import { enableMqtt } from '../../../../core/scenario/protocol-support.ts';
-import { MQTT_PORT } from '../../../../core/adapters/broker/node-connection.ts';
-import { parse } from '../../../../core/inputs/load.ts';
-import { readPackageVersion } from '../../../../core/engine/package.ts';
-import { formatCommandLine } from '../../../../core/engine/replay.ts';
-import { runAtExit } from '../../../../tools/live/serve/at-exit.ts';
-import { buildAuthorityVariables } from '../../../../tools/live/serve/authorities.ts';
-import type { LiveCluster } from '../../../../tools/live/serve/live-cluster.ts';
-import { ControlServer } from '../../../../tools/live/serve/live/control-server.ts';
-import { CONTROL_VARIABLE, register } from '../../../../tools/live/serve/live/running.ts';
-import type { HttpPorts } from '../../../../tools/live/serve/http-ports.ts';
-import { openManagement } from '../../../../tools/live/serve/management/management-ports.ts';
-import { METRICS_DISTANCE, openMetrics } from '../../../../tools/live/serve/metrics/metrics-ports.ts';
-import { buildMqttVariables } from '../../../../tools/live/serve/mqtt/variables.ts';
-import { type Ports, PortTaken } from '../../../../tools/live/serve/ports.ts';
-import { discardAtExit, readRecording, RecordingError } from '../../../../tools/live/serve/recording.ts';
-import { replayRecording } from '../../../../tools/live/serve/replay.ts';
-import { createSecretMask } from '../../../../core/scenario/redaction/secret-mask.ts';
-import { ServedCluster } from '../../../../tools/live/serve/served-cluster.ts';
-import { watchWaits } from '../../../../tools/live/serve/waiting-clients.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+import type { Scenario } from '../../../../scenario/model.ts';
+import { enableMqtt } from '../../../../scenario/protocol-support.ts';
+import { MQTT_PORT } from '../../../../tools/adapters/broker/node-connection.ts';
+import { parse } from '../../../../inputs/load.ts';
+import { readPackageVersion } from '../../../../engine/package.ts';
+import { formatCommandLine } from '../../../../engine/replay.ts';
+import { runAtExit } from '../../../../tools/serve/at-exit.ts';
+import { buildAuthorityVariables } from '../../../../tools/serve/authorities.ts';
+import type { LiveCluster } from '../../../../tools/serve/live-cluster.ts';
+import { ControlServer } from '../../../../tools/serve/live/control-server.ts';
+import { CONTROL_VARIABLE, register } from '../../../../tools/serve/live/running.ts';
+import type { HttpPorts } from '../../../../tools/serve/http-ports.ts';
+import { openManagement } from '../../../../tools/serve/management/management-ports.ts';
+import { METRICS_DISTANCE, openMetrics } from '../../../../tools/serve/metrics/metrics-ports.ts';
+import { buildMqttVariables } from '../../../../tools/serve/mqtt/variables.ts';
+import { type Ports, PortTaken } from '../../../../tools/serve/ports.ts';
+import { discardAtExit, readRecording, RecordingError } from '../../../../tools/serve/recording.ts';
+import { replayRecording } from '../../../../tools/serve/replay.ts';
+import { createSecretMask } from '../../../../scenario/redaction/secret-mask.ts';
+import { ServedCluster } from '../../../../tools/serve/served-cluster.ts';
+import { watchWaits } from '../../../../tools/serve/waiting-clients.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
-import type { ScenarioRun } from '../../../../core/experiments/engine-types.ts';
+import type { ScenarioRun } from '../../../../runs/engine-types.ts';
 import { ExitCode, Interrupted, UsageError } from '../../../shared/errors.ts';
 import {
   readAnswerForm,
@@ -34,21 +34,21 @@ import {
   readWholeNumber,
 } from '../../options.ts';
 import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
-import { type PlannedSet, planRuns } from '../../../../core/experiments/plan.ts';
-import { listInputFiles, loadFiles } from '../../../../core/inputs/scenario-files.ts';
-import { group, paragraph } from '../../../../core/document/blocks.ts';
-import { formatFailure } from '../../../../core/features/run/documents/failures.ts';
-import { pointToNext } from '../../../../core/document/first-screen.ts';
-import { describeRun } from '../../../../core/features/run/documents/run.ts';
-import { describeSet, formatTotals } from '../../../../core/features/run/documents/sets.ts';
-import { SeedSet } from '../../../../core/features/run/seed-set.ts';
+import { type PlannedSet, planRuns } from '../../../../runs/plan.ts';
+import { listInputFiles, loadFiles } from '../../../../inputs/scenario-files.ts';
+import { group, paragraph } from '../../../../output/document/blocks.ts';
+import { formatFailure } from '../../../../commands/run/documents/failures.ts';
+import { pointToNext } from '../../../../output/document/first-screen.ts';
+import { describeRun } from '../../../../commands/run/documents/run.ts';
+import { describeSet, formatTotals } from '../../../../commands/run/documents/sets.ts';
+import { SeedSet } from '../../../../commands/run/seed-set.ts';
 import type { Terminal } from '../../terminal.ts';
 import { print } from '../../presenter.ts';
 import { printErr, printOut } from '../../print-blocks.ts';
-import { formatNounWithNames } from '../../../../core/output/words/phrases.ts';
+import { formatNounWithNames } from '../../../../output/words/phrases.ts';
 import process from 'node:process';
 import { spawn } from 'cross-spawn';
-import { writeResult } from '../../../../core/document/json/write-result.ts';
+import { writeResult } from '../../../../output/document/json/write-result.ts';
 
 const seedsMax = 10_000;
 const speedMax = 1_000;
@@ -147,7 +147,7 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
       terminal,
     );
     if (report !== null) {
-      const { renderHtmlReport } = await import('../../../../core/engine/html-report.ts');
+      const { renderHtmlReport } = await import('../../../../engine/html-report.ts');
       report.write(await renderHtmlReport(run, again, request.reportForm));
       report.commit();
       (request.json || request.form !== null ? printErr : printOut)(
@@ -334,7 +334,7 @@ async function openControl(
   { port, host: asked }: ServeRequest,
 ): Promise<ControlEndpoint> {
   const { name } = cluster.scenario;
-  const { renderLive } = await import('../../../../tools/live/serve/write-page.ts');
+  const { renderLive } = await import('../../../../tools/serve/write-page.ts');
   const control = await ControlServer.open(cluster, renderLive(name));
   const management = await openManagement(cluster, host, port === 0 ? 0 : port + MANAGEMENT_DISTANCE, ports);
   const metrics = await openMetrics(cluster, {

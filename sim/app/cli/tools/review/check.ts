@@ -6,13 +6,13 @@ import {
   describePods,
   describeProject,
   listProjectCaveats,
-} from '../../../../tools/review/check/document.ts';
-import { judgeDeployments } from '../../../../tools/review/check/judge-deployments.ts';
-import { podsMax } from '../../../../tools/review/readers/cluster/set-rows.ts';
-import { printScenarioError, printWarnings } from '../../../../core/scenario/problem.ts';
-import type { CheckedManifests } from '../../../../tools/review/check/check-manifests.ts';
-import { check, type CheckedFile } from '../../../../tools/review/check/check.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+} from '../../../../tools/check/document.ts';
+import { judgeDeployments } from '../../../../tools/check/judge-deployments.ts';
+import { podsMax } from '../../../../tools/readers/cluster/set-rows.ts';
+import { printScenarioError, printWarnings } from '../../../../scenario/problem.ts';
+import type { CheckedManifests } from '../../../../tools/check/check-manifests.ts';
+import { check, type CheckedFile } from '../../../../tools/check/check.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { printLeftOut } from '../../left-out.ts';

@@ -1,9 +1,9 @@
 /** Reads the options that name a cluster: a scenario, the files of a real cluster, or a running cluster. */
-import { toPrintable } from '../../../../core/output/words/printable.ts';
-import type { ClusterFiles } from '../../../../tools/review/readers/cluster-scenario.ts';
-import { type ClusterSources, needsSources } from '../../../../tools/review/readers/read-cluster.ts';
-import { readPassword, type SourceOptions } from '../../../../tools/review/readers/sources.ts';
-import { parseQuantity, time } from '../../../../core/scenario/units.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
+import type { ClusterFiles } from '../../../../tools/readers/cluster-scenario.ts';
+import { type ClusterSources, needsSources } from '../../../../tools/readers/read-cluster.ts';
+import { readPassword, type SourceOptions } from '../../../../tools/readers/sources.ts';
+import { parseQuantity, time } from '../../../../scenario/units.ts';
 import type { ParsedArguments } from '../../command.ts';
 import { UsageError } from '../../../shared/errors.ts';
 import { readTextOption, readListOption, type ParsedOptions } from '../../options.ts';

@@ -1,5 +1,5 @@
 /** The command `watership find` with all sources of a cluster. */
-import { createClusterReader } from '../../../../tools/review/rules/cluster/searched-cluster.ts';
+import { createClusterReader } from '../../../../tools/rules/cluster/searched-cluster.ts';
 import { readClusterSource } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import type { ExitCode } from '../../../shared/errors.ts';

@@ -1,19 +1,19 @@
 /** The command `watership init`. */
-import { quoteArgument } from '../../../../core/scenario/text/quote-argument.ts';
-import { describeQueueClasses } from '../../../../core/document/queue-risks.ts';
-import { printWarnings } from '../../../../core/scenario/problem.ts';
-import { toPrintable } from '../../../../core/output/words/printable.ts';
+import { quoteArgument } from '../../../../scenario/text/quote-argument.ts';
+import { describeQueueClasses } from '../../../../output/document/queue-risks.ts';
+import { printWarnings } from '../../../../scenario/problem.ts';
+import { toPrintable } from '../../../../output/words/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
 import { type ParsedOptions, readTextOption } from '../../options.ts';
 import { type Terminal, wantsColour } from '../../terminal.ts';
 import { printCaveats, printErr } from '../../print-blocks.ts';
-import { init } from '../../../../tools/review/init/init.ts';
+import { init } from '../../../../tools/init/init.ts';
 import { writeWhole } from '../../../shared/output-file.ts';
 import { appendChecksum } from '../../../shared/checksum.ts';
-import { field } from '../../../../core/document/blocks.ts';
-import { STARTER_SCENARIO } from '../../../../tools/review/init/starter.ts';
+import { field } from '../../../../output/document/blocks.ts';
+import { STARTER_SCENARIO } from '../../../../tools/init/starter.ts';
 import { clusterOptions } from './source-flags.ts';
 import { describeQuestions } from '../../../../tools/review/questions.ts';
 

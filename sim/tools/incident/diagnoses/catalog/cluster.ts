@@ -1,5 +1,5 @@
 /** Nodes cannot find, join or agree with each other. */
-import { REHEARSE_RESTART } from '../../../../core/public/rabbitmq.ts';
+import { REHEARSE_RESTART } from '../../../../catalog/rules/instructions.ts';
 import type { Signature } from '../signature.ts';
 import { components } from './components.ts';
 import { compileTemplate } from './patterns.ts';

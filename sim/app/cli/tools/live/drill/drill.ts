@@ -1,31 +1,31 @@
 /** The command `watership drill`. */
 import process from 'node:process';
-import type { DrillApplication } from '../../../../../tools/live/drill/application.ts';
-import { prepareCommand } from '../../../../../tools/live/drill/command-drill.ts';
+import type { DrillApplication } from '../../../../../tools/drill/application.ts';
+import { prepareCommand } from '../../../../../tools/drill/command-drill.ts';
 import {
   describeDrill,
   describeFailovers,
   describeNotWorking,
   describeStoppedDrill,
-} from '../../../../../tools/live/drill/document.ts';
+} from '../../../../../tools/drill/document.ts';
 import {
   drillAll,
   type DrillOptions,
   type DrillResult,
   type FailoverResult,
-} from '../../../../../tools/live/drill/drill.ts';
-import { InvalidDrill } from '../../../../../tools/live/drill/invalid-drill.ts';
-import { NotWorking } from '../../../../../tools/live/drill/not-working.ts';
-import { parseNodeProgram } from '../../../../../tools/live/drill/program/node-program.ts';
-import { ProgramParts } from '../../../../../tools/live/drill/program/parts.ts';
-import { readDrill, selectFailovers } from '../../../../../tools/live/drill/scenario.ts';
+} from '../../../../../tools/drill/drill.ts';
+import { InvalidDrill } from '../../../../../tools/drill/invalid-drill.ts';
+import { NotWorking } from '../../../../../tools/drill/not-working.ts';
+import { parseNodeProgram } from '../../../../../tools/drill/program/node-program.ts';
+import { ProgramParts } from '../../../../../tools/drill/program/parts.ts';
+import { readDrill, selectFailovers } from '../../../../../tools/drill/scenario.ts';
 import type { CommandContext, ParsedArguments } from '../../../command.ts';
 import { ExitCode, UsageError } from '../../../../shared/errors.ts';
 import { guardOutputs } from '../../../../shared/output-file.ts';
-import { formatCommandLine } from '../../../../../core/engine/replay.ts';
-import { createSecretMask } from '../../../../../core/scenario/redaction/secret-mask.ts';
+import { formatCommandLine } from '../../../../../engine/replay.ts';
+import { createSecretMask } from '../../../../../scenario/redaction/secret-mask.ts';
 import { type OutputOptions, readOutputOptions, present } from '../../../presenter.ts';
-import { formatCounted } from '../../../../../core/output/words/phrases.ts';
+import { formatCounted } from '../../../../../output/words/phrases.ts';
 import { readTextOption, readListOption } from '../../../options.ts';
 import { printErr } from '../../../print-blocks.ts';
 import { buildDrillJunit } from './junit.ts';
@@ -102,7 +102,7 @@ async function runDrill(given: ParsedArguments, { terminal, workers }: CommandCo
       data: { ...result, ...time, took_s: seconds },
       document: describeDrill(result, run),
       sheet: { about: 'Recovery drill', answer: result.answer },
-      draw: async () => (await import('../../../../../tools/live/drill/figures.ts')).drawDrill(result),
+      draw: async () => (await import('../../../../../tools/drill/figures.ts')).drawDrill(result),
       junit: () => buildDrillJunit(result),
     };
     await present(views, output, terminal, page, junit);

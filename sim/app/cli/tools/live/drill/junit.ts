@@ -1,5 +1,5 @@
 /** The result of a drill as a JUnit report: one test case for each failover. */
-import type { DrillResult, FailoverResult } from '../../../../../tools/live/drill/drill.ts';
+import type { DrillResult, FailoverResult } from '../../../../../tools/drill/drill.ts';
 import type { JunitCase, JunitProblem, JunitReport } from '../../../junit-xml.ts';
 
 export function buildDrillJunit({ failovers, caveats }: DrillResult): JunitReport {

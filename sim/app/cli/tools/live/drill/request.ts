@@ -1,13 +1,13 @@
 /** Reads the command line of `watership drill`. */
-import type { DrillMessage } from '../../../../../tools/live/drill/drilled-cluster.ts';
-import { findWrongProperty } from '../../../../../tools/live/serve/protocol/content.ts';
-import type { FieldTable } from '../../../../../model/world/rabbitmq/broker/amqp/basic-message.ts';
-import { parseQuantity, time } from '../../../../../core/scenario/units.ts';
+import type { DrillMessage } from '../../../../../tools/drill/drilled-cluster.ts';
+import { findWrongProperty } from '../../../../../tools/serve/protocol/content.ts';
+import type { FieldTable } from '../../../../../rabbitmq/broker/amqp/basic-message.ts';
+import { parseQuantity, time } from '../../../../../scenario/units.ts';
 import type { ParsedArguments } from '../../../command.ts';
 import { UsageError } from '../../../../shared/errors.ts';
 import { readLoadOptions, readTextOption, readListOption, readWholeNumber } from '../../../options.ts';
-import { readText } from '../../../../../core/inputs/text-file.ts';
-import { toForwardSlashes } from '../../../../../core/scenario/files/user-path.ts';
+import { readText } from '../../../../../inputs/text-file.ts';
+import { toForwardSlashes } from '../../../../../scenario/files/user-path.ts';
 
 const MESSAGE_BYTES_MAX = 16_000_000;
 const JOBS = 5;

@@ -1,9 +1,9 @@
 /** The command `watership alerts`. */
 import path from 'node:path';
-import { describeAlerts, describeMissingPromtool } from '../../../../../tools/review/alerts/document.ts';
-import { listInputFiles } from '../../../../../core/inputs/scenario-files.ts';
-import { alerts, readBundledRules } from '../../../../../tools/review/alerts/alerts.ts';
-import { formatCommandLine } from '../../../../../core/engine/replay.ts';
+import { describeAlerts, describeMissingPromtool } from '../../../../../tools/alerts/document.ts';
+import { listInputFiles } from '../../../../../inputs/scenario-files.ts';
+import { alerts, readBundledRules } from '../../../../../tools/alerts/alerts.ts';
+import { formatCommandLine } from '../../../../../engine/replay.ts';
 import { reportBrokenExperiments } from '../../../broken-runs.ts';
 import { callFeature } from '../../../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../../../command.ts';
@@ -64,8 +64,7 @@ export async function runAlertsCommand(given: ParsedArguments, context: CommandC
           report: output.report,
         }),
         sheet: { about: request.rules[0]!, answer },
-        draw: async () =>
-          (await import('../../../../../tools/review/alerts/figures.ts')).drawAlerts(internal),
+        draw: async () => (await import('../../../../../tools/alerts/figures.ts')).drawAlerts(internal),
       },
       output,
       terminal,

@@ -1,7 +1,7 @@
 /** The folder of `alerts --out`: the rules and a test for each run. Its files are written together, at the end. */
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { isGenerated, RULES_FILE } from '../../../../../tools/review/alerts/promtool-test.ts';
+import { isGenerated, RULES_FILE } from '../../../../../tools/alerts/promtool-test.ts';
 import { attempt, type OpenOutput, OutputError, type OutputFile } from '../../../../shared/output-file.ts';
 import { appendChecksum } from '../../../../shared/checksum.ts';
 

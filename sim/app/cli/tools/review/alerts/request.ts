@@ -1,10 +1,10 @@
 /** Reads the options and files of `watership alerts`: files with rules, and files with scenarios. */
-import type { Labels } from '../../../../../core/engine/metrics/sample.ts';
-import { RULE_BYTES_MAX } from '../../../../../tools/review/alerts/alerts.ts';
+import type { Labels } from '../../../../../engine/metrics/sample.ts';
+import { RULE_BYTES_MAX } from '../../../../../tools/alerts/alerts.ts';
 import type { ParsedArguments } from '../../../command.ts';
 import { UsageError } from '../../../../shared/errors.ts';
 import { readSeed, readSetOptions, readTextOption, readListOption } from '../../../options.ts';
-import { readText } from '../../../../../core/inputs/text-file.ts';
+import { readText } from '../../../../../inputs/text-file.ts';
 
 export function readRequest({ operands, options }: ParsedArguments) {
   const files = operands.map((file) => ({ file, text: readText(file, RULE_BYTES_MAX) }));

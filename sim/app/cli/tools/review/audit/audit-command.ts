@@ -1,14 +1,14 @@
 /** The command `watership audit`. */
-import { isMissingFile } from '../../../../../core/inputs/text-file.ts';
+import { isMissingFile } from '../../../../../inputs/text-file.ts';
 import path from 'node:path';
-import { toPrintable } from '../../../../../core/output/words/printable.ts';
-import { quoteArgument } from '../../../../../core/scenario/text/quote-argument.ts';
-import { formatCommandLine } from '../../../../../core/engine/replay.ts';
-import { audit, type AuditRequest, type AuditResult } from '../../../../../tools/review/audit/audit.ts';
-import type { AuditData } from '../../../../../tools/review/audit/audit-data.ts';
-import { describeAudit } from '../../../../../tools/review/audit/document.ts';
-import type { Threshold } from '../../../../../tools/review/audit/gate/gate.ts';
-import { describeAuditSubject, chooseScenarioFileName } from '../../../../../tools/review/audit/words.ts';
+import { toPrintable } from '../../../../../output/words/printable.ts';
+import { quoteArgument } from '../../../../../scenario/text/quote-argument.ts';
+import { formatCommandLine } from '../../../../../engine/replay.ts';
+import { audit, type AuditRequest, type AuditResult } from '../../../../../tools/audit/audit.ts';
+import type { AuditData } from '../../../../../tools/audit/audit-data.ts';
+import { describeAudit } from '../../../../../tools/audit/document.ts';
+import type { Threshold } from '../../../../../tools/audit/gate/gate.ts';
+import { describeAuditSubject, chooseScenarioFileName } from '../../../../../tools/audit/words.ts';
 import { reportBrokenExperiments } from '../../../broken-runs.ts';
 import { callFeature, clearProgressOnOutput, createHost } from '../../../call-feature.ts';
 import { readSourceOptions } from '../cluster-options.ts';
@@ -61,7 +61,7 @@ export async function runAuditCommand(given: ParsedArguments, context: CommandCo
         data,
         document: describeAudit(data, { rerun: formatCommand(given), report: output.report, scenarioFiles }),
         sheet: { about: describeAuditSubject(data), answer: data.answer },
-        draw: async () => (await import('../../../../../tools/review/audit/figures.ts')).drawAudit(data),
+        draw: async () => (await import('../../../../../tools/audit/figures.ts')).drawAudit(data),
         junit: () => buildAuditJunit(data),
       },
       output,

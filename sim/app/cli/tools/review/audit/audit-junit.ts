@@ -1,9 +1,9 @@
 /** An audit as a JUnit report: a suite for each cluster, and a case for each finding, survived failure and gap. */
-import type { AuditData } from '../../../../../tools/review/audit/audit-data.ts';
-import type { Remark } from '../../../../../tools/review/audit/audit-finding.ts';
-import type { JudgedFinding } from '../../../../../tools/review/audit/gate/gate.ts';
-import { buildFindingRows, buildNameRows, formatTitle } from '../../../../../tools/review/audit/words.ts';
-import { describeOutcome, isSurvived } from '../../../../../tools/review/audit/failure-table.ts';
+import type { AuditData } from '../../../../../tools/audit/audit-data.ts';
+import type { Remark } from '../../../../../tools/audit/audit-finding.ts';
+import type { JudgedFinding } from '../../../../../tools/audit/gate/gate.ts';
+import { buildFindingRows, buildNameRows, formatTitle } from '../../../../../tools/audit/words.ts';
+import { describeOutcome, isSurvived } from '../../../../../tools/audit/failure-table.ts';
 import type { JunitCase, JunitReport } from '../../../junit-xml.ts';
 
 export function buildAuditJunit(data: AuditData): JunitReport {

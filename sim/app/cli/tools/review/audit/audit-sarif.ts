@@ -2,12 +2,12 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { FindingLocation } from '../../../../../core/analysis/result/finding.ts';
-import { capitalise } from '../../../../../core/output/words/phrases.ts';
-import type { AuditData } from '../../../../../tools/review/audit/audit-data.ts';
-import type { Remark } from '../../../../../tools/review/audit/audit-finding.ts';
-import type { JudgedFinding } from '../../../../../tools/review/audit/gate/gate.ts';
-import { buildFindingRows, formatTitle } from '../../../../../tools/review/audit/words.ts';
+import type { FindingLocation } from '../../../../../analysis/result/finding.ts';
+import { capitalise } from '../../../../../output/words/phrases.ts';
+import type { AuditData } from '../../../../../tools/audit/audit-data.ts';
+import type { Remark } from '../../../../../tools/audit/audit-finding.ts';
+import type { JudgedFinding } from '../../../../../tools/audit/gate/gate.ts';
+import { buildFindingRows, formatTitle } from '../../../../../tools/audit/words.ts';
 
 export function formatAuditSarif(data: AuditData): string {
   const { findings, assumed, skipped, clusters, version } = data;

@@ -1,6 +1,6 @@
 /** Announces findings on stderr while a long audit is still running. */
-import { paragraph, tint } from '../../../../../core/document/blocks.ts';
-import type { AuditFinding } from '../../../../../tools/review/audit/audit-finding.ts';
+import { paragraph, tint } from '../../../../../output/document/blocks.ts';
+import type { AuditFinding } from '../../../../../tools/audit/audit-finding.ts';
 import { printErr } from '../../../print-blocks.ts';
 import type { Terminal } from '../../../terminal.ts';
 

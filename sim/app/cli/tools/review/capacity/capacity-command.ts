@@ -1,9 +1,9 @@
 /** The command `watership capacity`. */
-import { toPrintable } from '../../../../../core/output/words/printable.ts';
-import { formatCommandLine } from '../../../../../core/engine/replay.ts';
-import { capacity } from '../../../../../tools/review/capacity/capacity.ts';
-import { describeCapacity } from '../../../../../tools/review/capacity/document.ts';
-import { CONSUMERS_MAX } from '../../../../../tools/review/capacity/request.ts';
+import { toPrintable } from '../../../../../output/words/printable.ts';
+import { formatCommandLine } from '../../../../../engine/replay.ts';
+import { capacity } from '../../../../../tools/capacity/capacity.ts';
+import { describeCapacity } from '../../../../../tools/capacity/document.ts';
+import { CONSUMERS_MAX } from '../../../../../tools/capacity/request.ts';
 import { listRequestWords } from '../../../answer-command.ts';
 import { callFeature } from '../../../call-feature.ts';
 import { readClusterSource } from '../cluster-options.ts';
@@ -49,8 +49,7 @@ export async function runCapacityCommand(given: ParsedArguments, context: Comman
       data,
       document: describeCapacity(internal, { rerun, report: output.report }),
       sheet: { about: data.name, answer },
-      draw: async () =>
-        (await import('../../../../../tools/review/capacity/figures.ts')).drawCapacity(internal),
+      draw: async () => (await import('../../../../../tools/capacity/figures.ts')).drawCapacity(internal),
       inputs: [...operands, ...readListOption(options, 'conf'), optional('definitions') ?? []].flat(),
     },
     output,

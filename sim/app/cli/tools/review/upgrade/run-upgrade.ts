@@ -1,9 +1,9 @@
 /** The command `watership upgrade`. */
 import path from 'node:path';
-import { toPrintable } from '../../../../../core/output/words/printable.ts';
-import { formatCommandLine } from '../../../../../core/engine/replay.ts';
-import { describeUpgrade } from '../../../../../tools/review/upgrade/document.ts';
-import { upgrade } from '../../../../../tools/review/upgrade/upgrade.ts';
+import { toPrintable } from '../../../../../output/words/printable.ts';
+import { formatCommandLine } from '../../../../../engine/replay.ts';
+import { describeUpgrade } from '../../../../../tools/upgrade/document.ts';
+import { upgrade } from '../../../../../tools/upgrade/upgrade.ts';
 import { callFeature } from '../../../call-feature.ts';
 import { readClusterSource } from '../cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../../command.ts';
@@ -49,8 +49,7 @@ export async function runUpgradeCommand(given: ParsedArguments, context: Command
       data,
       document: describeUpgrade(internal, { rerun, report: output.report }),
       sheet: { about: data.name, answer },
-      draw: async () =>
-        (await import('../../../../../tools/review/upgrade/figures.ts')).drawUpgrade(internal),
+      draw: async () => (await import('../../../../../tools/upgrade/figures.ts')).drawUpgrade(internal),
     },
     output,
     terminal,

@@ -1,5 +1,5 @@
 /** A message of the catalog that needs no advice of its own: its component and its arguments supply that. */
-import type { Severity } from '../../../../../core/public/results.ts';
+import type { Severity } from '../../../../../analysis/result/finding.ts';
 import type { DiagnosisFacts, Signature, BrokerComponent } from '../../signature.ts';
 import { type ComponentName, components } from '../components.ts';
 

@@ -1,0 +1,210 @@
+/** Lists the causes of a run: each cause that affects messages, and each reason of a stall. */
+import { groupBy } from '../../../kernel/get-or-insert.ts';
+import { listStalledWorkloads } from '../../result/stall.ts';
+import type { CauseShare } from '../messages/cause-index.ts';
+import { compareByImpact, type CauseGroup } from '../messages/cause-tally.ts';
+import type { Shortage } from '../../facts/cluster/fact.ts';
+import type { Explanation, Reason } from '../evidence/explanation.ts';
+import { addRemark } from '../evidence/wait-reason.ts';
+import type { FoundStall } from '../waits/stalls.ts';
+import type { Cause, CauseDecision } from '../messages/cause.ts';
+import { compareKinds } from '../../result/headlines.ts';
+import type { HeadlineKind, MessageOutcome, StallKind } from '../../result/result.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
+import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
+
+/** The `outcome` of a cause that explains a stall instead of the fate of messages. */
+const STALL_OUTCOME = 'stood_still';
+
+/** A cause with the queues and clients concerned. */
+export interface RecordedCause {
+  /** The kind of the cause, such as `autoheal`, or of the reason of a stall, such as `alarm`. */
+  readonly kind: string;
+  /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
+  readonly key: string;
+  readonly ofAnyQueue?: string | undefined;
+
+  /** The hazard, such as `HAZ-8`; empty if the registry has none for the cause. */
+  readonly hazard: CitedHazard;
+  /** The rule, such as `PAR-26`; empty if none is known. */
+  readonly rule: string;
+  /** The line and the time of the step in `chaos` behind the cause; null if no step is known. */
+  readonly fault: { readonly line: number; readonly timeUs: number } | null;
+  /** The moment and the node of the decision, and the numbers of its record and of the record behind it. */
+  readonly decision?: CauseDecision;
+  /** Absent unless the cause goes back to a node that ran short of memory or disk. */
+  readonly shortage?: Shortage;
+  readonly outcome: MessageOutcome | typeof STALL_OUTCOME;
+  /** The kind of the stall; absent for impact on messages. */
+  readonly standstill?: StallKind;
+  /** The kind of headline that this cause explains. */
+  readonly effect: HeadlineKind;
+  readonly messages: number;
+  readonly queues: readonly string[];
+  /** The clients that published the first messages of the cause, or the clients that had to wait. */
+  readonly publishers: readonly string[];
+}
+
+/** A cause as the user reads it. */
+export interface DescribedCause extends RecordedCause {
+  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
+  readonly sentence: string;
+  /** The sentence without its reference, for places where nobody can look up a code. */
+  readonly plainSentence: string;
+  /** The cause alone, without numbers, references and full stop: `Autoheal restarted rabbit1`. */
+  readonly text: string;
+  /** If this entry joins the same cause in many queues, the entries that it stands for. */
+  readonly parts?: readonly DescribedCause[];
+}
+
+/** A cause that is still linked to its records, and so cannot leave the process. */
+export interface TracedCause extends RecordedCause {
+  /** The messages that have it, or the stall that it explains. */
+  readonly basis: CauseAcrossQueues | FoundStall;
+  readonly parts?: readonly TracedCause[];
+  /** Absent for the reason of a stall, which is explained with the stall. */
+  readonly explanation?: Explanation;
+}
+
+/**
+ * The causes of a run, worst first. `groups` are the affected messages from `Outcomes`. Many queues with the same
+ * cause make one entry. `jobs` are the groups of the run's work, which distinguish a refusal from a loss.
+ */
+export function traceCauses(
+  groups: readonly CauseGroup[],
+  stalls: readonly FoundStall[] = [],
+  jobs?: readonly JobGroup[],
+): TracedCause[] {
+  const ofMessages = joinAcrossQueues(groups);
+  const known = new Set(ofMessages.map(({ cause }) => cause.key));
+  const causes = ofMessages.map(traceGroup);
+  for (const stall of stalls) {
+    const { reason } = stall;
+    if (reason === null || known.has(reason.key)) continue;
+    known.add(reason.key);
+    causes.push(traceStallCause(stall, reason));
+  }
+  // Unconfirmed messages rank as a loss only if their publishers were not notified. Otherwise they were refused.
+  const areRefused = jobs?.some(({ state, confirmed }) => state === 'gone' && !confirmed) === false;
+  const rankAs = ({ effect }: RecordedCause): HeadlineKind =>
+    effect === 'unconfirmed_lost' && areRefused ? 'refused' : effect;
+  return causes.toSorted((a, b) => compareKinds(rankAs(a), rankAs(b)));
+}
+
+/** The cause of these shares, the largest first. They differ only in their queues. */
+export function traceShares(shares: readonly CauseShare[], { confirmed, first }: JobGroup): TracedCause {
+  const groups = [...groupBy(shares, ({ queue }) => queue).values()].map((own): CauseGroup => {
+    const { cause, queue } = own[0]!;
+    const messages = own.reduce((sum, each) => sum + each.messages, 0);
+    const counts = { messages, confirmed: confirmed ? messages : 0, nacked: 0, unread: 0 };
+    return { cause, queue, ...counts, timeUs: cause.timeUs, first, dated: [], ranges: [], laterRanges: [] };
+  });
+  return traceGroup(joinGroups(groups));
+}
+
+/** The cause, which names only the first of these queues, for all of them. */
+export function widenToQueues(cause: Cause, queues: readonly string[]): Explanation {
+  return addRemark(cause, { kind: 'likewise', queues });
+}
+
+function traceGroup(group: CauseAcrossQueues): TracedCause {
+  const { kind, key, ofAnyQueue, hazard, rule, outcome, decision } = group.cause;
+  return {
+    kind,
+    key,
+    ofAnyQueue,
+    basis: group,
+    explanation: widenToQueues(group.cause, group.queues),
+    hazard,
+    rule,
+    fault: group.cause.fault,
+    decision,
+    ...(group.cause.shortage && { shortage: group.cause.shortage }),
+    outcome,
+    effect: toHeadlineKind(group),
+    messages: group.messages,
+    queues: group.queues,
+    publishers: [...new Set(group.ranges.map(({ publisher }) => publisher.name))],
+    ...(group.parts.length > 1 && { parts: group.parts.map((part) => traceGroup(joinGroups([part]))) }),
+  };
+}
+
+export function traceStallCause(stall: FoundStall, reason: Reason): TracedCause {
+  const { kind, hazard, rule, fault, messages, queues } = stall;
+  return {
+    kind: reason.kind,
+    key: reason.key,
+    basis: stall,
+    hazard,
+    rule,
+    fault: fault === undefined ? null : { line: fault.line, timeUs: Math.round(fault.time * 1_000_000) },
+    ...(reason.shortage && { shortage: reason.shortage }),
+    outcome: STALL_OUTCOME,
+    standstill: kind,
+    effect: kind,
+    messages,
+    queues,
+    publishers: listStalledWorkloads(stall),
+  };
+}
+
+/** The kind of headline that matches the impact of a group. Causes are ordered by it. */
+function toHeadlineKind({ cause, confirmed }: CauseGroup): HeadlineKind {
+  switch (cause.outcome) {
+    case 'lost':
+      return confirmed > 0 ? 'confirmed_lost' : 'unconfirmed_lost';
+    case 'stuck':
+      return confirmed > 0 ? 'confirmed_unreachable' : 'unconfirmed_lost';
+    case 'missed':
+      return 'missed';
+    case 'duplicated':
+      return 'duplicated';
+    case 'reordered':
+      return 'out_of_order';
+  }
+}
+
+// --- many queues with the same cause ------------------------------------------------------------------------
+
+/** A group of messages with the same cause, in one queue or in several. */
+export interface CauseAcrossQueues extends CauseGroup {
+  /** Names of the queues that lost, repeated or delayed the messages. */
+  readonly queues: readonly string[];
+  readonly parts: readonly CauseGroup[];
+}
+
+/**
+ * The groups, worst first. Groups with the same cause in more than `QUEUES_NAMED_MAX` queues are joined into one.
+ * The names of fewer queues say more than their number.
+ */
+function joinAcrossQueues(groups: readonly CauseGroup[]): readonly CauseAcrossQueues[] {
+  const each = groups.map((group) => joinGroups([group]));
+  return joinIfManyQueues(each, ({ outcome, rule, ofAnyQueue }) => `${outcome} ${rule} ${ofAnyQueue}`);
+}
+
+/** Joins groups whose causes have the same key, if there are more than `QUEUES_NAMED_MAX` such groups. */
+function joinIfManyQueues(
+  groups: readonly CauseAcrossQueues[],
+  getKey: (cause: Cause) => string,
+): readonly CauseAcrossQueues[] {
+  return [...groupBy(groups, ({ cause }) => getKey(cause)).values()]
+    .flatMap((alike) => (alike.length > QUEUES_NAMED_MAX ? [joinGroups(alike)] : alike))
+    .toSorted(compareByImpact);
+}
+
+/** Joins at least one group into a single group, which keeps the cause of the first. */
+function joinGroups(groups: readonly CauseGroup[]): CauseAcrossQueues {
+  const first = groups[0]!;
+  return {
+    ...first,
+    parts: groups,
+    dated: groups.flatMap(({ dated }) => dated),
+    queues: [...new Set(groups.map(({ queue }) => queue))],
+    messages: groups.reduce((sum, { messages }) => sum + messages, 0),
+    confirmed: groups.reduce((sum, { confirmed }) => sum + confirmed, 0),
+    nacked: groups.reduce((sum, { nacked }) => sum + nacked, 0),
+    unread: groups.reduce((sum, { unread }) => sum + unread, 0),
+    timeUs: groups.reduce((least, { timeUs }) => Math.min(least, timeUs), first.timeUs),
+  };
+}

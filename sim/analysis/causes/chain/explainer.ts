@@ -1,0 +1,452 @@
+/** Explains the impacts of a finished run, each with its causal chain. */
+import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
+import type { ClientWait } from '../../result/wait.ts';
+import { findBufferDrop } from './buffers.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
+import { faultBegan } from '../../../world/records/cluster.ts';
+import type { ChainSetting } from '../../result/chain.ts';
+import type { StepFact } from '../../facts/cluster/fact.ts';
+import { measureOverlapUs } from '../../facts/cluster/spans.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { Reasons } from '../waits/reasons.ts';
+import type { FoundStall } from '../waits/stalls.ts';
+import type { TracedCause } from './cause-list.ts';
+import type { JobSources } from '../../facts/jobs/job-sources.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { BacklogExplainer } from '../waits/obstacles/backlog.ts';
+import { buildChain, type ChainContext } from './build-chain.ts';
+import type { ConfirmLatencyLookup } from './confirm-window.ts';
+import { WaitDivider, type DividedMetrics } from './divided-waits.ts';
+import { Conditions } from './conditions.ts';
+import { DECIDED_BY_LEDGER, type JobLeads, JobTracer } from './jobs.ts';
+import { listKeys } from './conclusions.ts';
+import { HoldUpTracer } from './hold-ups.ts';
+import { explainLineageBreak } from './lineage-breaks.ts';
+import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
+import { type PerformedChaos, StepIndex } from './steps.ts';
+import { type Explanation, getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
+import { listOutages } from '../evidence/explanation-source.ts';
+import { findRecords, findStep, listAncestors } from '../evidence/trace.ts';
+import { SECOND_US } from '../../../time.ts';
+import { findRefusedSubscription } from './refused-subscriber.ts';
+import { withholdTimers } from './timers.ts';
+import { waitBegan } from '../../../world/records/reasons.ts';
+import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
+import { explainRepeatedWork, explainUnevenLoad } from './lateness.ts';
+import type { BusyPeriods } from '../../facts/waits/busy-periods.ts';
+import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';
+import { measureSpansUs } from '../waits/obstacles/obstacle.ts';
+import { WaitExplainer } from './wait-explainer.ts';
+import type { TracedChain, TracedLink } from './traced-chain.ts';
+import { explainFailingHandlers, explainRecord } from '../waits/resolve-reason.ts';
+import type { ShortageFacts } from './explain-shortage.ts';
+
+/** The chain of an impact about which the journal has nothing. */
+const NO_CHAIN: TracedChain = { links: [], complete: false, confirmed: false };
+
+export interface RecurringDisconnects {
+  readonly client: string;
+  /** The chain behind the first of them. */
+  readonly chain: TracedChain;
+}
+
+export class Explainer {
+  private readonly context: ChainContext;
+  private readonly backlogs: BacklogExplainer | undefined;
+  private readonly holdUps: HoldUpTracer;
+  private readonly jobs: JobTracer;
+  private readonly partitions: PartitionTracer;
+  private readonly conditions: Conditions;
+
+  /** `resources` has the metrics of memory and disk, which no record holds. */
+  constructor(
+    readonly history: History,
+    private readonly reasons: Reasons | null,
+    readonly scenario: Scenario,
+    performed: PerformedChaos & { readonly durationUs: number },
+    resources: ShortageFacts['resources'],
+    findConfirmSeconds: ConfirmLatencyLookup,
+  ) {
+    this.backlogs = reasons?.backlogs;
+    this.holdUps = new HoldUpTracer(
+      reasons && new WaitExplainer(history, reasons.obstacles),
+      scenario.workloads,
+      performed.durationUs,
+    );
+    this.jobs = new JobTracer(
+      history,
+      this.holdUps,
+      scenario.workloads,
+      performed.durationUs,
+      findConfirmSeconds,
+    );
+    this.partitions = new PartitionTracer(history, scenario, performed.durationUs);
+    this.conditions = new Conditions(history, scenario, reasons?.identity);
+    this.context = {
+      history,
+      steps: new StepIndex(history, performed),
+      locate: createSettingLocator(scenario),
+      shortageFacts: { scenario, resources, shortages: history.shortages.all },
+    };
+  }
+
+  /** True if the scenario's file sets this key of the workload. */
+  isWritten(workload: string, key: string): boolean {
+    return this.listWritten([workload], [key]).length > 0;
+  }
+
+  listWritten(workloads: readonly string[], keys: readonly string[]): readonly ChainSetting[] {
+    return listKeys(workloads, keys)
+      .map(this.context.locate)
+      .filter(({ line }) => line !== null);
+  }
+
+  /** `conditions` are other stalls that keep this one from ending. */
+  explainStall(stall: FoundStall, conditions: readonly FoundStall[] = []): TracedChain {
+    const { kind, reason, queues } = stall;
+    const { from, until } = getPeriod(stall);
+    const clients = listStalledWorkloads(stall);
+    if (reason === null) {
+      const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
+      const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };
+      return this.buildFrom(explainFailingHandlers(this.history, workloads, period), queues);
+    }
+    const escape =
+      until === null ? [] : this.conditions.findEscape(clients, from * SECOND_US, until * SECOND_US);
+    const ends: readonly Explanation[] = [
+      { ...this.linkToConsumers(reason, queues[0]), ...(escape.length > 0 && { despite: 'net_ticktime' }) },
+      ...escape,
+      ...(reason.further ?? []),
+      ...conditions.flatMap((each) => (each.reason ? { ...each.reason, role: 'condition' as const } : [])),
+    ];
+    const { queues: all } = this.history;
+    const split =
+      kind === 'cluster_split' || kind === 'partitioned'
+        ? all.all.map(({ name }) => name).filter((name) => all.listRivalLeaders(name).length > 0)
+        : [];
+    // What happens after a lasting stall has set in does not explain it.
+    const records = listAncestors(ends.flatMap(getCauses));
+    const setInUs = [
+      ...ends.map(({ timeUs, record }) => Math.max(timeUs, record?.untilUs ?? 0)),
+      ...records.map(({ timeUs }) => timeUs),
+    ];
+    const untilUs = until === null ? Math.max(...setInUs) : until * SECOND_US;
+    const chain = this.build(ends, {
+      queues: reason.queue ? [reason.queue] : [...queues, ...split],
+      clients,
+      untilUs,
+      isLasting: until === null,
+    });
+    return clients.length === 0 ? chain : withholdTimers(chain);
+  }
+
+  /** The chain behind messages that were lost, duplicated, skipped or held back. */
+  explainCause(
+    { explanation, queues, messages }: Pick<TracedCause, 'explanation' | 'queues' | 'messages'>,
+    publishers: readonly string[] = [],
+  ): TracedChain {
+    if (explanation === undefined) return NO_CHAIN;
+    const end = citeDependency(
+      this.linkToConsumers(this.linkToAlarm(explanation, publishers), queues[0]),
+      publishers,
+      queues[0],
+    );
+    return this.buildFrom(messages > 1 ? this.conditions.addPrefetch(end, queues) : end, queues);
+  }
+
+  /** The record of a message that was dropped unconfirmed does not say what had held up its confirm. */
+  explainUnconfirmed(end: Explanation, stall: Explanation, queues: readonly string[]): TracedChain {
+    const causes = [...getCauses(end), ...listEntryRecords(stall)];
+    return this.build(
+      [
+        { ...end, causes },
+        { ...stall, role: 'condition' },
+      ],
+      { queues, untilUs: end.timeUs },
+    );
+  }
+
+  /**
+   * Explains republished messages, whose record does not say what had held up their confirms. `holdUp` is the
+   * reason for the publishers' wait, which began at `fromUs`.
+   */
+  explainResends(
+    end: Explanation,
+    holdUp: Explanation | null,
+    { publishers, queue }: JobGroup,
+    fromUs: number,
+  ): TracedChain {
+    const causes = [...getCauses(end), ...listEntryRecords(holdUp)];
+    // The timer that a wait cites is not blamed, because it need not have run out.
+    const despite = holdUp?.record?.type === waitBegan ? holdUp.record.settings[0]?.key : undefined;
+    return this.build(
+      [
+        { ...citeDependency(end, publishers), causes },
+        ...(holdUp ? [{ ...holdUp, despite, role: 'condition' as const }] : []),
+        ...this.conditions.findWatchdog(publishers, fromUs, end.timeUs),
+      ],
+      { queues: [queue], untilUs: end.timeUs },
+    );
+  }
+
+  /** The chain behind jobs that were not simply processed. `cause` is the ledger's for the same messages. */
+  explainJobs(group: JobGroup, leads: JobLeads, cause?: TracedCause): TracedChain {
+    const isDecided =
+      cause !== undefined &&
+      cause.explanation?.chain?.onlySays !== 'run_ended' &&
+      DECIDED_BY_LEDGER.has(group.reason);
+    const recorded = isDecided ? null : this.jobs.findEnd(group, leads);
+    const end = leads.lineageBreak
+      ? explainLineageBreak(group, leads.lineageBreak, recorded ?? cause?.explanation)
+      : recorded;
+    if (end !== null)
+      return this.build(
+        [
+          this.linkToSubscriber(end, group),
+          ...(end.condition ? [{ ...end.condition, role: 'condition' as const }] : []),
+        ],
+        {
+          queues: [group.queue],
+          clients: group.consumers,
+          untilUs: end.record?.untilUs ?? end.timeUs,
+        },
+      );
+    return cause === undefined ? NO_CHAIN : this.explainCause(cause, group.publishers);
+  }
+
+  /** True if the queue of these jobs ends with two leaders, and nothing else holds up its consumers. */
+  isStrandedBySplit(group: JobGroup): boolean {
+    // Circling jobs count too: a failed message is circling even if nobody gets the other side's copy.
+    if (group.reason !== 'stalled' && group.reason !== 'circling') return false;
+    return this.jobs.findEnd({ ...group, reason: 'stalled' }, {})?.kind === 'onOtherSide';
+  }
+
+  /**
+   * The reason for unsent messages that were due while their publisher had no connection; otherwise null. It
+   * can differ from the stall's reason, because a stall can have several parts.
+   */
+  findOfflineReason(group: JobGroup, leads: JobLeads, { reason }: FoundStall): Reason | null {
+    if (group.reason !== 'unsent' || leads.episode === undefined || reason?.kind.startsWith('wait_'))
+      return null;
+    const own = this.holdUps.findUnsent(group, leads);
+    return own?.kind === 'wait_server' || own?.kind === 'wait_reconnect' ? own : null;
+  }
+
+  /** Null unless the jobs were never sent because a publisher's buffer dropped them. */
+  explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: TracedChain; messages: number } | null {
+    if (group.reason !== 'unsent') return null;
+    const drop = findBufferDrop(this.history, group, () => this.holdUps.findUnsent(group, leads));
+    return (
+      drop && {
+        chain: this.build([drop.end], { queues: [group.queue], untilUs: drop.end.timeUs }),
+        messages: drop.messages,
+      }
+    );
+  }
+
+  /** The chain behind most of these batches of one publisher, and how many messages that is. */
+  explainUnsent(
+    group: JobGroup,
+    batches: readonly UnsentBatch[],
+    targets?: readonly string[],
+  ): { chain: TracedChain; messages: number } {
+    const leads = { episode: this.holdUps.findLargestEpisode(group, batches), targets };
+    return (
+      this.explainBufferDrop(group, leads) ?? {
+        chain: this.explainJobs(group, leads),
+        messages: leads.episode!.messages,
+      }
+    );
+  }
+
+  findLeads(group: JobGroup, sources: JobSources | undefined): JobLeads {
+    return {
+      cause: sources?.cause,
+      lineageBreak: sources?.lineageBreak,
+      episode: this.holdUps.findLargestEpisode(group, sources?.unsent ?? []),
+    };
+  }
+
+  /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */
+  explainWait(wait: ClientWait, queue: string | null): TracedChain {
+    const end = this.holdUps.findWait(wait, queue);
+    return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
+  }
+
+  /** The chain behind the subscriber's greatest lateness. `repeats` is the work that it had done again by then. */
+  explainLateness(
+    subscriber: MeasuredSubscriber,
+    busy: Pick<BusyPeriods, 'listIdleParts'>,
+    repeats = 0,
+  ): TracedChain {
+    const { queue, clients, lateness: period } = subscriber;
+    if (period === null) return NO_CHAIN;
+    const workloads = [...new Set(clients.map(({ workload }) => workload))];
+    const halfUs = measureSpansUs([period]) / 2;
+    const wasBusy = measureSpansUs(busy.listIdleParts(clients, period)) < halfUs;
+    const hasWaited = subscriber.waits.some((wait) => measureOverlapUs(wait, period) > halfUs);
+    const end =
+      // Brief failures do not explain the backlog of consumers that kept working.
+      explainFailingHandlers(this.history, workloads, period, wasBusy ? halfUs : 0) ??
+      (subscriber.wasLatestRequeued ? this.holdUps.findHeldDelivery(queue, period) : null) ??
+      explainUnevenLoad(this.history, subscriber, period, busy) ??
+      (wasBusy ? explainRepeatedWork(workloads, repeats, period) : null) ??
+      // Consumers that were free, and got other messages, only lacked those of one publisher.
+      (wasBusy || hasWaited
+        ? null
+        : this.holdUps.findHeldPublisher(subscriber.latestPublisher, queue, period)) ??
+      this.holdUps.findDelay(
+        workloads.map(({ name }) => name),
+        queue,
+        period,
+        wasBusy,
+      );
+    return withholdTimers(this.buildFrom(end, [queue]));
+  }
+
+  /** Divides waits into their parts. Null if the ledger does not know the whole scenario. */
+  createWaitDivider(metrics: DividedMetrics): WaitDivider | null {
+    const { reasons, history, scenario, context } = this;
+    return (
+      reasons &&
+      new WaitDivider(
+        new WaitExplainer(history, reasons.obstacles),
+        scenario.workloads,
+        context.locate,
+        metrics,
+      )
+    );
+  }
+
+  explainLag(queue: string): TracedChain {
+    return this.buildFrom(this.holdUps.findLag(queue), [queue]);
+  }
+
+  /** The chain behind messages that are queued more than once; undefined if no publisher repeated any. */
+  explainRepublishing(): TracedChain | undefined {
+    const end = this.jobs.findRepublishing();
+    return end === null ? undefined : this.buildFrom(end, []);
+  }
+
+  /** The client that the setup itself disconnects most often; null if that happens to none repeatedly. */
+  explainDisconnects(): RecurringDisconnects | null {
+    const { history } = this;
+    const clients = history.clients.connected().map((client) => {
+      const losses = history.clients.get(client).troubles.all.filter(({ kind }) => kind === 'disconnected');
+      const causes = findRecords(history, ...losses.map(({ because }) => because));
+      return {
+        client,
+        causes: causes.filter((cause) => cause.type !== null && findStep([cause], history) === null),
+      };
+    });
+    const [worst] = clients.toSorted((a, b) => b.causes.length - a.causes.length);
+    if (worst === undefined || worst.causes.length < 2) return null;
+    const chain = this.build([explainRecord(history, worst.causes[0]!)], { queues: [], untilUs: 0 });
+    return chain.complete ? { client: worst.client, chain } : null;
+  }
+
+  /** One link for each step that has happened and can be blamed. A nemesis has one for all that it drew. */
+  listFaults(isMeant: (step: StepFact) => boolean = () => true): readonly TracedLink[] {
+    const { steps } = this.context;
+    const drawn = new Set<number>();
+    return this.history.steps.all.filter(isMeant).flatMap((step) => {
+      const { line, timeUs, isDrawn } = step;
+      const stated = isDrawn ? steps.stateNemesis(step) : steps.state(step);
+      if (stated.isRepair || steps.isStaging(step) || drawn.has(line)) return [];
+      if (isDrawn) drawn.add(line);
+      const time = timeUs / 1_000_000;
+      const link = { time, kind: faultBegan.name, actor: '', identity: stated.identity, rule: '' };
+      return {
+        ...link,
+        statement: { type: 'step', step: stated } as const,
+        fault: { line, time },
+        settings: [],
+        because: [],
+        key: true,
+      };
+    });
+  }
+
+  /** Publishes that go with their connection were only unread because an alarm had blocked it. */
+  private linkToAlarm(end: Explanation, publishers: readonly string[]): Explanation {
+    const block = publishers
+      .flatMap((name) => (end.chain?.mayFollowAlarm ? this.history.client(name).blocks() : []))
+      .find(({ fromUs, untilUs, because }) => {
+        // The broker only learns some time later that a blocked client has left.
+        const alarm = this.history.behind(because, 'alarm');
+        return fromUs < end.timeUs && end.timeUs <= Math.max(untilUs, alarm?.untilUs ?? 0);
+      });
+    return block ? { ...end, causes: [...getCauses(end), ...findRecords(this.history, block.because)] } : end;
+  }
+
+  private linkToSubscriber(end: Explanation, group: JobGroup): Explanation {
+    if (end.kind !== 'unroutable' || getCauses(end).length > 0) return end;
+    return { ...end, causes: findRefusedSubscription(this.scenario, this.history, group) };
+  }
+
+  /** The broker's record of a requeue has no link to what the consumer did, or was told. */
+  private linkToConsumers(end: Explanation, queue = ''): Explanation {
+    const { backlogs } = this;
+    if (backlogs === undefined) return end;
+    const causes = getCauses(end);
+    const follows = end.chain?.follows;
+    if (follows === 'rejections' && causes.length === 0)
+      return { ...end, causes: backlogs.findRejections(queue) };
+    if (follows === 'absence' && causes.length === 0)
+      return { ...end, causes: backlogs.findAbsence(queue, end.timeUs) };
+    if (follows === 'backlog' && causes.length === 0)
+      return { ...end, causes: backlogs.findHoldUp(queue, { fromUs: end.timeUs - 1, untilUs: end.timeUs }) };
+    if (follows !== 'channel_loss') return end;
+    if (causes.length === 0)
+      return { ...end, causes: backlogs.findAbsence(queue, end.timeUs).flatMap((wait) => wait.causes) };
+    return { ...end, causes: [...backlogs.findChannelError(queue, end), ...causes] };
+  }
+
+  private buildFrom(end: Explanation | null, queues: readonly string[]): TracedChain {
+    return end === null ? NO_CHAIN : this.build([end], { queues, untilUs: end.timeUs });
+  }
+
+  private build(explanations: readonly Explanation[], impact: ImpactPeriod): TracedChain {
+    const ends = explanations.map((end) => ({
+      ...end,
+      areOutagesLinked: areOutagesLinked(end, this.history),
+    }));
+    for (const end of ends) this.backlogs?.extend(end);
+    const { acts, findings } = this.partitions.trace(ends, impact);
+    const chain = buildChain(
+      [...ends, ...findings, ...this.conditions.list(ends, impact)],
+      acts,
+      this.context,
+    );
+    return ends[0]!.record?.type === waitBegan ? withholdTimers(chain) : chain;
+  }
+}
+
+/** True if the end begins with outages, and the records behind it have all of them. */
+function areOutagesLinked(end: Explanation, history: History): boolean {
+  const outages = listOutages(end.source);
+  if (outages.length === 0) return false;
+  const facts = listAncestors(getCauses(end)).map(({ number }) => history.at(number));
+  return outages.every(({ node, how }) =>
+    facts.some((fact) =>
+      how === 'cut_off'
+        ? fact?.kind === 'step'
+        : fact?.kind === 'outage' && fact.node === node && fact.how === how,
+    ),
+  );
+}
+
+function citeDependency(end: Explanation, publishers: readonly string[], queue = ''): Explanation {
+  const key = end.chain?.dependsOn;
+  if (key === undefined || key === 'prefetch') return end;
+  if (end.record?.settings.some((cited) => cited.key === key)) return end;
+  if (key === 'via') return { ...end, written: listKeys(publishers, [key]) };
+  return {
+    ...end,
+    sizedBy:
+      key === 'confirm_timeout' || key === 'persistent'
+        ? listKeys(publishers, [key])
+        : [{ scope: 'queue', subject: queue, key, value: '' }],
+  };
+}

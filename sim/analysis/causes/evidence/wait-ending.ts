@@ -1,0 +1,171 @@
+/** What can end a part of a wait, as data. `clauses/wait-endings.ts` has the words. */
+import type { PodPeriod } from '../../facts/cluster/pod-history.ts';
+import type { SettingCitation } from '../../facts/cluster/record-log.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
+import type { SystemGroup } from '../../../world/records/measured-waits.ts';
+import type { QueueTypeName } from '../../../world/records/queue-types.ts';
+import type { Reason } from './explanation.ts';
+
+export type UnreadyPodState = Exclude<PodPeriod['state'], 'ready'>;
+
+export interface QueueWithType {
+  readonly name: string;
+  /** Absent if it is not known. */
+  readonly type?: QueueTypeName;
+}
+
+/** What each kind of ending is about. */
+export interface EndingSubjects {
+  // Silent peers.
+  net_tick_timeout: [node: string, peer: string];
+  net_setup_timeout: [node: string, peer: string];
+  broker_timeout: [node: string, host: string];
+  no_heartbeat: [];
+  tcp_timeout: [];
+  retransmission: [];
+  connection_reset: [peer: string];
+  nodes_reconnected: [node: string, peer: string];
+  data_arrived: [from: string, to: string];
+
+  // Faults.
+  /** Has the two nodes if the scenario cuts only their link. */
+  partition_ended: [] | [node: string, peer: string];
+  fault_ended: [beganUs: number];
+
+  // Nodes.
+  node_started: [node: string];
+  node_thawed: [node: string];
+  node_resumed: [node: string];
+  node_booted: [node: string];
+  node_paused: [node: string];
+  autoheal_restart: [node: string];
+  alarm_cleared: [node: string, resource: string];
+  alarm_ended_with_node: [node: string, resource: string];
+  fsync_done: [node: string];
+  pod_state: [pod: string, state: UnreadyPodState];
+
+  // Queues.
+  leader_suspected: [node: string, leader: string];
+  election_timeout: [node: string];
+  leader_elected: [node: string, queue: QueueWithType];
+  election_ended: [group: QueueWithType | SystemGroup];
+  quorum_back: [queue: QueueWithType];
+  queue_back: [queue: QueueWithType];
+  split_brain_ended: [];
+  sync_ended: [queue: QueueWithType];
+  refusals_ended: [queue: QueueWithType];
+  consumer_released: [queue: QueueWithType];
+  transfer_ended: [queue: QueueWithType];
+  snapshot_sent: [node: string];
+  letters_released: [queue: QueueWithType];
+  channel_answered: [node: string];
+  channel_gave_up: [node: string];
+  call_timeout: [node: string];
+
+  // Proxies, links and handovers.
+  successor_started: [client: string];
+  proxy_shutdown: [proxy: string, server: string];
+  proxy_idle_timeout: [proxy: string];
+  proxy_server_up: [proxy: string, server: string];
+  link_restarted: [link: string];
+
+  /** The obstacle gave way to another one, and no event ended it. */
+  obstacle: [];
+
+  // The wait was not over.
+  run_ended: [];
+  traffic_ended: [];
+  unknown: [];
+}
+
+/** The endings that are about one client. */
+export type ClientEndingKind =
+  | 'heartbeat_timeout'
+  | 'session_kept'
+  | 'watchdog'
+  | 'connection_closed'
+  | 'connection_lost'
+  | 'reconnect_delay'
+  | 'connect_timeout'
+  | 'connect_answered'
+  | 'connect_failed'
+  | 'client_accepted'
+  | 'client_started'
+  | 'client_frozen'
+  | 'client_gave_up'
+  | 'client_thawed'
+  | 'dependency_back'
+  | 'retry_delay'
+  | 'batch_timeout'
+  | 'prefetch_freed'
+  | 'shared_connection';
+
+export interface WaitEnding {
+  readonly kind: keyof EndingSubjects | ClientEndingKind;
+  /** As `EndingSubjects` lists them. For the ending of a client: the node or proxy that had a part in it, if any. */
+  readonly subjects: EndingSubjects[keyof EndingSubjects];
+  readonly client?: string;
+  /** For `shared_connection`: how the alarm ended that had blocked the connection. */
+  readonly alarm?: WaitEnding;
+  /** For `client_started`: true if the scenario restarts the client gracefully, as a deployment does. */
+  readonly isPlanned?: boolean;
+  /** The number of rounds, such as attempts to connect, if this ends the last of several. */
+  readonly rounds?: number;
+  /** For `client_frozen` and `obstacle`: what the work had waited for until then. */
+  readonly before?: Reason;
+  /** The setting of the timer that ran out, as the record of the wait cites it. */
+  readonly settings: readonly SettingCitation[];
+  /** When that timer ran. If it is absent, the timer ran for the whole piece. */
+  readonly timer?: Span;
+}
+
+export function createEnding<Kind extends keyof EndingSubjects>(
+  kind: Kind,
+  subjects: EndingSubjects[Kind],
+  settings: readonly SettingCitation[] = [],
+): WaitEnding {
+  return { kind, subjects, settings };
+}
+
+export function createClientEnding(
+  kind: ClientEndingKind,
+  client: string,
+  settings: readonly SettingCitation[] = [],
+  other = '',
+): WaitEnding {
+  return { kind, subjects: [other], client, settings };
+}
+
+const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
+  'net_tick_timeout',
+  'net_setup_timeout',
+  'broker_timeout',
+  'heartbeat_timeout',
+  'session_kept',
+  'node_paused',
+  'reconnect_delay',
+  'connect_timeout',
+  'retry_delay',
+]);
+
+/** True if a timer ran out, which explains no time before it was started. */
+export function isTimeout({ kind }: WaitEnding): boolean {
+  return TIMERS.has(kind);
+}
+
+/** Equal for endings that are the same event, or rounds of the same one. */
+export function identifyEnding({
+  kind,
+  subjects,
+  client,
+  alarm,
+  isPlanned = false,
+  before,
+}: WaitEnding): string {
+  return JSON.stringify([kind, subjects, client, alarm && identifyEnding(alarm), isPlanned, before?.key]);
+}
+
+/** The same ending with a further detail. Its settings are dropped, because no single timer decides such a part. */
+export function extendEnding(ending: WaitEnding, detail: Pick<WaitEnding, 'rounds' | 'before'>): WaitEnding {
+  return { ...ending, ...detail, settings: [] };
+}

@@ -1,0 +1,197 @@
+/**
+ * The cause of each affected message. The ledger counts deliveries and copies, and the scorecard counts the messages
+ * whose jobs went wrong. This index says which causes those very messages have.
+ */
+import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
+import type { PublisherAccount } from '../../facts/messages/accounts.ts';
+import type { MessageOutcome } from '../../result/result.ts';
+import type { JobGroup } from '../../result/work.ts';
+import type { Cause } from './cause.ts';
+import type { MessageKey } from '../../facts/jobs/job-accounts.ts';
+import { findRangeFrom } from '../../facts/jobs/loss-clock.ts';
+
+/** Ids [from, to) of a publisher. */
+export interface IdRange {
+  readonly publisher: PublisherAccount;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The messages of a group of jobs that have one cause, with one step behind it. */
+export interface CauseShare {
+  readonly cause: Cause;
+  readonly queue: string;
+  readonly messages: number;
+  readonly ranges: readonly IdRange[];
+  /** When it was decided for each range. A rolling restart does so in each round. */
+  readonly timesUs: readonly number[];
+}
+
+type Ids = { readonly from: number; to: number; readonly timeUs: number }[];
+
+/** The records of one event follow each other within this time. */
+export const EVENT_US = 5_000_000;
+
+interface IndexedCause {
+  cause: Cause;
+  readonly queue: string;
+  readonly ids: Map<PublisherAccount, Ids>;
+}
+
+export class CauseIndex {
+  private readonly byKey = new Map<string, IndexedCause>();
+  private readonly byPublisher = new Map<PublisherAccount, IndexedCause[]>();
+  private readonly sortedIds = new Map<Ids, Ids>();
+  private readonly shares = new Map<JobGroup, readonly CauseShare[]>();
+
+  add(cause: Cause, queue: string, { publisher, from, to }: IdRange): void {
+    const key = `${cause.outcome} ${cause.rule} ${queue} ${cause.key} ${cause.fault?.line} ${cause.fault?.label}`;
+    const entry = getOrInsert(this.byKey, key, (): IndexedCause => ({
+      cause,
+      queue,
+      ids: new Map(),
+    }));
+    if (!entry.ids.has(publisher)) getOrInsert(this.byPublisher, publisher, () => []).push(entry);
+    const ids = getOrInsert(entry.ids, publisher, (): Ids => []);
+    const last = ids.at(-1);
+    if (last?.to === from && Math.abs(cause.timeUs - last.timeUs) <= EVENT_US) last.to = to;
+    else ids.push({ from, to, timeUs: cause.timeUs });
+  }
+
+  /** Replaces the rule of each cause by the rule that `ruleFor` returns for it. */
+  cite(ruleFor: (rule: string) => string): void {
+    for (const entry of this.byKey.values())
+      entry.cause = { ...entry.cause, rule: ruleFor(entry.cause.rule) };
+  }
+
+  /** `ranges` are the messages of the jobs. What happened to them in other queues counts only if theirs has nothing. */
+  listShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
+    return getOrInsert(this.shares, group, () => this.countShares(group, ranges));
+  }
+
+  /** The kinds of the causes of some groups, the most common first. */
+  listKinds(
+    groups: readonly JobGroup[],
+    sources: ReadonlyMap<JobGroup, { readonly ranges: readonly IdRange[] }>,
+  ): readonly string[] {
+    const counts = new Map<string, number>();
+    for (const group of groups)
+      for (const { cause, messages } of this.listShares(group, sources.get(group)?.ranges ?? []))
+        counts.set(cause.kind, (counts.get(cause.kind) ?? 0) + messages);
+    return [...counts].toSorted(([, a], [, b]) => b - a).map(([kind]) => kind);
+  }
+
+  /** The cause of one message of a group. */
+  find(group: JobGroup, message: MessageKey): Cause | undefined {
+    return this.findRun(group, message).cause;
+  }
+
+  /** The same, with the first later message whose cause may be another. */
+  findRun(
+    group: JobGroup,
+    { publisher, sequence }: MessageKey,
+  ): { readonly cause: Cause | undefined; readonly to: number } {
+    const outcomes = listOutcomes(group);
+    const own: IndexedCause[] = [];
+    let to = Infinity;
+    for (const entry of this.byPublisher.get(publisher) ?? []) {
+      const ids = outcomes.includes(entry.cause.outcome) && this.findIds(entry.ids.get(publisher)!, sequence);
+      if (!ids) continue;
+      if (ids.from <= sequence) own.push(entry);
+      to = Math.min(to, ids.from <= sequence ? ids.to : ids.from);
+    }
+    const entry =
+      own.find(({ queue }) => queue === group.queue) ?? (hasMissedQueue(group) ? undefined : own[0]);
+    return { cause: entry?.cause, to };
+  }
+
+  private findIds(ids: Ids, sequence: number): Ids[number] | undefined {
+    const sorted = getOrInsert(this.sortedIds, ids, () => ids.toSorted((a, b) => a.to - b.to));
+    return findRangeFrom(sorted, sequence);
+  }
+
+  private countShares(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
+    const shares = this.matchCauses(group, ranges);
+    const ofQueue = shares.filter(({ queue }) => queue === group.queue);
+    if (ofQueue.length === 0 || ofQueue.length === shares.length) return shares;
+    if (hasMissedQueue(group)) return ofQueue;
+    const rest = subtractRanges(
+      ranges,
+      ofQueue.flatMap((share) => share.ranges),
+    );
+    return [...ofQueue, ...this.matchCauses(group, rest)];
+  }
+
+  private matchCauses(group: JobGroup, ranges: readonly IdRange[]): readonly CauseShare[] {
+    const outcomes = listOutcomes(group);
+    const found = new Map<IndexedCause, (IdRange & Ids[number])[]>();
+    for (const [publisher, own] of groupBy(ranges, (range) => range.publisher))
+      for (const entry of this.byPublisher.get(publisher) ?? []) {
+        if (!outcomes.includes(entry.cause.outcome)) continue;
+        for (const ids of intersect(own, entry.ids.get(publisher)!))
+          getOrInsert(found, entry, () => []).push({ publisher, ...ids });
+      }
+    return [...found].map(([{ cause, queue }, common]) => ({
+      cause,
+      queue,
+      timesUs: common.map(({ timeUs }) => timeUs),
+      ranges: common,
+      messages: countDistinct(common),
+    }));
+  }
+}
+
+/** True if the jobs were never routed to their queue, so that causes in other queues do not apply. */
+function hasMissedQueue({ reason, queue }: JobGroup): boolean {
+  return reason === 'unroutable' && queue !== '';
+}
+
+export function listOutcomes({ state, reason }: JobGroup): readonly MessageOutcome[] {
+  if (state === 'processed_repeatedly') return ['duplicated'];
+  return reason === 'skipped' ? ['missed'] : ['lost', 'stuck'];
+}
+
+/** A message that several queues lost counts once. */
+export function countDistinct(ranges: readonly IdRange[]): number {
+  let count = 0;
+  for (const own of groupBy(ranges, ({ publisher }) => publisher).values()) {
+    let end = 0;
+    for (const { from, to } of own.toSorted((a, b) => a.from - b.from)) {
+      count += Math.max(0, to - Math.max(from, end));
+      end = Math.max(end, to);
+    }
+  }
+  return count;
+}
+
+export function subtractRanges(ranges: readonly IdRange[], taken: readonly IdRange[]): readonly IdRange[] {
+  const takenByPublisher = groupBy(
+    taken.toSorted((a, b) => a.from - b.from),
+    ({ publisher }) => publisher,
+  );
+  return [...groupBy(ranges, ({ publisher }) => publisher)].flatMap(([publisher, own]) => {
+    const gaps: Ids = [];
+    let end = 0;
+    for (const { from, to } of [
+      ...(takenByPublisher.get(publisher) ?? []),
+      { from: Infinity, to: Infinity },
+    ]) {
+      if (from > end) gaps.push({ from: end, to: from, timeUs: 0 });
+      end = Math.max(end, to);
+    }
+    return intersect(own, gaps).map(({ from, to }) => ({ publisher, from, to }));
+  });
+}
+
+function intersect(one: readonly IdRange[], other: Readonly<Ids>): Ids {
+  const a = one.toSorted((x, y) => x.from - y.from);
+  const b = other.toSorted((x, y) => x.from - y.from);
+  const common: Ids = [];
+  for (let i = 0, j = 0; i < a.length && j < b.length;) {
+    const [from, to] = [Math.max(a[i]!.from, b[j]!.from), Math.min(a[i]!.to, b[j]!.to)];
+    if (from < to) common.push({ from, to, timeUs: b[j]!.timeUs });
+    if (a[i]!.to < b[j]!.to) i += 1;
+    else j += 1;
+  }
+  return common;
+}

@@ -1,0 +1,557 @@
+/**
+ * Closes the accounts: each message and each copy gets its fate, each affected message gets its cause, and the sums are
+ * checked. Messages are settled in ranges with equal histories.
+ */
+import type { QueueGone } from '../../facts/cluster/fact.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import { fail } from '../../../kernel/invariant.ts';
+import { CHANNEL_LOSS_WAITS } from '../../../world/records/reasons.ts';
+import { CauseIndex, type IdRange } from './cause-index.ts';
+import { CauseTally } from './cause-tally.ts';
+import { findMoveCause, findRepeatCause } from './causes-repeated.ts';
+import {
+  findCauseAtEnd,
+  findGapCause,
+  findLockingCause,
+  findStarvingCause,
+  findSynchronisingCause,
+  findWaitingCause,
+} from './causes-stuck.ts';
+import { type Cause, UNEXPLAINED } from './cause.ts';
+import { LossClock } from '../../facts/jobs/loss-clock.ts';
+import { findStrandingCause } from './lost-while-delayed.ts';
+import { LossCauses } from './causes-lost.ts';
+import type { UnroutableSummary } from '../../result/result.ts';
+import type { Accounts, CopyAccount, PublisherAccount } from '../../facts/messages/accounts.ts';
+import { type CopyFate, decideFate } from '../../facts/messages/copy-fate.ts';
+import { hasFailedSession, isDirectReply, wasForNobody } from '../../facts/messages/for-nobody.ts';
+import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
+import { MESSAGE_EVENTS_MAX, type MessageSeries } from './message-series.ts';
+import type { QueueEnd } from '../../facts/messages/queue-end.ts';
+import type { Followed, Stays } from '../../facts/messages/stays.ts';
+import type { SkippedRange } from '../../facts/messages/stream-readers.ts';
+import {
+  type RangeCopies,
+  findLastForwarding,
+  type MessageRange,
+  walkMessageRanges,
+} from '../../facts/messages/message-range.ts';
+
+/** The end of the run, as far as the ledger needs it. */
+export interface EndOfRun {
+  readonly endUs: number;
+  /** A limit ended the run while messages were still under way. */
+  readonly brokenOff: boolean;
+  readonly stays: Stays;
+  /** The state of a queue at the end; null if the queue does not exist. */
+  readonly queue: (name: string) => QueueEnd | null;
+  readonly estimatePublishUs: (publisher: PublisherAccount, sequence: number) => number;
+  /** True if the message was published so shortly before the end that it may still have been in flight. */
+  readonly isLastMoment: (publisher: PublisherAccount, sequence: number) => boolean;
+}
+
+/** A message with one of these flags is not lost: it arrived, was returned, or ended as intended (`IdFlag.ended`). */
+const SAFE = IdFlag.delivered | IdFlag.drained | IdFlag.ended | IdFlag.returned;
+
+/** A copy that is delivered repeatedly, and never finished, has only the first of these flags. */
+const SPINNING = CopyFlag.deliveries | CopyFlag.acked | CopyFlag.autoAck | CopyFlag.ended | CopyFlag.passedOn;
+
+/** A consumer has handled a copy with one of these flags. */
+const HANDLED = CopyFlag.acked | CopyFlag.autoAck;
+
+export class Outcomes {
+  readonly index = new CauseIndex();
+  /**
+   * The affected messages, in one group for each cause and queue. `Ledger.close` returns them as `groups`, the worst
+   * first, and `traceCauses` makes the causes of the run from them.
+   */
+  readonly groups = new CauseTally(this.index);
+  /** Causes of messages that no queue was meant to take. */
+  readonly unroutable = new CauseTally();
+  /** Causes of messages that one queue lost and another queue had. */
+  readonly lostFromQueues = new CauseTally(this.index);
+  /** Messages that any queue delivered more than once, and messages that wait and that no consumer has received. */
+  readonly distinct = { duplicated: 0, waiting: 0 };
+  private readonly byExchange = new Map<
+    string,
+    { -readonly [Key in keyof UnroutableSummary]: UnroutableSummary[Key] }
+  >();
+  private readonly queueEnds = new Map<CopyAccount, QueueEnd | null>();
+  /** The queues that consumers of a queue consumed before they moved, by the name of the queue. */
+  private readonly followers = new Map<string, readonly Followed[]>();
+  /** Causes of repeats. The key holds everything on which a cause depends, so equal cases are examined once. */
+  private readonly repeats = new Map<string, Cause>();
+  readonly lossClock = new LossClock();
+  private readonly losses: LossCauses;
+
+  constructor(
+    private readonly accounts: Accounts,
+    private readonly history: History,
+    private readonly series: MessageSeries,
+    private readonly end: EndOfRun,
+  ) {
+    this.losses = new LossCauses(
+      accounts.decisions,
+      history,
+      this.queueEnds,
+      end.endUs,
+      end.estimatePublishUs,
+    );
+  }
+
+  /** The messages that no queue was meant to take, by exchange and client. Most messages come first. */
+  get unroutableSummaries(): readonly UnroutableSummary[] {
+    return [...this.byExchange.values()].toSorted((a, b) => b.messages - a.messages);
+  }
+
+  /** Gives every message its fate and cause. Throws InvariantError if a sum does not match. */
+  settle(gaps: readonly SkippedRange[] = []): void {
+    for (const publisher of this.accounts.publishers) this.settlePublisher(publisher);
+    for (const gap of gaps) this.settleGap(gap);
+  }
+
+  private settlePublisher(publisher: PublisherAccount): void {
+    const { name, copyAccounts, publishedIds } = publisher;
+    for (const account of copyAccounts) this.queueEnds.set(account, this.end.queue(account.queue.name));
+    const copiesSettled = new Map<CopyAccount, number>();
+    const channelLoss = this.history.waits
+      .list('client', name)
+      .findLast(({ kind, fromUs }) => CHANNEL_LOSS_WAITS.has(kind) && fromUs < this.end.endUs);
+    let idsSettled = 0;
+
+    walkMessageRanges(publisher, (range) => {
+      const { copies, count } = range;
+      const fates = copies.map((copy) => this.settleCopy(copy, range));
+      this.countDuplicates(range);
+      this.countMessages(range, fates);
+      noteUnanswered(range, channelLoss?.fromUs ?? -Infinity);
+      this.settleMessages(range, fates);
+      idsSettled += count;
+      for (const { account } of copies) copiesSettled.set(account, (copiesSettled.get(account) ?? 0) + count);
+    });
+
+    if (idsSettled !== publishedIds)
+      fail(`conservation: ${name} published ${publishedIds} ids, ${idsSettled} have a fate`);
+    for (const account of copyAccounts) {
+      const { queue, routedCopies } = account;
+      const settled = copiesSettled.get(account) ?? 0;
+      if (settled !== routedCopies)
+        fail(`conservation: ${routedCopies} copies of ${name} in ${queue.name}, ${settled} have a fate`);
+    }
+  }
+
+  // --- messages --------------------------------------------------------------------------------------------------
+
+  /**
+   * Decides whether the messages are safe, unreachable or lost. `fates` has the fate of each copy. Lost messages get
+   * their cause from `LossCauses`.
+   */
+  private settleMessages(stretch: MessageRange, fates: readonly CopyFate[]): void {
+    const { publisher, flags, count, isConfirmed, copies } = stretch;
+    const { counts } = publisher.workload;
+    const isWaiting = fates.includes('waiting') || fates.includes('delayed');
+    if ((flags & SAFE) !== 0 || isWaiting) return this.countLostFromQueues(stretch, fates);
+    if (this.end.brokenOff && this.isUnderWay(stretch)) return;
+    if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
+    if (copies.length > 0 && copies.every((copy) => this.cameAfterLastUser(copy, stretch))) return;
+    const metric = isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost';
+    const unreachable = copies.find((_, index) => fates[index] === 'unreachable');
+    if (unreachable !== undefined) {
+      counts[metric] += count;
+      return this.countUnreachable(unreachable, stretch);
+    }
+    // A message that its queue handed out without waiting for an acknowledgement was given up before the end.
+    const wasHandedOut =
+      isConfirmed &&
+      copies.every(({ endDecision }) => this.accounts.decisions.at(endDecision)?.kind !== 'destroyed');
+    for (const { cause: found, queue, range } of this.losses.listLosses(stretch)) {
+      // Closing the clients and draining the queues only observes what the run has left.
+      const isAfterEnd =
+        found.outcome === 'lost' &&
+        found.decision.record !== 0 &&
+        found.timeUs >= this.end.endUs &&
+        !wasHandedOut;
+      if (isAfterEnd && !isConfirmed && this.end.isLastMoment(publisher, range.from)) continue;
+      const cause = isAfterEnd
+        ? findCauseAtEnd(
+            found,
+            { publisher: publisher.name, queue, isConfirmed, hasConfirms: publisher.hasConfirms },
+            this.history,
+            this.end.endUs,
+          )
+        : found;
+      counts[metric] += range.to - range.from;
+      const group = this.groups.add(cause, queue, range, isConfirmed);
+      if (!isAfterEnd) this.indexOtherCopies(stretch, fates, queue, range);
+      for (const part of this.series.settleLoss(group, cause, range, isConfirmed))
+        this.lossClock.add(publisher, {
+          from: part.from,
+          to: part.from + part.count,
+          queue,
+          timeUs: part.atUs,
+        });
+      if (isConfirmed) continue;
+      if ((flags & IdFlag.nacked) !== 0) group.nacked += range.to - range.from;
+      else if (this.wasNeverRead(stretch, cause)) group.unread += range.to - range.from;
+    }
+  }
+
+  /**
+   * A message that all its queues lost counts under the `deciding` one, but each subscriber needs its own queue's
+   * cause.
+   */
+  private indexOtherCopies(
+    stretch: MessageRange,
+    fates: readonly CopyFate[],
+    deciding: string,
+    range: IdRange,
+  ): void {
+    if (deciding === '' || (!stretch.isConfirmed && stretch.publisher.hasConfirms)) return;
+    for (const [nth, copy] of stretch.copies.entries()) {
+      if (fates[nth] !== 'lost' || copy.account.queue.name === deciding) continue;
+      const { cause, queue, hasGoneOn } = this.losses.judgeCopy(copy, stretch, stretch.publishEnd);
+      if (!hasGoneOn && cause.hazard !== UNEXPLAINED) this.index.add(cause, queue, range);
+    }
+  }
+
+  /** True if the messages were still in their publisher's connection when the workloads ended. */
+  private wasNeverRead({ copies, publishEnd }: MessageRange, { outcome }: Cause): boolean {
+    const end = this.accounts.decisions.at(publishEnd);
+    const wasDroppedAtEnd = end?.kind === 'publish_dropped' && end.timeUs > this.end.endUs;
+    return copies.length === 0 && (outcome === 'stuck' || wasDroppedAtEnd);
+  }
+
+  /** Adds messages to the metrics that do not depend on whether the messages are lost. */
+  private countMessages(range: MessageRange, fates: readonly CopyFate[]): void {
+    const { publisher, flags, count } = range;
+    if ((flags & (IdFlag.drained | IdFlag.delivered)) === IdFlag.drained)
+      publisher.workload.counts.drained += count;
+    if ((flags & IdFlag.delivered) === 0 && (fates.includes('drained') || fates.includes('waiting')))
+      this.distinct.waiting += count;
+    if ((flags & IdFlag.droppedLater) !== 0) countDroppedLater(range, fates);
+    this.countHeldBack(range);
+  }
+
+  /** Counts messages in a queue that no client can read. */
+  private countUnreachable({ account, endDecision }: RangeCopies, range: MessageRange): void {
+    const { history } = this;
+    const { endUs } = this.end;
+    const { name } = account.queue;
+    const queue = history.queue(name);
+    const erased = this.accounts.decisions.at(endDecision);
+    const findQueueCause = (): Cause =>
+      this.queueEnds.get(account)?.heldUp === true
+        ? findSynchronisingCause(queue, history, endUs)
+        : findWaitingCause(queue, erased, history, endUs);
+    const cause = erased?.kind === 'delay_stranded' ? findStrandingCause(erased, history) : findQueueCause();
+    range.publisher.workload.counts.unreachable += range.count;
+    const group = this.groups.add(cause, name, range, range.isConfirmed);
+    this.series.settleLoss(group, cause, range, range.isConfirmed);
+  }
+
+  /** True if no queue was meant to take the messages. */
+  private wasForNobody({ copies, publishEnd }: MessageRange): boolean {
+    if (copies.length === 0) return wasForNobody(this.accounts.decisions.at(publishEnd), this.history);
+    return copies.every(({ account }) => isDirectReply(account.queue.name));
+  }
+
+  private countForNobody(stretch: MessageRange): void {
+    const { publisher, publishEnd, count, isConfirmed } = stretch;
+    const { counts, name: workload } = publisher.workload;
+    const exchange = this.accounts.decisions.at(publishEnd)?.exchange ?? '';
+    const none = { exchange, workload, messages: 0, confirmed: 0 };
+    const metrics = getOrInsert(this.byExchange, `${workload} ${exchange}`, () => none);
+    counts.unroutable += count;
+    metrics.messages += count;
+    if (isConfirmed) metrics.confirmed += count;
+    for (const { cause, queue, range } of this.losses.listLosses(stretch)) {
+      const group = this.unroutable.add(cause, queue, range, isConfirmed);
+      // Only the events of the first messages need these times.
+      if (group.dated.length < MESSAGE_EVENTS_MAX) this.series.dateLoss(group, cause, range);
+    }
+  }
+
+  /** Counts messages that are safe, but lost from one of the queues to which they came. */
+  private countLostFromQueues(range: MessageRange, fates: readonly CopyFate[]): void {
+    if (this.end.brokenOff || !fates.includes('lost')) return;
+    const { publisher, count, copies, isConfirmed } = range;
+    const lost = copies.filter((copy, index) => fates[index] === 'lost' && !this.cameTooLate(copy, range));
+    if (lost.length > 0) publisher.workload.counts.lost_from_queue += count;
+    for (const copy of lost) {
+      copy.account.queue.counts.lost_from_queue += count;
+      const { cause, queue } = this.losses.judgeCopy(copy, range, range.publishEnd);
+      const group = this.lostFromQueues.add(cause, queue, range, isConfirmed);
+      for (const { from, count: size, atUs } of this.series.dateLoss(group, cause, range))
+        this.lossClock.add(copy.account, { from, to: from + size, queue, timeUs: atUs });
+    }
+  }
+
+  /** Counts messages that a working queue kept from its consumers. At best a new consumer could have received them. */
+  private countHeldBack(range: MessageRange): void {
+    const { publisher, count, isConfirmed } = range;
+    for (const { account, flags, endDecision } of range.copies) {
+      const queue = this.history.queue(account.queue.name);
+      if (queue.leftOut === null || (flags & (CopyFlag.ended | CopyFlag.passedOn)) !== 0) continue;
+      const isLocked = (flags & (CopyFlag.lockedUp | CopyFlag.finished)) === CopyFlag.lockedUp;
+      const locked = isLocked ? this.accounts.decisions.at(endDecision) : null;
+      const starves = (range.flags & IdFlag.delivered) === 0 ? queue.starvedBy : null;
+      if (locked === null && starves === null) continue;
+      account.queue.counts.held_back += count;
+      publisher.workload.counts.held_back += count;
+      const cause = locked
+        ? findLockingCause(queue, locked, this.history)
+        : findStarvingCause(queue, starves!, this.history);
+      this.groups.add(cause, queue.name, range, isConfirmed);
+      return;
+    }
+  }
+
+  /** True if the messages were under way to a queue, or from a queue to a consumer: no record mentions their end. */
+  private isUnderWay({ flags, publishEnd, copies }: MessageRange): boolean {
+    if ((flags & IdFlag.nacked) !== 0 || publishEnd !== 0) return false;
+    return copies.every(({ endDecision }) => {
+      const decision = this.accounts.decisions.at(endDecision);
+      if (decision === null || decision.kind === 'finished' || decision.kind === 'forwarded') return true;
+      return (decision.kind === 'letter_sent' || decision.kind === 'delay_ended') && decision.because === 0;
+    });
+  }
+
+  /** Counts the missed messages of a gap: messages that were in the stream and that the consumer has not read since. */
+  private settleGap({ copies, isRead, client, from, to, decision }: SkippedRange): void {
+    const { publisher, queue } = copies;
+    const own = this.accounts.workload(client).counts;
+    const jump = this.accounts.decisions.at(decision)!;
+    const cause = findGapCause(jump, queue.name, this.history);
+    const atJump = { publisher, cause, atUs: cause.timeUs, untilUs: cause.timeUs, isNacked: false };
+    for (let sequence = from; sequence < to; sequence += 1) {
+      const word = copies.flags.get(sequence);
+      const wasThere = copies.holders(sequence, word) !== 0 || (word & CopyFlag.ended) !== 0;
+      if (!wasThere || isRead(sequence)) continue;
+      own.missed += 1;
+      queue.counts.missed += 1;
+      const isConfirmed = (publisher.ids.get(sequence) & IdFlag.confirmed) !== 0;
+      const range = { publisher, from: sequence, to: sequence + 1 };
+      const { dated } = this.groups.add(cause, queue.name, range, isConfirmed);
+      const last = dated.at(-1);
+      if (last?.cause === cause && last.isConfirmed === isConfirmed && last.from + last.count === sequence)
+        dated[dated.length - 1] = { ...last, count: last.count + 1 };
+      else dated.push({ ...atJump, from: sequence, count: 1, isConfirmed });
+    }
+  }
+
+  // --- copies ----------------------------------------------------------------------------------------------------
+
+  /** Counts the copies in one queue, and returns their fate. */
+  private settleCopy(copy: RangeCopies, range: MessageRange): CopyFate {
+    const { account, flags } = copy;
+    const found = decideFate(
+      flags,
+      account,
+      range.from,
+      range.to,
+      this.queueEnds.get(account)!,
+      this.history,
+    );
+    const own = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
+    // A dead letter is not lost while its source queue keeps it to send it again.
+    const isKept = (range.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
+    const delayed = own === 'lost' ? this.findDelayedFate(copy) : undefined;
+    const fate = delayed ?? (own === 'lost' && isKept ? 'passed_on' : own);
+    countCopies(copy, fate, range, delayed === undefined);
+    if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, range);
+    // The copy counts as delivered. Its job is lost only if the consumer then fails to process it.
+    const isUnanswered = (flags & CopyFlag.deliveries) !== 0 && (flags & HANDLED) === 0;
+    if (isUnanswered && this.accounts.decisions.at(copy.endDecision)?.kind === 'finished')
+      this.index.add(this.losses.judgeCopy(copy, range, range.publishEnd).cause, account.queue.name, range);
+    return fate;
+  }
+
+  /** The fate of a copy that the delayed message plugin still has at the end. */
+  private findDelayedFate({ endDecision }: RangeCopies): CopyFate | undefined {
+    const kind = this.accounts.decisions.at(endDecision)?.kind;
+    if (kind === 'delay_pending') return 'delayed';
+    return kind === 'delay_stranded' ? 'unreachable' : undefined;
+  }
+
+  /** True if the copy went with a temporary queue only because the run closed its clients. */
+  private wasQueuedAtEnd({ account, endDecision }: RangeCopies): boolean {
+    const end = this.accounts.decisions.at(endDecision);
+    const isAfterEnd = end?.kind === 'destroyed' && end.timeUs >= this.end.endUs;
+    return isAfterEnd && this.history.queue(account.queue.name).endedInTeardown;
+  }
+
+  private countRepeat(copy: RangeCopies, range: MessageRange): void {
+    const { decisions } = this.accounts;
+    const queue = copy.account.queue.name;
+    const queues = range.copies.length;
+    const forwarded = findLastForwarding(range, decisions, copy);
+    const republished = range.publisher.repeats.get(range.from);
+    const publisherProtocol = this.history.protocols.of(range.publisher.name)?.name;
+    const wasRetained = this.history.protocols.gotRetained(queue, range.publisher.name, range.from);
+    const key = `${queue} ${range.flags} ${copy.flags} ${copy.repeatDecision} ${queues} ${forwarded} ${republished} ${publisherProtocol} ${wasRetained}`;
+    const cause = getOrInsert(this.repeats, key, () =>
+      findRepeatCause({
+        id: range.flags,
+        copy: copy.flags,
+        queues,
+        publisherProtocol,
+        wasRetained,
+        queue: this.history.queue(queue),
+        history: this.history,
+        endUs: this.end.endUs,
+        again: decisions.at(copy.repeatDecision),
+        forwarded: decisions.at(forwarded),
+        republished: decisions.at(republished),
+      }),
+    );
+    const group = this.groups.add(cause, queue, range, range.isConfirmed);
+    this.series.settleDuplicates(group, cause, copy.account, range);
+  }
+
+  private countDuplicates(range: MessageRange): void {
+    let isDuplicated = false;
+    for (const copy of range.copies)
+      if ((copy.flags & CopyFlag.deliveries) >= 2 || this.countRepeatAfterMove(copy, range))
+        isDuplicated = true;
+    if (isDuplicated) this.distinct.duplicated += range.count;
+  }
+
+  /**
+   * Counts messages that consumers got from a queue and again from its namesake in their new cluster. Returns true if
+   * these are such messages.
+   */
+  private countRepeatAfterMove(copy: RangeCopies, range: MessageRange): boolean {
+    const { publisher, count, copies } = range;
+    if (publisher.copyAccounts.length < 2 || (copy.flags & CopyFlag.deliveries) !== 1) return false;
+    const { name, counts } = copy.account.queue;
+    const wasDelivered = ({ former }: Followed): boolean =>
+      copies.some(
+        ({ account, flags }) => account.queue.name === former && (flags & CopyFlag.deliveries) !== 0,
+      );
+    const followed = getOrInsert(this.followers, name, () => this.end.stays.followedTo(name)).find(
+      wasDelivered,
+    );
+    if (followed === undefined) return false;
+    counts.duplicated += count;
+    this.accounts.workload(copy.account.lastDeliveredTo).counts.duplicated += count;
+    const { decisions } = this.accounts;
+    const cause = findMoveCause(followed, {
+      queue: this.history.queue(name),
+      history: this.history,
+      forwarded: decisions.at(findLastForwarding(range, decisions, copy)),
+      republished: decisions.at(publisher.repeats.get(range.from)),
+    });
+    const group = this.groups.add(cause, name, range, range.isConfirmed);
+    this.series.settleDuplicates(group, cause, copy.account, range);
+    return true;
+  }
+
+  /** True if the copy was on its way when its queue went, because the last user of the queue had left in order. */
+  private cameAfterLastUser(copy: RangeCopies, range: MessageRange): boolean {
+    const { history } = this;
+    const end = this.accounts.decisions.at(range.publishEnd);
+    const { name, durable } = history.queue(copy.account.queue.name);
+    return (
+      !hasFailedSession(name, [end], history) &&
+      this.cameTooLate(
+        copy,
+        range,
+        (gone) => (gone.why !== 'deleted' || !durable) && history.queues.wasLeft(gone),
+      )
+    );
+  }
+
+  /**
+   * True if the copy was on its way when its queue was given up (`QueueHistories.wasGivenUp`). The queue did not lose
+   * such a copy, just as it did not lose messages that were published a moment later.
+   */
+  private cameTooLate(
+    { account, flags, endDecision }: RangeCopies,
+    { publisher, from }: MessageRange,
+    isIntended = (gone: QueueGone) => this.history.queues.wasGivenUp(gone),
+  ): boolean {
+    if ((flags & CopyFlag.stored) !== 0 || endDecision !== 0) return false;
+    const queue = this.history.queue(account.queue.name);
+    if (queue.endedInTeardown && this.end.isLastMoment(publisher, from)) return true;
+    const gone = queue.findDeletionAt(this.end.estimatePublishUs(publisher, from));
+    return gone !== undefined && isIntended(gone);
+  }
+}
+
+/** No answer comes for a publish whose channel or connection is gone, unless it is published again. */
+function noteUnanswered({ publisher, flags, from, to }: MessageRange, channelLostUs: number): void {
+  if ((flags & IdFlag.confirmed) !== 0) return;
+  const { times, connectionsLost, unanswered } = publisher;
+  const sentUs = times.of(to - 1);
+  // A nacked publish has no stored time unless it was sent again, and so awaits no answer.
+  if ((flags & IdFlag.nacked) !== 0 && sentUs < 0) return;
+  const firstOnConnection = (connectionsLost.at(-1)?.highest ?? -1) + 1;
+  const isRepublished = (flags & IdFlag.republished) !== 0;
+  if (!isRepublished && (to <= firstOnConnection || sentUs <= channelLostUs)) return;
+  const firstUs = times.of(isRepublished ? from : Math.max(from, firstOnConnection));
+  publisher.unanswered = {
+    fromUs: unanswered?.fromUs ?? Math.max(firstUs, channelLostUs),
+    untilUs: Math.max(sentUs, unanswered?.untilUs ?? sentUs),
+  };
+}
+
+/** Counts the dead letters that only came when the clients were closed. Nobody has waited for them. */
+function countLateArrivals({ cameAfterEnd }: RangeCopies['account'], { from, count }: MessageRange): number {
+  if (cameAfterEnd.size === 0) return 0;
+  let late = 0;
+  for (let sequence = from; sequence < from + count; sequence += 1) if (cameAfterEnd.has(sequence)) late += 1;
+  return late;
+}
+
+/**
+ * Adds copies to the metrics of their queue, with the answers that the publisher received for them. Without `wasSent`,
+ * the delayed message plugin still has them, so they are no backlog of the queue.
+ */
+function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange, wasSent: boolean): void {
+  const { queue, highestDelivered, highestForwarded } = copy.account;
+  const { from, count, isConfirmed } = range;
+  const { counts, isStream } = queue;
+  if (isConfirmed) counts.confirmed += count;
+  if ((range.flags & IdFlag.nacked) !== 0) counts.nacked += count;
+  if ((range.flags & (IdFlag.returned | IdFlag.returnedDelayed)) !== 0) counts.returned += count;
+  const isOnlyDrained = fate === 'drained' && (copy.flags & CopyFlag.deliveries) === 0;
+  if (isOnlyDrained) counts.drained += count;
+  else if (fate === 'drained' && !isStream) queue.returned += count;
+  if (fate === 'unreachable') counts.unreachable += count;
+  if (!isStream && (copy.flags & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
+  if (isCircling(copy, range)) queue.circling += count;
+  if (wasSent && isStream && from > highestForwarded && fate !== 'lost' && fate !== 'ended') {
+    const { unforwarded } = queue;
+    unforwarded.messages += count - countLateArrivals(copy.account, range);
+    unforwarded.oldestUs = Math.min(unforwarded.oldestUs, range.publisher.times.about(from));
+  }
+  // Nobody waits for messages of a stream that its consumers have skipped.
+  const isPassedOver = isStream && from < highestDelivered;
+  if (wasSent && !isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
+    queue.left += count - countLateArrivals(copy.account, range);
+    if (isStream && from <= highestForwarded) queue.leftByLink += count;
+  }
+  if (fate === 'unreachable' || (fate === 'lost' && !isDirectReply(queue.name)))
+    counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
+}
+
+/** True if the messages came back to this queue as dead letters repeatedly, and nobody has handled them yet. */
+function isCircling(copy: RangeCopies, range: MessageRange): boolean {
+  const cameBack = CopyFlag.deliveries | CopyFlag.passedOn | CopyFlag.deadLetter;
+  if ((copy.flags & cameBack) !== cameBack || (range.flags & IdFlag.drained) === 0) return false;
+  return !isHandled(range);
+}
+
+function isHandled({ copies }: MessageRange): boolean {
+  return copies.some(({ flags }) => (flags & HANDLED) !== 0);
+}
+
+/** Counts messages that came back from consumers and were then dropped, unless somebody handled them or still can. */
+function countDroppedLater(range: MessageRange, fates: readonly CopyFate[]): void {
+  const { publisher, count } = range;
+  if (isHandled(range) || (range.flags & IdFlag.drained) !== 0 || fates.includes('waiting')) return;
+  publisher.workload.counts.dropped_after_return += count;
+  for (const { account, flags } of range.copies)
+    if ((flags & CopyFlag.ended) !== 0) account.queue.counts.dropped_after_return += count;
+}

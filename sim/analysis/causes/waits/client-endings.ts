@@ -1,0 +1,172 @@
+/** Accounts for each client at the end of a run: it works, it has stopped on purpose, or it has not recovered. */
+import { SECOND_US } from '../../../time.ts';
+import { consumerDied } from '../../../world/records/applications.ts';
+import type { RecordedWaitKind } from '../../../world/records/reasons.ts';
+import type { Workload } from '../../../scenario/model.ts';
+import { getWorkloadClients, isLazyPublisher } from '../../../scenario/workload-clients.ts';
+import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
+import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
+import { listStalledWorkloads, hasLastingWait, isOutlived } from '../../result/stall.ts';
+import { listAncestors } from '../evidence/trace.ts';
+import type { ClientEnding } from '../../result/result.ts';
+import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import { awaitRecovery } from './recovery-waits.ts';
+import { stateStall } from './stall-statement.ts';
+
+/** After these, a client makes no further attempt. */
+const FINAL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
+  'stopped',
+  'no_reconnect',
+  'no_reopen',
+  'no_resubscribe',
+  'abandoned',
+]);
+const RETRYING_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
+  'process_restart',
+  'server',
+  'reconnect',
+  'reopen',
+  'silence',
+]);
+
+type EndingFacts = Pick<StallFacts, 'scenario' | 'reasons' | 'endUs'>;
+
+/** A client that is without its connection, channel or subscription for good. */
+interface DetachedClient {
+  readonly name: string;
+  readonly sinceUs: number;
+}
+
+/** True if the stall leaves its clients unable to work when the run ends. */
+export function outlastsClients(
+  stall: Pick<StallDraft, 'kind' | 'waits'> & { readonly isAfterStop?: boolean },
+): boolean {
+  return (
+    hasLastingWait(stall) &&
+    listStalledWorkloads(stall).length > 0 &&
+    !isOutlived(stall) &&
+    !stall.isAfterStop
+  );
+}
+
+/** The time at which the scenario has no more work for the clients of a workload. */
+function computeDueEndUs(workload: Workload): number {
+  const stopUs = workload.stopUs ?? Infinity;
+  if (!isPublisher(workload) || workload.messages === null) return stopUs;
+  const { startUs, messages, ratePerSecond } = workload;
+  return Math.min(stopUs, startUs + (ratePerSecond === null ? 0 : (messages / ratePerSecond) * SECOND_US));
+}
+
+function listWaits({ waits }: History, client: string): readonly RecordedWait[] {
+  return [...waits.list('client', client), ...waits.list('host', CLIENT_HOST_PREFIX + client)];
+}
+
+function isFrozenAtEnd(client: string, { reasons, endUs }: EndingFacts): boolean {
+  return listWaits(reasons.history, client).some(
+    ({ kind, untilUs }) => kind === 'frozen' && untilUs >= endUs,
+  );
+}
+
+/**
+ * When one of several instances lost its channel, if none has subscribed since; else Infinity. Its waits end with its
+ * new connection, even if the broker never answers its request to consume.
+ */
+function findLostSubscriptionUs(
+  workload: Workload,
+  waits: readonly RecordedWait[],
+  { reasons, endUs }: EndingFacts,
+): number {
+  const { idleSinceUs } = reasons.history.client(workload.name);
+  const isDue = isSubscriber(workload) && computeDueEndUs(workload) >= endUs;
+  if (!isDue || workload.count === 1 || idleSinceUs === null) return Infinity;
+  return Math.min(
+    ...waits.flatMap(({ kind, fromUs }) => (kind !== 'silence' && fromUs >= idleSinceUs ? fromUs : [])),
+  );
+}
+
+/** Each client has waits of its own, so this also finds one whose work the others of its workload have taken over. */
+export function listDetachedClients(workload: Workload, facts: EndingFacts): readonly DetachedClient[] {
+  const { reasons, endUs } = facts;
+  const closedUs = Math.min(workload.stopUs ?? endUs, endUs);
+  return getWorkloadClients(workload).flatMap(({ name }) => {
+    const waits = listWaits(reasons.history, name)
+      .filter(({ kind }) => FINAL_WAITS.has(kind) || RETRYING_WAITS.has(kind))
+      .toSorted((a, b) => b.untilUs - a.untilUs);
+    const [last] = waits;
+    if (last === undefined || isFrozenAtEnd(name, facts)) return [];
+    // A lazy publisher that has finished is not detached, because it only reconnects to send.
+    if (
+      isLazyPublisher(workload) &&
+      ['reconnect', 'reopen'].includes(last.kind) &&
+      computeDueEndUs(workload) < endUs
+    )
+      return [];
+    const isFinal = FINAL_WAITS.has(last.kind);
+    if (last.untilUs < (isFinal ? closedUs : endUs)) {
+      const lostUs = findLostSubscriptionUs(workload, waits, facts);
+      return endUs - lostUs >= LONG_WAIT_US ? { name, sinceUs: lostUs } : [];
+    }
+    // An attempt that fails leaves a short gap between two waits. One that gets as far as a handler has not failed.
+    const hasProcessed = listAncestors([last.record]).some(({ type }) => type === consumerDied);
+    const sinceUs = (hasProcessed ? [] : waits).reduce(
+      (since, wait) => (since - wait.untilUs < SECOND_US ? Math.min(since, wait.fromUs) : since),
+      last.fromUs,
+    );
+    const isLong = isFinal || endUs - sinceUs >= LONG_WAIT_US;
+    return isLong && sinceUs < computeDueEndUs(workload) ? { name, sinceUs } : [];
+  });
+}
+
+/** Stalls for the clients that have not recovered, and that no other stall accounts for. */
+export function findDetachedClients(
+  facts: EndingFacts,
+  found: readonly StallDraft[],
+): readonly WaitCauseDraft[] {
+  const { scenario, reasons, endUs } = facts;
+  const reported = new Set(found.filter(outlastsClients).flatMap(listStalledWorkloads));
+  return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
+    if (reported.has(workload.name) || reasons.clients.isStandby(workload.name)) return [];
+    const detached = listDetachedClients(workload, facts);
+    if (detached.length === 0) return [];
+    const sinceUs = detached.map((client) => client.sinceUs);
+    const span = { fromUs: sinceUs.reduce((first, each) => Math.min(first, each)), untilUs: endUs };
+    const hasConnected = reasons.history.client(workload.name).connections.latest !== undefined;
+    return [
+      {
+        kind: 'long_wait',
+        waits: awaitRecovery([workload.name], span, 'cut_short'),
+        statement: stateStall('detached', workload, sinceUs, hasConnected),
+        reason: reasons.obstacles.explainOwn(workload, span),
+      },
+    ];
+  });
+}
+
+/**
+ * `stalled` are the workloads of stalls that outlast their clients. Such a stall names no single client: it is about
+ * those that are detached, or else about those that `hasWaited`, or else about all.
+ */
+export function accountForClients(
+  facts: EndingFacts,
+  stalled: ReadonlySet<string>,
+  hasWaited: (client: string) => boolean,
+): Readonly<Record<string, ClientEnding>> {
+  const entries = facts.scenario.workloads.flatMap((workload) => {
+    const names = getWorkloadClients(workload).map(({ name }) => name);
+    const suspects = stalled.has(workload.name)
+      ? [listDetachedClients(workload, facts).map(({ name }) => name), names.filter(hasWaited), names]
+      : [];
+    const unrecovered = new Set(suspects.find(({ length }) => length > 0));
+    const isDue = workload.startUs < facts.endUs && computeDueEndUs(workload) >= facts.endUs;
+    const chooseEnding = (name: string): ClientEnding => {
+      if (isFrozenAtEnd(name, facts)) return 'stopped';
+      if (unrecovered.has(name)) return 'not_recovered';
+      return isDue ? 'working' : 'stopped';
+    };
+    return names.map((name) => [name, chooseEnding(name)] as const);
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,69 @@
+/** Completes the stalls of a run with their resolved reasons and the steps behind them. */
+import { groupBy } from '../../../kernel/get-or-insert.ts';
+import { SECOND_US } from '../../../time.ts';
+import type { History } from '../../facts/cluster/history.ts';
+import { compareStalls } from '../../result/stall.ts';
+import { getCauses, type Reason } from '../evidence/explanation.ts';
+import { findStep } from '../evidence/trace.ts';
+import type { WaitReason } from '../evidence/wait-reason.ts';
+import type { StallDraft } from './facts.ts';
+import type { Reasons } from './reasons.ts';
+import type { FoundStall, StallFindings } from './stalls.ts';
+import { resolveReason } from './resolve-reason.ts';
+
+export function finishStalls(drafts: readonly StallDraft[], reasons: Reasons): readonly FoundStall[] {
+  // All reasons are resolved before any cause is inferred, because a record would otherwise cite that cause.
+  const resolved = drafts.map((draft) => resolveReasons(draft, reasons.history));
+  return drafts.map((draft, nth) => finishStall(draft, resolved[nth]!, reasons)).toSorted(compareStalls);
+}
+
+type ResolvedReasons = Pick<StallFindings, 'reason' | 'courses'>;
+
+function resolveReasons(draft: StallDraft, history: History): ResolvedReasons {
+  const reason = draft.reason && resolveReason(history, draft.reason);
+  const { ownReasons = [] } = 'ownReasons' in draft ? draft : {};
+  const own = ownReasons.flatMap(([client, { course }]) =>
+    course ? [[client, resolveCourse(course, history)] as const] : [],
+  );
+  return { reason, ...(own.length > 0 && { courses: new Map(own) }) };
+}
+
+/** A reason that returns is listed once, unless a remark sets it apart. */
+function resolveCourse(course: readonly WaitReason[], history: History): readonly Reason[] {
+  const alike = groupBy(
+    course.map((each) => resolveReason(history, each)),
+    ({ key, remarks = [] }) => JSON.stringify([key, remarks.filter(({ kind }) => kind !== 'length')]),
+  );
+  return [...alike.values()].map(([first]) => first!);
+}
+
+function finishStall(
+  draft: StallDraft,
+  resolved: ResolvedReasons,
+  { backlogs, history }: Reasons,
+): FoundStall {
+  const { reason } = resolved;
+  if (reason !== null) backlogs.extend(reason);
+  const step = reason && findStep(getCauses(reason), history);
+  const { nodes = [], queues = [], messages = 0 } = draft;
+  const traced = {
+    hazard: reason?.hazard ?? '',
+    rule: reason?.rule ?? '',
+    ...(step && { fault: { line: step.line, time: step.timeUs / SECOND_US } }),
+    nodes,
+    queues,
+    messages,
+    ...resolved,
+  };
+  if ('fromUs' in draft) {
+    const { fromUs, untilUs, ...standstill } = draft;
+    return {
+      ...standstill,
+      ...traced,
+      from: fromUs / SECOND_US,
+      until: untilUs === undefined ? null : untilUs / SECOND_US,
+    };
+  }
+  const { unsent: _unsent, ownReasons: _ownReasons, ...cause } = draft;
+  return { ...cause, ...traced };
+}

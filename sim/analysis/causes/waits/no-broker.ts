@@ -1,0 +1,77 @@
+/**
+ * Stalls in which clients had no broker at all. Their statements say so, since a stalled client is only the symptom.
+ */
+import { SECOND_US } from '../../../time.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
+import { listStalledWorkloads, spanWaits, hasLastingWait, isOutlived } from '../../result/stall.ts';
+import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import { ALIKE_SHARE, pickLongest } from '../../result/waits.ts';
+import { stateStall } from './stall-statement.ts';
+
+export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFacts): readonly StallDraft[] {
+  // A cluster that is still down has a stall of its own.
+  if (drafts.some(({ kind }) => kind === 'cluster_down')) return drafts;
+  const causes = drafts.filter((draft): draft is WaitCauseDraft => !('fromUs' in draft));
+  const first =
+    causes.find(({ kind }) => kind === 'not_published') ?? causes.find(({ kind }) => kind === 'long_wait');
+  const stated = first && (stateLockOut(first, causes, facts) ?? stateBlackout(first, facts));
+  return stated ? drafts.map((draft) => (draft === first ? { ...first, ...stated } : draft)) : drafts;
+}
+
+type Restatement = Pick<WaitCauseDraft, 'statement' | 'withoutBroker'> | undefined;
+
+/** Publishers that never got another connection, with the consumers that lost theirs at the same time. */
+function stateLockOut(
+  own: WaitCauseDraft,
+  causes: readonly WaitCauseDraft[],
+  facts: StallFacts,
+): Restatement {
+  const { fromUs } = spanWaits(own);
+  const isLockedOut = (cause: WaitCauseDraft): boolean =>
+    cause.reason?.kind === 'wait_server' &&
+    hasLastingWait(cause) &&
+    !isOutlived(cause) &&
+    Math.abs(spanWaits(cause).fromUs - fromUs) <= SECOND_US;
+  if (own.unsent === undefined || !isLockedOut(own)) return undefined;
+  const names = [...new Set([own, ...causes.filter(isLockedOut)].flatMap(listStalledWorkloads))];
+  const hadConnected = names.every((name) => facts.reasons.history.client(name).met('disconnected'));
+  const statement = stateStall('neverConnected', names, hadConnected ? fromUs : null, own.unsent);
+  return { statement, withoutBroker: names };
+}
+
+/** Applies if no node ran for most of the stall. */
+function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
+  const { fromUs, untilUs } = spanWaits(own);
+  const clients = listStalledWorkloads(own);
+  // A stall without an end is not restated, or the broker's return would hide that it never ends.
+  if (untilUs === null && !isOutlived(own)) return undefined;
+  const last = pickLongest(own.waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
+  const stall = { fromUs, untilUs: untilUs ?? fromUs + last.untilUs - last.fromUs };
+  const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
+  const blackouts = nodes.reduce<readonly Span[]>(
+    (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),
+    [{ fromUs: 0, untilUs: endUs }],
+  );
+  const blackout = blackouts.find((span) =>
+    intersect(span, stall).some((both) => measureS(both) >= measureS(stall) * ALIKE_SHARE),
+  );
+  if (blackout === undefined || nodes.length === 0) return undefined;
+  const middleUs = (blackout.fromUs + blackout.untilUs) / 2;
+  const states = new Map(nodes.map((node) => [node.name, node.at(middleUs)]));
+  // The unsent messages are those of the whole run, which one of several outages does not explain.
+  const longestUs = Math.max(...blackouts.map((span) => span.untilUs - span.fromUs));
+  const summary = { states, count: blackouts.length, longestUs };
+  return {
+    statement: stateStall('blackout', summary, clients, own.unsent, own.statement),
+    withoutBroker: clients,
+  };
+}
+
+function intersect(a: Span, b: Span): readonly Span[] {
+  const both = { fromUs: Math.max(a.fromUs, b.fromUs), untilUs: Math.min(a.untilUs, b.untilUs) };
+  return both.fromUs < both.untilUs ? [both] : [];
+}
+
+function measureS({ fromUs, untilUs }: Span): number {
+  return (untilUs - fromUs) / SECOND_US;
+}

@@ -1,0 +1,180 @@
+/** The phases of a client's own waits, and what ended each. */
+import { connectionLost } from '../../../../world/records/cluster.ts';
+import type { History } from '../../../facts/cluster/history.ts';
+import type { MeasuredWait } from '../../../facts/cluster/measured-waits.ts';
+import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
+import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
+import type { Span } from '../../../facts/cluster/spans.ts';
+import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
+import { listStepActions, type StallScenario } from '../../evidence/stall-scenario.ts';
+import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
+import type { NetworkObstacles } from './network-obstacles.ts';
+import {
+  describeAlarmEnd,
+  describeStrategyStop,
+  listFaultPhases,
+  listOutagePhases,
+  listPodPhases,
+} from './node-obstacles.ts';
+import { during, follows, type WaitObstacle } from './obstacle.ts';
+
+/**
+ * The settings of a wait for a server that are not its reconnect delay. They are listed instead of the delay, because
+ * each framework has its own name for that.
+ */
+const NO_DELAYS: ReadonlySet<string> = new Set(['via', 'connection_timeout']);
+
+export class ClientPhases {
+  constructor(
+    private readonly history: History,
+    private readonly network: NetworkObstacles,
+    private readonly chaos: StallScenario['chaos'],
+  ) {}
+
+  /** `delayUs` is the client's longest delay between two attempts to connect. */
+  describeEnd(client: string, wait: RecordedWait, delayUs: number): WaitEnding | undefined {
+    const { history, network } = this;
+    const { kind, on, record, untilUs } = wait;
+    // Very many waits in a row are merged, but the record keeps the length of one.
+    const lastRound = { fromUs: untilUs - (record.untilUs - record.timeUs), untilUs };
+    switch (kind) {
+      case 'silence':
+        return network.describeSilenceEnd(wait) ?? this.describeDisconnection(client, on, untilUs);
+      case 'reconnect':
+      case 'reopen':
+        return { ...createClientEnding('reconnect_delay', client, record.settings), timer: lastRound };
+      case 'server': {
+        const delays = record.settings.filter(({ key }) => !NO_DELAYS.has(key));
+        const timer = { fromUs: untilUs - delayUs, untilUs };
+        return (
+          this.findNextStay(client, untilUs) && {
+            ...createClientEnding('reconnect_delay', client, delays),
+            timer,
+          }
+        );
+      }
+      case 'blocked':
+      case 'connect_unread':
+        return describeAlarmEnd(history, wait) ?? this.describeDisconnection(client, on, untilUs);
+      case 'process_restart': {
+        const actions = listStepActions(this.chaos, history.behind(record.number, 'step'));
+        // A restart is only planned if its record cites no setting, because a supervisor's restart cites its delay.
+        const isPlanned =
+          record.settings.length === 0 &&
+          actions.length > 0 &&
+          actions.every((action) => action.verb === 'restart_client' && action.graceUs > 0);
+        return { ...createClientEnding('client_started', client, record.settings), isPlanned };
+      }
+      case 'stopped':
+        return createClientEnding('client_started', client);
+      case 'frozen':
+        return createClientEnding('client_thawed', client);
+      case 'retry':
+        return { ...createClientEnding('retry_delay', client), timer: lastRound };
+      case 'batch':
+        return createClientEnding('batch_timeout', client);
+      case 'prefetch':
+        return createClientEnding('prefetch_freed', client);
+      case 'session':
+        return createEnding('queue_back', [{ name: on }]);
+      default:
+        return this.describeDisconnection(client, '', untilUs);
+    }
+  }
+
+  /**
+   * The ending that this kind of wait gives to the piece before it: a client that is frozen, or has given up, no longer
+   * waits for the broker.
+   */
+  describeBeginning(client: string, kind: RecordedWait['kind']): WaitEnding | undefined {
+    if (kind === 'frozen') return createClientEnding('client_frozen', client);
+    return kind === 'stopped' ? createClientEnding('client_gave_up', client) : undefined;
+  }
+
+  /** Undefined unless the client lost a connection at about this time. */
+  describeDisconnection(client: string, server: string, timeUs: number): WaitEnding | undefined {
+    const { history, network } = this;
+    const loss = history.waits
+      .list('client', client)
+      .flatMap(({ record, fromUs }) => (follows(timeUs, fromUs) ? record.causes : []))
+      .find(({ type }) => type === connectionLost);
+    if (loss === undefined) return undefined;
+    if (history.waits.hasWatchdogFired(client, loss.timeUs))
+      return createClientEnding('watchdog', client, [
+        { scope: 'client', subject: client, key: 'watchdog', value: '' },
+      ]);
+    const { code, node } = history.records.read(loss, connectionLost);
+    const outage = history.behind(loss.number, 'outage');
+    const silence = history.waits
+      .list('host', CLIENT_HOST_PREFIX + client)
+      .find(({ untilUs, ending }) => untilUs === loss.timeUs && ending !== undefined);
+    return (
+      (silence && network.describeSilenceEnd(silence)) ??
+      network.describeProxyClose(loss.causes[0]?.number ?? 0) ??
+      describeStrategyStop(history, outage) ??
+      (code === '0'
+        ? createClientEnding('connection_lost', client, [], server || node)
+        : createClientEnding('connection_closed', client, [], server || node))
+    );
+  }
+
+  listBehind(client: string, wait: RecordedWait, period: Span): readonly WaitObstacle[] {
+    if (wait.kind === 'silence') return this.network.listBehindSilence(wait, period);
+    if (wait.kind === 'metadata') return listFaultPhases(this.history, wait.record.number, period);
+    return wait.kind === 'server' ? this.listBehindServer(client, wait, period) : [];
+  }
+
+  /**
+   * What kept the broker refusing a client: the fault that took its queue down, or else the timeout after which the
+   * broker gave up another connection that held the queue.
+   */
+  listBehindRefusals({ number }: LoggedRecord, period: Span): readonly WaitObstacle[] {
+    const { history, network } = this;
+    const gone = history.behind(number, 'queue_gone');
+    return gone === null
+      ? network.listTimeouts(number, period).map((silence) => network.toTimeoutPhase(silence))
+      : listFaultPhases(history, number, period);
+  }
+
+  /** What kept a client from connecting: the state of the node that finally accepted it, and its own attempts. */
+  private listBehindServer(client: string, wait: RecordedWait, period: Span): readonly WaitObstacle[] {
+    const { history } = this;
+    const stay = this.findNextStay(client, wait.untilUs);
+    if (stay === undefined) return [];
+    const { node, proxy } = stay;
+    const isOver = ({ spans }: WaitObstacle): boolean =>
+      spans.every(({ untilUs }) => untilUs <= wait.untilUs);
+    const listOfNode = (held: Span): readonly WaitObstacle[] => listOutagePhases(history, node, held);
+    const marks = proxy === undefined ? [] : history.sessions.listMarkedDown(proxy, node);
+    const faults = wait.record.causes
+      .filter(({ number }) => history.behind(number, 'outage') === null)
+      .flatMap(({ number }) => listFaultPhases(history, number, period));
+    return [
+      ...listOfNode(period),
+      ...faults.filter(isOver),
+      ...listPodPhases(history, node, true).filter(isOver),
+      { ...during(marks, () => createEnding('proxy_server_up', [proxy!, node])), listBehind: listOfNode },
+      ...history.measuredWaits
+        .list({ client: CLIENT_HOST_PREFIX + client }, period)
+        .filter(({ kind }) => kind === 'connect')
+        .map((attempt) => during([attempt], () => describeAttempt(client, attempt, wait.record.settings))),
+    ];
+  }
+
+  private findNextStay(client: string, timeUs: number) {
+    return this.history.clients.states
+      .get(client)
+      ?.all.find(({ state, fromUs }) => state === 'connected' && follows(timeUs, fromUs));
+  }
+}
+
+function describeAttempt(
+  client: string,
+  { on, ending, fromUs, untilUs }: MeasuredWait,
+  cited: readonly SettingCitation[],
+): WaitEnding {
+  if (ending !== 'timed_out')
+    return createClientEnding(ending === 'done' ? 'connect_answered' : 'connect_failed', client, [], on[0]);
+  const timeouts = cited.filter(({ key }) => key === 'connection_timeout');
+  return { ...createClientEnding('connect_timeout', client, timeouts, on[0]), timer: { fromUs, untilUs } };
+}

@@ -1,0 +1,99 @@
+/** Checks metrics against their bounds, such as `confirmed_lost = 0` or `delivered >= published`. */
+import type { Bound, MetricExpectation } from '../../scenario/model.ts';
+import type { ExpectedProblem } from '../result/checked-expectation.ts';
+import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
+
+/** Metrics by name; null if a metric could not be measured. */
+export type MetricSet = Readonly<Record<string, number | null | undefined>>;
+
+/** The owner of the metrics: the run, a workload, a queue or a node. */
+export type MetricScope =
+  | { readonly of: 'run' }
+  | { readonly of: 'workload' | 'queue' | 'node'; readonly name: string };
+
+const lost = ['lost', 'stuck'] as const;
+
+const impactByMetric: {
+  readonly [metric: string]: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> | undefined;
+} = {
+  gone: { outcomes: ['lost', 'dropped', 'missed'], confirmed: null },
+  processed_repeatedly: { outcomes: ['duplicated'], confirmed: null },
+  confirmed_lost: { outcomes: lost, confirmed: true },
+  unconfirmed_lost: { outcomes: lost, confirmed: false },
+  unreachable: { outcomes: ['stuck'], confirmed: null },
+  held_back: { outcomes: ['stuck'], confirmed: null },
+  expired: { outcomes: ['dropped'], confirmed: null },
+  dropped_by_limit: { outcomes: ['dropped'], confirmed: null },
+  dropped_by_delivery_limit: { outcomes: ['dropped'], confirmed: null },
+  dropped_in_circles: { outcomes: ['dropped'], confirmed: null },
+  dropped_after_return: { outcomes: ['dropped'], confirmed: null },
+  rejected: { outcomes: ['dropped'], confirmed: null },
+  purged: { outcomes: ['dropped'], confirmed: null },
+  duplicated: { outcomes: ['duplicated'], confirmed: null },
+  delivered_after_ack: { outcomes: ['duplicated'], confirmed: null },
+  missed: { outcomes: ['missed'], confirmed: null },
+  out_of_order: { outcomes: ['reordered'], confirmed: null },
+  delivered_out_of_order: { outcomes: ['reordered'], confirmed: null },
+};
+
+/** Metrics that are 0 if nothing was measured: no message has such a header before its first return. */
+const RETURNS: ReadonlySet<string> = new Set(['highest_delivery_count', 'highest_acquired_count']);
+
+/** Checks each expectation against the metrics of its block. A metric that could not be measured holds no bound. */
+export function checkMetrics(
+  expectations: readonly MetricExpectation[],
+  metrics: MetricSet,
+  scope: MetricScope = { of: 'run' },
+): JudgedCheck[] {
+  return expectations.map((expectation) => {
+    const { figure: metric, bounds, text, line } = expectation;
+    const observed = metrics[metric] ?? (RETURNS.has(metric) ? 0 : null);
+    const held = observed !== null && bounds.every((bound) => satisfies(observed, bound, metrics));
+    const impact = scope.of === 'workload' && held ? null : findExpectedImpact(expectation, metrics, scope);
+    return {
+      line,
+      path: [metric],
+      expected: scope.of === 'run' ? text : stateDemand('metricOf', scope.name, text),
+      observed: observed === Infinity ? stateSighting('neverFinished') : observed,
+      held,
+      ...(!held &&
+        observed !== null &&
+        bounds.every((bound) => satisfies(0, bound)) && { exceededWith: observed }),
+      ...(scope.of === 'run' && { figure: metric }),
+      ...(impact !== null && { problems: [impact] }),
+    };
+  });
+}
+
+/** The impact that a metric is about; null if there is none. */
+function findExpectedImpact(
+  { figure: metric, bounds }: MetricExpectation,
+  metrics: MetricSet,
+  scope: MetricScope,
+): ExpectedProblem | null {
+  const impact = impactByMetric[metric];
+  if (impact === undefined) return null;
+  return {
+    ...impact,
+    hazard: null,
+    queue: scope.of === 'queue' ? scope.name : null,
+    wanted: !bounds.every((bound) => satisfies(0, bound, metrics)),
+  };
+}
+
+const comparisons: {
+  readonly [comparison in Bound['comparison']]: (value: number, limit: number) => boolean;
+} = {
+  '=': (value, limit) => value === limit,
+  '!=': (value, limit) => !Number.isNaN(limit) && value !== limit,
+  '<': (value, limit) => value < limit,
+  '<=': (value, limit) => value <= limit,
+  '>': (value, limit) => value > limit,
+  '>=': (value, limit) => value >= limit,
+};
+
+/** True if the value keeps within the bound. A bound that names an unmeasured metric is not kept. */
+export function satisfies(value: number, { comparison, than }: Bound, metrics: MetricSet = {}): boolean {
+  const limit = typeof than === 'number' ? than : (metrics[than.figure] ?? Number.NaN);
+  return comparisons[comparison](value, limit);
+}

@@ -1,0 +1,223 @@
+/**
+ * What a run has to meet besides its written limits: it proves something, and it has no damage that the scenario does
+ * not name. Every check of a run goes through this.
+ */
+import type { ColumnExpectation, ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
+import { type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../scenario/results.ts';
+import {
+  type CountColumn,
+  countColumns,
+  type ScorecardColumn,
+  scorecardColumns,
+} from '../result/scorecard-columns.ts';
+import type { JobGroup } from '../result/work.ts';
+import type { FoundGap } from '../notes/found-gap.ts';
+import type { Scorecard } from '../scorecard/scorecard.ts';
+import { findEmptyCheck } from './empty-check.ts';
+import type { RunEvidence } from './evidence.ts';
+import { checkColumns, isUpperLimit } from './expect-columns.ts';
+import { countOutcomes } from './expect-outcomes.ts';
+import { type JudgedCheck, stateDemand, stateRemark, stateSighting } from './judged-check.ts';
+import {
+  findUnnamed,
+  listCountedMessages,
+  listNamedOutcomes,
+  type UnnamedMessages,
+  isMeantToBeParked,
+} from './named-damage.ts';
+
+/** The part of each column that is damage unless the check is strict. All of any other column is. */
+const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) => boolean>>> = {
+  parked: (group) => !isMeantToBeParked(group),
+  // An alarm holds messages without refusing them, so their publisher may take them for sent.
+  refused: ({ reason }) => reason === 'blocked',
+};
+
+/** A setup can be sound with these, so they only fail `strict` and `survives`. */
+const GAPS_OF_STRICT: ReadonlySet<ProofGapKind> = new Set([
+  'nothing_consumed',
+  'idle_consumer',
+  'idle_policy',
+  'refused_definition',
+]);
+
+/**
+ * The checks that the file does not spell out. `written` are those that it does, and `matched` the nested blocks that
+ * the run satisfies, which name damage too. Paths are relative to `expect`.
+ */
+export function checkUnwritten(
+  expect: Expectations,
+  written: readonly JudgedCheck[],
+  matched: readonly ExpectBlock[],
+  evidence: RunEvidence,
+): readonly JudgedCheck[] {
+  const { otherDamage } = expect;
+  const blocks = otherDamage === 'strict' ? [expect] : [expect, ...matched];
+  const path = otherDamage === 'strict' ? ['strict'] : [];
+  const found = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
+  // A gap in the traffic already says why the expectations had nothing to check.
+  const isExplained = found.some(({ gap }) => gap === 'nothing_published' || gap === 'idle_expectation');
+  const empty = isExplained ? null : findEmptyCheck(expect, written, evidence);
+  const gaps = [...found, ...checkGaps(expect, empty === null ? [] : [empty])];
+  const checked =
+    otherDamage === 'any'
+      ? gaps
+      : [
+          ...[...gaps, ...checkUnnamedColumns(expect, blocks, evidence)].map((check) => ({ ...check, path })),
+          ...checkMemory(expect, blocks, evidence),
+        ];
+  return checked.map((check) => ({ ...check, impliedBy: otherDamage === 'strict' ? 'strict' : 'default' }));
+}
+
+/** By default, the unwritten checks that hold appear as one, and only if all of them do. */
+export function foldUnwritten({ line }: Expectations, checked: readonly JudgedCheck[]): JudgedCheck[] {
+  const unwritten = checked.filter(({ impliedBy }) => impliedBy === 'default');
+  const shown = checked.filter(({ impliedBy, held }) => impliedBy !== 'default' || !held);
+  if (unwritten.length === 0 || unwritten.some(({ held }) => !held)) return shown;
+  const expected = stateDemand('noOtherDamage');
+  return [...shown, { line, path: ['expect'], expected, observed: 'none', held: true, impliedBy: 'default' }];
+}
+
+function checkGaps(expect: Expectations, gaps: readonly FoundGap[]): readonly JudgedCheck[] {
+  const { otherDamage, survival, allowedGaps = [] } = expect;
+  const failsOnAll = otherDamage === 'strict' || survival !== undefined;
+  // Without a line, `nothing_published` is about a scenario that has no publisher.
+  const isMinor = ({ kind, line }: FoundGap): boolean =>
+    GAPS_OF_STRICT.has(kind) || (kind === 'nothing_published' && line === undefined);
+  return gaps
+    .filter((gap) => !allowedGaps.includes(gap.kind) && (failsOnAll || !isMinor(gap)))
+    .map((gap) => ({
+      line: gap.line ?? expect.line,
+      path: [],
+      expected: stateDemand('noGap', gap.kind),
+      observed: 'none',
+      held: false,
+      gap: gap.kind,
+      remarks: [stateRemark('gap', gap)],
+    }));
+}
+
+function checkUnnamedColumns(
+  expect: Expectations,
+  blocks: readonly ExpectBlock[],
+  evidence: RunEvidence,
+): readonly JudgedCheck[] {
+  const { line } = expect;
+  const isStrict = expect.otherDamage === 'strict';
+  const named = new Set(blocks.flatMap(listNamedColumns));
+  const expectNone = (column: ScorecardColumn): ColumnExpectation | readonly [] => {
+    if (column === 'ends') return { line, column, anyOf: isStrict ? ['healthy'] : ['healthy', 'degraded'] };
+    const isAllowed =
+      !isStrict &&
+      (column === 'duplicates' || (column === 'outage' && !hidesEndlessWait(evidence.scorecard)));
+    return isAllowed ? [] : { line, column, bounds: [{ comparison: '=', than: 0 }] };
+  };
+  const limits = scorecardColumns.filter((column) => !named.has(column)).flatMap(expectNone);
+  const unnamed = findUnnamedByColumn(expect, blocks, evidence);
+  // Messages without any subscriber have no groups.
+  const counted = isStrict ? 0 : Math.max(...blocks.map((block) => countLimitedUnroutable(block, evidence)));
+  const scorecard = {
+    ...evidence.scorecard,
+    ...Object.fromEntries([...unnamed].map(([column, { count }]) => [column, count])),
+    unroutable: Math.max(0, evidence.scorecard.unroutable - counted),
+  };
+  return checkColumns(limits, scorecard).map((check) =>
+    check.held ? check : { ...check, ...locateUnnamed(check.column!, unnamed, evidence) },
+  );
+}
+
+/** Lets the failure and its accepting line be about the damage that failed, and not about what is named. */
+function locateUnnamed(
+  column: ScorecardColumn,
+  unnamed: ReadonlyMap<ScorecardColumn, UnnamedMessages>,
+  evidence: RunEvidence,
+): Pick<JudgedCheck, 'brokenBy' | 'unnamedAt'> {
+  const outcome = scopedOutcomes.find((each) => each === column);
+  const { groups = [], isPart = false } = unnamed.get(column) ?? {};
+  if (outcome === undefined || !isPart || groups.length === 0) return {};
+  if (groups.some(({ consumers }) => consumers.length === 0)) return { brokenBy: groups };
+  const consumers = [...new Set(groups.flatMap((group) => group.consumers))];
+  return {
+    brokenBy: groups,
+    unnamedAt: consumers.map((name) => [
+      name,
+      countOutcomes({ of: 'workload', name }, evidence)[outcome] ?? 0,
+    ]),
+  };
+}
+
+function listNamedColumns({ scorecard = [], openColumns = [] }: ExpectBlock): readonly ScorecardColumn[] {
+  return [...scorecard.map(({ column }) => column), ...openColumns];
+}
+
+/** True if a client waits for good, and no other column says so. */
+function hidesEndlessWait({ outage, not_recovered: unrecovered, stuck, ends }: Scorecard): boolean {
+  return outage.end === 'never' && unrecovered + stuck + ends.length === 0;
+}
+
+/** The messages that are not named. Under `strict`, only an outcome names them, and no counter. */
+function findUnnamedByColumn(
+  expect: Expectations,
+  blocks: readonly ExpectBlock[],
+  evidence: RunEvidence,
+): ReadonlyMap<ScorecardColumn, UnnamedMessages> {
+  const isStrict = expect.otherDamage === 'strict';
+  const allowances = blocks.flatMap((block) => [
+    ...listNamedOutcomes(block),
+    ...(isStrict ? [] : listCountedMessages(block, evidence)),
+  ]);
+  const selectDamage = (column: CountColumn) =>
+    isStrict && (column !== 'parked' || expect.survival === undefined)
+      ? undefined
+      : DAMAGE_BY_DEFAULT[column];
+  return new Map(
+    countColumns.map((column) => [column, findUnnamed(column, allowances, evidence, selectDamage(column))]),
+  );
+}
+
+function countLimitedUnroutable({ messages, workloads }: ExpectBlock, evidence: RunEvidence): number {
+  const limits = (figures: ExpectBlock['messages'] | ExpectBlock['workloads'][number]['figures']): boolean =>
+    figures.some(({ figure }) => figure === 'unroutable');
+  if (limits(messages)) return evidence.messages['unroutable'] ?? 0;
+  return workloads
+    .filter(({ figures }) => limits(figures))
+    .reduce((sum, { name }) => sum + (evidence.byWorkload.get(name)?.['unroutable'] ?? 0), 0);
+}
+
+/** A real node beyond its memory limit is killed, whether or not the scenario simulates that. */
+function checkMemory(
+  { line }: Expectations,
+  blocks: readonly ExpectBlock[],
+  { resources = {} }: RunEvidence,
+): readonly JudgedCheck[] {
+  const named = blocks
+    .flatMap((block) => block.resources ?? [])
+    .filter(({ figures }) =>
+      figures.some(({ figure }) => ['peak_memory_bytes', 'oom_kills'].includes(figure)),
+    );
+  return Object.entries(resources)
+    .filter(([node, { oom }]) => oom === 'reached' && !named.some((each) => each.node === node))
+    .map(([node, { peak_memory_bytes: peakBytes, limits }]) => ({
+      line,
+      path: ['resources', node, 'peak_memory_bytes'],
+      expected: stateDemand('withinMemory', node, limits.memory_bytes),
+      observed: stateSighting('bytes', peakBytes),
+      held: false,
+      exceededWith: peakBytes,
+      remarks: [stateRemark('beyondMemory')],
+    }));
+}
+
+/**
+ * What remains of the rule for a fault of another length. Exact counts were written for the fault as it is, and it is
+ * not the author's mistake if the varied one misses the traffic.
+ */
+export function keepRule({
+  written,
+  otherDamage,
+  scorecard = [],
+  openColumns = [],
+}: Expectations): Pick<Expectations, 'written' | 'otherDamage' | 'openColumns' | 'allowedGaps'> {
+  const exact = scorecard.filter((each) => !isUpperLimit(each)).map(({ column }) => column);
+  return { written, otherDamage, openColumns: [...openColumns, ...exact], allowedGaps: proofGapKinds };
+}

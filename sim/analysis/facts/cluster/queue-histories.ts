@@ -1,0 +1,399 @@
+/** Keeps the history of each queue from the records of the journal, and answers questions about all queues. */
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import type { Journal } from '../../../kernel/journal.ts';
+import { teardownBegan } from '../../../world/records/announcements.ts';
+import * as records from '../../../world/records/cluster.ts';
+import { linkRouted, linkRunning, linkTerminated } from '../../../world/records/links.ts';
+import type { QueueTypeName } from '../../../world/records/queue-types.ts';
+import { rules } from '../../../catalog/rules/registry.ts';
+import type { Fact, FactBase, FactLog, Leadership, QueueGone } from './fact.ts';
+import type { WaitHistory } from './wait-history.ts';
+import type { LostPeers } from './lost-peers.ts';
+import type { NodeHistories } from './node-history.ts';
+import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
+import { QueueMembers } from './members.ts';
+import { watchHeldDeliveries, watchMishaps, watchSynchronisations } from './watch-queue-disruptions.ts';
+import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
+
+/** Reasons for which a queue ends when nobody uses it anymore. */
+const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
+/** Deletions that remove a queue's record without stopping its process. */
+const LEAVES_PROCESS: ReadonlySet<string> = new Set<records.QueueDeletion>([
+  'node_unreachable',
+  'node_silent',
+  'late_removal',
+  'home_away',
+  'abandoned',
+]);
+
+const PROMOTIONS_MAX = 10_000;
+const DELETIONS_MAX = 100;
+const OUTAGES_MAX = 100;
+
+export class QueueHistories implements QueueLookup {
+  private readonly byName = new Map<string, QueueHistory>();
+  private readonly listeners: OnQueueChange[] = [];
+  private isTearingDown = false;
+  /** Members start before their queue is declared, which must not change the order of `all`. */
+  private readonly members = new Map<string, QueueMembers>();
+
+  constructor(
+    private readonly journal: Journal,
+    private readonly log: FactLog,
+    private readonly peers: LostPeers,
+    private readonly nodes: NodeHistories,
+    private readonly waits: WaitHistory,
+  ) {
+    journal.on(teardownBegan, () => void (this.isTearingDown = true));
+    watchReplicaRoles(journal, this, nodes);
+    watchMembers(journal, this);
+    watchSynchronisations(journal, this, log);
+    this.watchLeaders();
+    this.watchEndsOfReplicas();
+    watchMishaps(journal, this, log);
+    this.watchQueues();
+    watchHeldDeliveries(journal, this);
+  }
+
+  get(name: string): QueueHistory {
+    return getOrInsert(this.byName, name, () => new QueueHistory(name, this.changed, this.getMembers(name)));
+  }
+
+  find(name: string): QueueHistory | undefined {
+    return this.byName.get(name);
+  }
+
+  get known(): Iterable<QueueHistory> {
+    return this.byName.values();
+  }
+
+  getMembers(name: string): QueueMembers {
+    return getOrInsert(this.members, name, () => new QueueMembers());
+  }
+
+  /** All queues that were ever declared, in the order of their declaration. */
+  get all(): readonly QueueHistory[] {
+    return [...this.byName.values()].filter(({ replicas }) => replicas.claimants.latest !== undefined);
+  }
+
+  /** Calls `listener` when other nodes lead a queue than before, and when the state of a queue changes. */
+  onChange(listener: OnQueueChange): void {
+    this.listeners.push(listener);
+  }
+
+  private readonly changed: OnQueueChange = (timeUs, queue) => {
+    const { latest } = queue.synchronisations;
+    const isUnderWay = latest !== undefined && (latest.untilUs === Infinity || latest.awaited.length > 0);
+    if (isUnderWay && !queue.isLedBy(latest.node)) {
+      latest.untilUs = timeUs;
+      latest.isFinished = false;
+      latest.awaited = [];
+    }
+    if (queue.lostSight !== null && queue.replicas.leading().length === 0) {
+      // The other nodes took the queue for down before. Now its leader is gone, too.
+      this.beginOutage(queue, timeUs, queue.lostSight);
+      queue.lostSight = null;
+      queue.replicas.enter(timeUs, 'down');
+    }
+    for (const listener of this.listeners) listener(timeUs, queue);
+  };
+
+  /** The nodes that lead a classic queue now, if there are several, as after a partition. Otherwise empty. */
+  listRivalLeaders(name: string): readonly string[] {
+    const { type, replicas } = this.get(name);
+    const leaders = type === 'classic' ? replicas.leading() : [];
+    return leaders.length > 1 ? leaders : [];
+  }
+
+  /**
+   * The record by which this queue (an interned name) is gone, at least for the nodes that lost sight of its leader, or
+   * was left out of an import; 0 if there is none.
+   */
+  goneBy(queue: number): number {
+    const history = this.byName.get(this.journal.text(queue));
+    return (history?.gone ?? history?.lostSight ?? history?.notImported)?.number ?? 0;
+  }
+
+  /** The number of the last record by which this queue (an interned name) was gone; 0 if there is none. */
+  lastGoneBy(queue: number): number {
+    return this.byName.get(this.journal.text(queue))?.lastGone?.number ?? 0;
+  }
+
+  /** A queue that is gone because of the record `because`; null if there is none. */
+  goneThrough(because: number): QueueHistory | null {
+    return [...this.byName.values()].find(({ gone }) => gone?.because === because) ?? null;
+  }
+
+  /**
+   * The number of the record by which this node took over the queue (both are interned names); 0 if the node has led
+   * the queue since its declaration, or never led it.
+   */
+  findTakeover(queue: number, node: number): number {
+    const leadership = this.byName.get(this.journal.text(queue))?.leaderships.get(this.journal.text(node));
+    return leadership === undefined || leadership.how === 'declared' ? 0 : leadership.number;
+  }
+
+  /** True if the queue's record was deleted without stopping its process, and nobody has declared it since. */
+  isOrphaned(queue: string, atUs: number): boolean {
+    const history = this.find(queue);
+    const deletion = history?.findDeletion(atUs);
+    if (history === undefined || deletion === undefined || !LEAVES_PROCESS.has(deletion.why)) return false;
+    return [...history.leaderships.values()].every(({ timeUs }) => timeUs <= deletion.timeUs);
+  }
+
+  /** True if the deletion was intended: by a command, or because the queue's only user did not need it anymore. */
+  wasGivenUp({ why, because }: QueueGone): boolean {
+    return why === 'deleted' || (NOT_WANTED.has(why) && this.log.at(because)?.because === 0);
+  }
+
+  /**
+   * True if the queue went because its last user had left in order, or had deleted the queue. A deletion by a step of
+   * the scenario does not count.
+   */
+  wasLeft(gone: QueueGone): boolean {
+    const isByUser = gone.why === 'deleted' || (NOT_WANTED.has(gone.why) && gone.why !== 'expired');
+    const cause = this.log.at(gone.because);
+    return isByUser && (gone.because === 0 || (cause?.because === 0 && cause.kind !== 'step'));
+  }
+
+  /**
+   * The last record by which a leader lost another member: the member's node was lost or went out of service, or the
+   * member stopped. A loss that is over counts only if there is no other.
+   */
+  lastMemberLost({ leader, memberStopped, replicas }: QueueHistory): Fact | null {
+    const lost = this.peers.findLast(leader ?? '');
+    const outages = replicas.membersAway.map((node) => this.nodes.get(node).outage);
+    const lasting = [lost?.untilUs === Infinity ? lost : null, memberStopped, ...outages];
+    return findLatest(lasting) ?? lost;
+  }
+
+  private beginOutage(history: QueueHistory, fromUs: number, gone: QueueGone): void {
+    history.gone = gone;
+    history.downSinceUs = fromUs;
+    if (history.outages.length < OUTAGES_MAX) history.outages.push({ gone, fromUs, untilUs: Infinity });
+  }
+
+  private endOutage({ outages, sightLosses }: QueueHistory, timeUs: number): void {
+    for (const outage of [...outages, ...sightLosses])
+      if (outage.untilUs === Infinity) outage.untilUs = timeUs;
+  }
+
+  /** The record behind an election: the last leader had ended, or the winner or another member could not reach it. */
+  private behindElection(
+    { gone, leaderships, replicas }: QueueHistory,
+    winner: string,
+    former: string,
+  ): number {
+    if (gone !== null) return gone.number;
+    const findSeparation = (node: string): number | undefined => {
+      const silence = this.waits.listFor('host', node, former).at(-1);
+      if (silence?.kind === 'silence' && silence.untilUs === Infinity)
+        return silence.record.causes[0]?.number;
+      return this.peers.findLatest(node, former, leaderships.get(former)?.timeUs ?? 0)?.number;
+    };
+    const members = new Set([winner, ...replicas.mirrors.all.map(({ node }) => node)]);
+    return [...members].map(findSeparation).find((number) => number !== undefined) ?? 0;
+  }
+
+  /** Begins a leadership of the queue, which is an interned name. */
+  private lead(
+    queue: number,
+    leadership: FactBase & Pick<Leadership, 'how'> & Partial<Omit<Leadership, 'kind'>>,
+  ): void {
+    const history = this.get(this.journal.text(queue));
+    const end = history.ends.get(leadership.node);
+    const fact = this.log.keep<Leadership>({
+      kind: 'leadership',
+      after: 0,
+      former: '',
+      synchronised: true,
+      why: '',
+      listed: [],
+      crashedMirror: '',
+      forced: 0,
+      ...leadership,
+      // A queue that starts empty after a crash has recovered nothing that would name the crash.
+      because: leadership.because || (end?.how === 'crash' ? end.number : 0),
+    });
+    history.leaderships.set(fact.node, fact);
+    history.ends.delete(fact.node);
+    history.droppedMirrors.delete(fact.node);
+    history.crashedMirrors.delete(fact.node);
+    history.runningOn.add(fact.node);
+    history.leader = fact.node;
+    history.exists = true;
+    history.downSinceUs = null;
+    this.endOutage(history, leadership.timeUs);
+    history.gone = null;
+    history.lostSight = null;
+    history.wedged = null;
+    if (fact.how !== 'promoted') return;
+    if (history.promotions.length >= PROMOTIONS_MAX) history.promotions.splice(0, PROMOTIONS_MAX / 2);
+    history.promotions.push(fact);
+  }
+
+  private watchLeaders(): void {
+    const { journal } = this;
+    const text = (name: number): string => journal.text(name);
+    journal.on(records.queueDeclared, ({ timeUs, queue, node, type, durable }) => {
+      this.lead(queue, { how: 'declared', ...this.log.named(timeUs, 0, node) });
+      const history = this.get(text(queue));
+      history.type = text(type) as QueueTypeName;
+      history.durable = durable;
+    });
+    journal.on(records.queueRecovered, ({ timeUs, queue, node, ended, forced }) => {
+      const end = this.log.at(ended);
+      const after = end?.kind === 'replica_ended' ? end.leadership : 0;
+      const history = this.get(text(queue));
+      const crashedMirror = history.crashedMirrors.has(text(node)) ? text(node) : '';
+      // A mirror can crash over a separation of two other nodes. It only restarts as the leader because none is left.
+      const because = ended || (crashedMirror === '' ? 0 : (history.gone?.number ?? 0));
+      this.lead(queue, {
+        how: 'recovered',
+        after,
+        forced,
+        crashedMirror,
+        ...this.log.named(timeUs, because, node),
+      });
+    });
+    journal.on(records.leaderLost, ({ timeUs, node, leadership, promote, emptied, because }) => {
+      this.log.keep({
+        kind: 'leader_lost',
+        leadership,
+        promote: text(promote),
+        emptied,
+        ...this.log.named(timeUs, because, node),
+      });
+    });
+    journal.on(records.queuePromoted, ({ timeUs, queue, node, synchronised, why, because, listed }) => {
+      const isElected = text(why) === 'election';
+      const lost = this.log.at(because);
+      const history = this.get(text(queue));
+      const former =
+        lost?.kind === 'leader_lost'
+          ? lost.node
+          : ([...history.leaderships.values()].toSorted((a, b) => a.number - b.number).at(-1)?.node ??
+            text(node));
+      this.lead(queue, {
+        how: 'promoted',
+        former,
+        after: lost?.kind === 'leader_lost' ? lost.leadership : 0,
+        synchronised,
+        why: text(why),
+        listed: text(listed).split(' '),
+        crashedMirror: history.droppedMirrors.get(text(node)) ?? '',
+        ...this.log.named(
+          timeUs,
+          isElected ? this.behindElection(history, text(node), former) : because,
+          node,
+        ),
+      });
+    });
+  }
+
+  private watchEndsOfReplicas(): void {
+    const { journal } = this;
+    const text = (name: number): string => journal.text(name);
+    journal.on(records.replicaEnded, ({ timeUs, queue, node, kind, leadership, because }) => {
+      const end = this.log.keep({
+        kind: 'replica_ended',
+        how: text(kind),
+        leadership,
+        ...this.log.named(timeUs, because, node),
+      });
+      const history = this.get(text(queue));
+      history.endedInTeardown ||= this.isTearingDown && (NOT_WANTED.has(end.how) || end.how === 'deleted');
+      if (history.endedInTeardown) return;
+      const { ends, runningOn, droppedMirrors } = history;
+      history.hasLeaderCrashed ||=
+        end.how === 'crash' && history.leaderships.get(end.node)?.number === leadership;
+      droppedMirrors.delete(end.node);
+      ends.set(end.node, end);
+      runningOn.delete(end.node);
+    });
+    journal.on(records.contentErased, ({ timeUs, node, leadership, ended }) => {
+      this.log.keep({ kind: 'content_erased', leadership, ...this.log.named(timeUs, ended, node) });
+    });
+  }
+
+  /** Deletions and outages of queues, their mirrors and their links. */
+  private watchQueues(): void {
+    const { journal } = this;
+    const getQueue = (name: number): QueueHistory => this.get(journal.text(name));
+    const gone = (timeUs: number, queue: number, node: number, why: string, because: number): QueueGone => {
+      const history = getQueue(queue);
+      history.lastGone = this.log.keep({
+        kind: 'queue_gone',
+        why,
+        ...this.log.named(timeUs, because, node),
+      });
+      return history.lastGone;
+    };
+    journal.on(records.queueDeleted, ({ timeUs, queue, node, why, because }) => {
+      const history = getQueue(queue);
+      history.exists = false;
+      const end = history.ends.get(history.leader ?? '');
+      history.endedInTeardown ||= this.isTearingDown && end === undefined;
+      if (history.endedInTeardown) return;
+      if (LEAVES_PROCESS.has(journal.text(why)))
+        for (const name of history.runningOn) history.abandonedOn.add(name);
+      // A queue that ended by itself keeps its reason, even if a node removes the records of the queue later.
+      const deletion =
+        end !== undefined && NOT_WANTED.has(end.how)
+          ? gone(timeUs, queue, node, end.how, end.number)
+          : gone(timeUs, queue, node, journal.text(why), because);
+      history.gone = deletion;
+      if (history.deletions.length < DELETIONS_MAX) history.deletions.push(deletion);
+    });
+    journal.on(records.queueNotImported, ({ timeUs, queue, node, rule, because }) => {
+      getQueue(queue).notImported = this.log.add('not_imported', timeUs, node, because, rule);
+    });
+    journal.on(records.queueDown, ({ timeUs, queue, node, why, because }) => {
+      const history = getQueue(queue);
+      const record = gone(timeUs, queue, node, journal.text(why), because);
+      if (history.replicas.leading().length === 0) this.beginOutage(history, timeUs, record);
+      else if (history.isLedBy(journal.text(node))) {
+        history.lostSight = record;
+        if (history.sightLosses.length < OUTAGES_MAX)
+          history.sightLosses.push({ gone: record, fromUs: timeUs, untilUs: Infinity });
+      } else history.steppedDown = record;
+    });
+    journal.on(records.queueUp, ({ timeUs, queue }) => {
+      const history = getQueue(queue);
+      history.downSinceUs = null;
+      history.lostSight = null;
+      this.endOutage(history, timeUs);
+    });
+    journal.on(records.mirrorAdded, ({ queue, node }) => {
+      const history = getQueue(queue);
+      const name = journal.text(node);
+      history.mirrored = true;
+      history.refilled = history.ends.get(name) ?? null;
+      if (history.runningOn.has(name)) history.abandonedOn.add(name);
+      history.runningOn.add(name);
+    });
+    journal.on(linkRouted, ({ queue, from }) => void getQueue(queue).linkSources.add(getQueue(from)));
+    /** By link: its source, and the link that the source had before. */
+    const earlier = new Map<number, readonly [source: QueueHistory, link: string | null, type: string]>();
+    journal.on(linkTerminated, ({ link, reason }) => {
+      const known = earlier.get(link);
+      if (known === undefined || journal.text(reason) !== 'autodelete') return;
+      const [source, ...before] = known;
+      // A shovel between the sides of a split queue has left the messages where they belong.
+      if (source.linkSources.has(source)) [source.link, source.linkType] = before;
+    });
+    journal.on(linkRunning, ({ link, type, queue, ackMode, rule }) => {
+      const source = getQueue(queue);
+      if (!earlier.has(link)) earlier.set(link, [source, source.link, source.linkType]);
+      source.link = journal.text(link);
+      source.linkType = journal.text(type);
+      if (journal.text(ackMode) !== 'no-ack') return;
+      source.unacknowledgedLink = { link: journal.text(link), rule: rules[rule]?.id ?? '' };
+    });
+  }
+}
+
+/** The fact with the highest number; null if there is none. */
+function findLatest(facts: readonly (Fact | null)[]): Fact | null {
+  return facts.reduce((last, fact) => ((fact?.number ?? 0) > (last?.number ?? 0) ? fact : last), null);
+}

@@ -1,0 +1,108 @@
+/**
+ * The outputs of services, by the job that they result from. A service may publish several times for one job, after
+ * a redelivery or a retry. An output that failed is then no job of its own, unless it was the last attempt.
+ */
+import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';
+import { CopyFlag, IdFlag } from '../messages/message-flags.ts';
+import { findLackingQueue } from '../messages/publishing.ts';
+import { type PagePool, StateTable } from '../messages/state-table.ts';
+import type { StridedMessages } from './computed-outputs.ts';
+
+interface PendingOutput {
+  readonly publisher: PublisherAccount;
+  readonly sequence: number;
+}
+
+/** A job of a service: the original message, in the queue that owes it. */
+export interface ServiceInput {
+  readonly copies: CopyAccount;
+  readonly sequence: number;
+}
+
+/** The jobs of one subscriber for one publisher's messages. */
+interface InputSeries {
+  readonly copies: CopyAccount;
+  readonly open: Map<number, PendingOutput[]>;
+  /** 1 for each job of which an output has arrived. */
+  readonly done: StateTable;
+}
+
+const SWEEP_SIZE_MIN = 256;
+const HANDED_ON = CopyFlag.deliveries | CopyFlag.drained | CopyFlag.passedOn;
+
+export class OpenOutputs<Book> {
+  private readonly byBook = new Map<Book, InputSeries>();
+  private size = 0;
+  private sweepSize = SWEEP_SIZE_MIN;
+
+  constructor(private readonly pool: PagePool) {}
+
+  /** `book` keeps the readers of a stream apart, each of which owes an output. */
+  add(book: Book, { copies, sequence }: ServiceInput, output: PendingOutput): void {
+    const { open, done } = this.getSeries(book, copies);
+    if (done.get(sequence) !== 0) return;
+    getOrInsert(open, sequence, () => []).push(output);
+    this.size += 1;
+    if (this.size >= this.sweepSize) this.sweep();
+  }
+
+  /** For inputs whose outputs fast-forward has computed. Those always arrive. */
+  addArrived(book: Book, { copies, sequence }: ServiceInput, { messages, stride }: StridedMessages): void {
+    const { open, done } = this.getSeries(book, copies);
+    done.addBits({ sequence, messages, stride }, 1);
+    for (const [input, outputs] of open) {
+      if (done.get(input) === 0) continue;
+      open.delete(input);
+      this.size -= outputs.length;
+    }
+  }
+
+  /** By publisher and sequence number: the last output of each input of which none has arrived. */
+  listLastAttempts(): ReadonlyMap<PublisherAccount, ReadonlyMap<number, ServiceInput>> {
+    const attempts = new Map<PublisherAccount, Map<number, ServiceInput>>();
+    for (const { copies, open } of this.byBook.values())
+      for (const [sequence, outputs] of open) {
+        if (outputs.some(hasArrived)) continue;
+        const last = outputs.at(-1)!;
+        const own = getOrInsert(attempts, last.publisher, () => new Map<number, ServiceInput>());
+        own.set(last.sequence, { copies, sequence });
+      }
+    return attempts;
+  }
+
+  private getSeries(book: Book, copies: CopyAccount): InputSeries {
+    return getOrInsert(this.byBook, book, (): InputSeries => ({
+      copies,
+      open: new Map(),
+      done: new StateTable(this.pool),
+    }));
+  }
+
+  /** Forgets the outputs of inputs that are done, so that memory does not grow with the length of the run. */
+  private sweep(): void {
+    for (const { open, done } of this.byBook.values())
+      for (const [sequence, outputs] of open) {
+        if (!outputs.some(hasArrived)) continue;
+        open.delete(sequence);
+        done.set(sequence, 1);
+        this.size -= outputs.length;
+      }
+    this.sweepSize = Math.max(SWEEP_SIZE_MIN, 2 * this.size);
+  }
+}
+
+export function hasArrived({ publisher, sequence }: PendingOutput): boolean {
+  const id = publisher.ids.get(sequence);
+  const isAccepted = (id & (IdFlag.confirmed | IdFlag.returned)) === IdFlag.confirmed;
+  if (isAccepted) return true;
+  // What the other queues of a fan-out deliver does nothing for the one that refused it.
+  const isPartlyRefused = (id & IdFlag.nacked) !== 0 && findLackingQueue(publisher, sequence) !== undefined;
+  // Other queues' deliveries do not help a queue that lost the message before the confirm.
+  const isPartlyMissing =
+    publisher.hasConfirms &&
+    publisher.copyAccounts.some(
+      ({ flags }) => flags.get(sequence) !== 0 && (flags.get(sequence) & HANDED_ON) === 0,
+    );
+  return !isPartlyRefused && !isPartlyMissing && (id & (IdFlag.delivered | IdFlag.drained)) !== 0;
+}

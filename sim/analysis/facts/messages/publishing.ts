@@ -1,0 +1,362 @@
+/** Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way. */
+import type { Journal } from '../../../kernel/journal.ts';
+import { fail } from '../../../kernel/invariant.ts';
+import {
+  connectionLost,
+  requestRefused,
+  deadLetterCycle,
+  staleBucketHit,
+  staleBucketLeft,
+} from '../../../world/records/cluster.ts';
+import {
+  confirmed,
+  deadLetterRouted,
+  nacked,
+  published,
+  publishRepeated,
+  publishDropped,
+  publishHeldUp,
+  publishRefused,
+  publishSkipped,
+  returned,
+  rolledBack,
+  routed,
+  unroutable,
+} from '../../../world/records/messages.ts';
+import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { SECOND_US } from '../../../time.ts';
+import type { History } from '../cluster/history.ts';
+import type { Accounts, PublisherAccount } from './accounts.ts';
+import { CopyFlag, IdFlag } from './message-flags.ts';
+import { publishesTimedOut } from '../../../world/records/announcements.ts';
+import { confirmTimedOut } from '../../../world/records/reasons.ts';
+import type { Decision } from './decisions.ts';
+import { watchRefusingQueues } from '../cluster/refusing-queues.ts';
+
+const { K_6, K_32, B4_18, BRK_8, BRK_37, QQ_15 } = rulesByName;
+
+/** Receives each confirm. `latencyUs` counts from the latest attempt; -1 if its time is no longer kept. */
+export type ConfirmListener = (
+  timeUs: number,
+  publisher: PublisherAccount,
+  sequence: number,
+  latencyUs: number,
+) => void;
+
+export function watchPublishing(
+  journal: Journal,
+  accounts: Accounts,
+  history: History,
+  onConfirm: ConfirmListener,
+): void {
+  watchAttempts(journal, accounts, history);
+  watchAnswers(journal, accounts, history, onConfirm);
+  watchRouting(journal, accounts, history);
+  watchLossesInFlight(journal, accounts, history);
+}
+
+/** Publishes that a client writes, repeats or leaves out. */
+function watchAttempts(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
+  journal.on(published, ({ timeUs, workload, publisher: name, sequence, attempt, node }) => {
+    const publisher = accounts.publishing(name, workload);
+    publisher.node = node;
+    const own = publisher.workload.counts;
+    own.publishes += 1;
+    publisher.workload.lastPublishUs = timeUs;
+    publisher.times.written(sequence, timeUs);
+    const word = publisher.ids.get(sequence);
+    if (word === 0) {
+      publisher.sendTimes.note(sequence, timeUs);
+      own.published += 1;
+      accounts.traffic.getClient(workload).published.add(timeUs, 1);
+      publisher.publishedIds += 1;
+      publisher.ids.set(sequence, IdFlag.published | (attempt > 1 ? IdFlag.republished : 0));
+      if (sequence > publisher.highestPublished) publisher.highestPublished = sequence;
+    } else if ((word & IdFlag.republished) === 0) {
+      publisher.ids.set(sequence, word | IdFlag.republished);
+    }
+  });
+
+  /** The cause of each publisher's last nack. */
+  const lastNacks = new Map<number, number>();
+  journal.on(nacked, ({ publisher, because }) => lastNacks.set(publisher, because));
+
+  let timedOutRecord = 0;
+  journal.on(confirmTimedOut, () => (timedOutRecord = journal.recordsWritten + 1));
+
+  journal.on(publishRepeated, ({ timeUs, publisher: name, sequence, because }) => {
+    const state = Number(journal.recordsWritten === timedOutRecord);
+    const publisher = accounts.publisher(name, sequence, 'publish_repeated');
+    const { repeats, times, ids, copyAccounts } = publisher;
+    const id = ids.get(sequence);
+    if ((id & IdFlag.repeatedNeedlessly) !== 0) return;
+    const node = resolveBroker(history, publisher, publisher.node);
+    // A publish that was refused without another cause had its queue unreachable.
+    const apart = (id & IdFlag.nacked) === 0 ? 0 : history.peers.lasting(node);
+    const copies = copyAccounts.map(({ flags }) => flags.get(sequence)).filter((word) => word !== 0);
+    const isPartlyRefused =
+      (id & IdFlag.nacked) !== 0 &&
+      copies.length > 1 &&
+      copies.some((word) => (word & CopyFlag.stored) !== 0);
+    // The nack causes such a duplicate, even if the publisher lost its channel before it could publish again.
+    const cited = isPartlyRefused ? (lastNacks.get(name) ?? 0) : because;
+    const refusal = isPartlyRefused ? findRefusal(accounts, publisher, sequence) : undefined;
+    const behind = refusal ? 0 : cited || history.peers.since(node, times.of(sequence)) || apart;
+    // Without a new cause, the cause of the previous repetition stays.
+    if (behind !== 0 || refusal || repeats.get(sequence) === 0) {
+      const decision = decisions.add('published_again', {
+        timeUs,
+        because: behind,
+        state,
+        basis: refusal?.index,
+        details: { target: isPartlyRefused ? findRefuser(accounts, publisher, sequence) : undefined },
+      });
+      repeats.set(sequence, decision);
+      if (refusal) linkToRefusal(history, decisions.at(decision)!);
+    }
+    if (isPartlyRefused || (id & IdFlag.delivered) !== 0) ids.set(sequence, id | IdFlag.repeatedNeedlessly);
+  });
+
+  journal.on(publishSkipped, ({ workload }) => {
+    accounts.workload(workload).counts.skipped_while_disconnected += 1;
+  });
+}
+
+/** The decision by which a full queue refused the message. For a quorum queue, the channel does that (QQ-15). */
+function findRefusal(
+  { decisions }: Accounts,
+  { copyAccounts, ends }: PublisherAccount,
+  sequence: number,
+): Decision | undefined {
+  return [...copyAccounts.map(({ endDecisions }) => endDecisions), ends]
+    .flatMap((numbers) => decisions.at(numbers.get(sequence)) ?? [])
+    .find(({ kind, rule }) => kind === 'refused' || rule === QQ_15.id);
+}
+
+/** Without a nack, as over STOMP, there may be no record of the queue. */
+function findRefuser(
+  { decisions }: Accounts,
+  publisher: PublisherAccount,
+  sequence: number,
+): number | undefined {
+  const target = decisions.at(publisher.ends.get(sequence))?.target;
+  const recorded = publisher.copyAccounts.find(
+    ({ queue, flags }) => queue.name === target && flags.get(sequence) !== 0,
+  );
+  return recorded?.queue.nameId ?? findLackingQueue(publisher, sequence);
+}
+
+/** The first of the queues to which the message was routed, and that have not stored it. */
+export function findLackingQueue({ copyAccounts }: PublisherAccount, sequence: number): number | undefined {
+  const bits = CopyFlag.routed | CopyFlag.stored | CopyFlag.deadLetter;
+  return copyAccounts.find(({ flags }) => (flags.get(sequence) & bits) === CopyFlag.routed)?.queue.nameId;
+}
+
+/** The log keeps refusals only as a series. */
+function linkToRefusal({ records }: History, { record, target }: Decision): void {
+  const refusals =
+    records.selectSeries(publishRefused, { queue: target }).at(-1) ??
+    records.listSeries(publishDropped).findLast(({ settings }) => settings[0]?.subject === target);
+  records.get(record)?.addInferred(refusals ?? null);
+}
+
+/** The answers that a publisher gets. */
+function watchAnswers(
+  journal: Journal,
+  accounts: Accounts,
+  history: History,
+  onConfirm: ConfirmListener,
+): void {
+  const { decisions } = accounts;
+  journal.on(confirmed, ({ timeUs, publisher: name, sequence }) => {
+    const publisher = accounts.publisher(name, sequence, 'confirmed');
+    const word = requireKnown(publisher, sequence, 'confirmed');
+    publisher.hasConfirms = true;
+    const sentUs = publisher.times.take(sequence);
+    onConfirm(timeUs, publisher, sequence, sentUs < 0 ? -1 : timeUs - sentUs);
+    if ((word & IdFlag.confirmed) !== 0) return;
+    publisher.ids.set(sequence, word | IdFlag.confirmed);
+    publisher.workload.counts.confirmed += 1;
+    accounts.traffic.getClient(publisher.workload.nameId).confirmed.add(timeUs, 1);
+  });
+
+  const findRefusingQueue = watchRefusingQueues(journal);
+  journal.on(nacked, ({ timeUs, publisher: name, sequence, node, because }) => {
+    const publisher = accounts.publisher(name, sequence, 'nacked');
+    const word = requireKnown(publisher, sequence, 'nacked');
+    publisher.hasConfirms = true;
+    publisher.times.take(sequence);
+    if (publisher.ends.get(sequence) === 0) {
+      const at = resolveBroker(history, publisher, node);
+      const end = decisions.add('nacked', {
+        timeUs,
+        node: at,
+        because,
+        details: { target: findRefusingQueue() },
+      });
+      publisher.ends.set(sequence, end);
+    }
+    if ((word & IdFlag.nacked) !== 0) return;
+    publisher.ids.set(sequence, word | IdFlag.nacked);
+    publisher.workload.counts.nacked += 1;
+  });
+
+  journal.on(publishesTimedOut, ({ client, messages }) => {
+    accounts.workload(client).counts.confirm_timeouts += messages;
+  });
+
+  journal.on(returned, ({ publisher: name, sequence }) => {
+    const publisher = accounts.publisher(name, sequence, 'returned');
+    const word = requireKnown(publisher, sequence, 'returned');
+    if ((word & (IdFlag.returned | IdFlag.returnedDelayed)) !== 0) return;
+    publisher.ids.set(
+      sequence,
+      word | ((word & IdFlag.delayed) === 0 ? IdFlag.returned : IdFlag.returnedDelayed),
+    );
+    publisher.workload.counts.returned += 1;
+  });
+
+  journal.on(rolledBack, ({ publisher: name, sequence }) => {
+    const publisher = accounts.publisher(name, sequence, 'rolled_back');
+    publisher.ids.set(sequence, requireKnown(publisher, sequence, 'rolled_back') | IdFlag.ended);
+    publisher.workload.counts.rolled_back += 1;
+  });
+}
+
+/** Messages and dead letters that become copies of queues. */
+function watchRouting(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
+  /** Counts a copy that goes to this queue. `bits` of `CopyFlag` say how the copy came. */
+  const route = (
+    timeUs: number,
+    publisher: PublisherAccount,
+    sequence: number,
+    queue: number,
+    bits: number,
+  ): void => {
+    const copies = accounts.routedTo(publisher, queue);
+    copies.queue.counts.publishes += 1;
+    const copy = copies.flags.get(sequence);
+    if ((copy & bits) !== bits) copies.flags.set(sequence, copy | bits);
+    if ((copy & CopyFlag.routed) !== 0) return;
+    copies.routedCopies += 1;
+    copies.queue.counts.published += 1;
+    if (accounts.isAfterEnd && (bits & CopyFlag.deadLetter) !== 0) copies.cameAfterEnd.add(sequence);
+    else copies.queue.take(timeUs);
+  };
+
+  journal.on(routed, ({ timeUs, publisher: name, sequence, queue }) => {
+    const publisher = accounts.publisher(name, sequence, 'routed');
+    const word = requireKnown(publisher, sequence, 'routed');
+    if ((word & IdFlag.routed) === 0) publisher.ids.set(sequence, word | IdFlag.routed);
+    route(timeUs, publisher, sequence, queue, CopyFlag.routed);
+  });
+
+  journal.on(deadLetterRouted, ({ timeUs, publisher: name, sequence, queue, node }) => {
+    const publisher = accounts.publisher(name, sequence, 'dead_letter_routed');
+    requireKnown(publisher, sequence, 'dead_letter_routed');
+    route(timeUs, publisher, sequence, queue, CopyFlag.routed | CopyFlag.deadLetter);
+    const { endDecisions, queue: target } = accounts.routedTo(publisher, queue);
+    target.deadLetters += 1;
+    if (endDecisions.get(sequence) === 0)
+      endDecisions.set(
+        sequence,
+        decisions.add('letter_sent', { timeUs, node, queue, because: history.queues.goneBy(queue) }),
+      );
+  });
+
+  journal.on(deadLetterCycle, ({ publisher: name, sequence, queue, kept }) => {
+    const publisher = accounts.publisher(name, sequence, 'dead_letter_cycle');
+    const word = publisher.ids.get(sequence);
+    publisher.ids.set(sequence, word | IdFlag.circled);
+    const isHandled = publisher.copyAccounts.some(
+      ({ flags }) => (flags.get(sequence) & CopyFlag.acked) !== 0,
+    );
+    if ((word & (IdFlag.delivered | IdFlag.circled)) !== IdFlag.delivered || isHandled || kept) return;
+    publisher.workload.counts.dropped_in_circles += 1;
+    accounts.queue(queue).counts.dropped_in_circles += 1;
+  });
+}
+
+/** Publishes that no queue stores. */
+function watchLossesInFlight(journal: Journal, accounts: Accounts, history: History): void {
+  const { decisions } = accounts;
+  journal.on(publishRefused, ({ timeUs, publisher, sequence, queue, node, rule }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'publish_refused');
+    copies.endDecisions.set(sequence, decisions.add('refused', { timeUs, node, queue, rule }));
+  });
+
+  /** The record behind the deletion of each exchange that kept its bucket. */
+  const deletedBy = new Map<number, number>();
+  journal.on(staleBucketLeft, ({ exchange, because }) => {
+    deletedBy.set(exchange, because);
+  });
+  let deletedExchange = 0;
+  journal.on(staleBucketHit, ({ exchange }) => {
+    deletedExchange = exchange;
+  });
+
+  journal.on(unroutable, ({ timeUs, publisher: name, sequence, node, rule, queue, exchange }) => {
+    const publisher = accounts.publisher(name, sequence, 'unroutable');
+    const word = requireKnown(publisher, sequence, 'unroutable');
+    if ((word & IdFlag.unroutable) === 0) publisher.ids.set(sequence, word | IdFlag.unroutable);
+    const details = { exchange, deletedExchange: rule === B4_18.index ? deletedExchange : undefined };
+    const because =
+      deletedBy.get(details.deletedExchange ?? -1) ??
+      (rule === K_32.index
+        ? history.node(journal.text(node)).cutOffBy
+        : history.missingRoutes.findLoss(exchange, queue, rule !== K_6.index));
+    const end = decisions.add('unroutable', { timeUs, node, queue, rule, because, details });
+    publisher.ends.set(sequence, end);
+  });
+
+  journal.on(publishHeldUp, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {
+    const copies = accounts.copies(publisher, sequence, queue, 'publish_held_up');
+    const end = decisions.add('held_up', { timeUs, node, queue, rule, because });
+    copies.endDecisions.set(sequence, end);
+  });
+
+  // A channel drops what follows the request for which it is closed (BRK-8).
+  const refusals = new Map<number, number>();
+  journal.on(requestRefused, ({ number, node }) => refusals.set(node, number));
+
+  const findRefusingQueue = watchRefusingQueues(journal);
+  journal.on(publishDropped, ({ timeUs, publisher: name, sequence, node, rule, because }) => {
+    const publisher = accounts.publisher(name, sequence, 'publish_dropped');
+    const word = requireKnown(publisher, sequence, 'publish_dropped');
+    if ((word & IdFlag.dropped) === 0) publisher.ids.set(sequence, word | IdFlag.dropped);
+    // A repeated publish that is never read does not replace the reason for the nack.
+    if (rule === BRK_37.index && (word & IdFlag.nacked) !== 0 && (word & IdFlag.dropped) !== 0) return;
+    const refusal = rule === BRK_8.index ? history.records.get(refusals.get(node) ?? 0) : null;
+    const closer = refusal !== null && timeUs - refusal.timeUs < SECOND_US ? refusal.causes[0] : undefined;
+    const behind = because || ((history.node(journal.text(node)).outage ?? closer)?.number ?? 0);
+    const details = { target: findRefusingQueue() };
+    publisher.ends.set(
+      sequence,
+      decisions.add('publish_dropped', { timeUs, node, rule, because: behind, details }),
+    );
+  });
+
+  journal.on(connectionLost, ({ timeUs, node, client, because }) => {
+    // A unique `state` keeps lost connections from sharing a decision, because a missing publish is
+    // attributed to the next connection that was lost.
+    const state = journal.recordsWritten;
+    for (const publisher of accounts.workload(client).publishers) {
+      const decision = decisions.add('connection_lost', { timeUs, node, because, state });
+      publisher.connectionsLost.push({ highest: publisher.highestPublished, decision });
+    }
+  });
+}
+
+/** The node that serves the publisher. `node` may be a proxy before it. */
+function resolveBroker(history: History, { name }: PublisherAccount, node: number): number {
+  return history.behindProxy(node, `client-${name}`);
+}
+
+function requireKnown(publisher: PublisherAccount, sequence: number, record: string): number {
+  const word = publisher.ids.get(sequence);
+  return word !== 0
+    ? word
+    : fail(`${record} of ${publisher.formatName(sequence)}, which was never published`);
+}

@@ -1,0 +1,27 @@
+/** What a run fails to prove or to test, as data. The output has the words. */
+import type { Note } from './note.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { GraphBinding } from '../../scenario/queries/binding-graph.ts';
+import { defineStatements, type Statement } from '../result/statement.ts';
+import type { ProofGap } from '../result/proof.ts';
+
+export interface GapSubjects {
+  noted: [note: Note];
+  nothingPublished: [];
+  silentPublisher: [publisher: string];
+  nothingConsumed: [];
+  nothingExpected: [];
+  nothingAccepted: [];
+  idleExpectation: [warning: NonNullable<Scenario['warnings']>[number]];
+  noVersion: [assumed: Scenario['rabbitmq']];
+  /** The name of a queue is empty if the broker chooses it. */
+  idleConsumer: [consumer: string, queues: readonly string[]];
+  refusedDefinition: [warning: NonNullable<Scenario['warnings']>[number]];
+  /** `keys` were published to its exchange, and did not reach its destination. */
+  idleBinding: [binding: GraphBinding, keys: readonly string[]];
+}
+
+export const stateGap = defineStatements<GapSubjects>();
+
+/** A gap with a statement in place of its sentence. */
+export type FoundGap<Gap = ProofGap> = Omit<Gap, 'sentence'> & { readonly statement: Statement<GapSubjects> };

@@ -1,0 +1,186 @@
+import type { HazardId } from '../../catalog/rules/hazard-id.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { classifyGroup } from '../result/job-outcomes.ts';
+import { rateGroup, rateStall } from '../result/ordering.ts';
+import type { ProblemKind } from '../result/problem-order.ts';
+import type { UnroutableSummary } from '../result/result.ts';
+import { listStalledWorkloads, lastsToEnd } from '../result/stall.ts';
+import type { JobGroup, JobReason } from '../result/work.ts';
+import type { TracedCause } from '../causes/chain/cause-list.ts';
+import {
+  type TracingFacts,
+  findHoldingCause,
+  findPublisherStall,
+  listShares,
+  sumMessages,
+} from '../causes/chain/impact-tracer.ts';
+import { listOutcomes } from '../causes/messages/cause-index.ts';
+import type { FoundStall } from '../causes/waits/stalls.ts';
+import { findEnding } from '../scorecard/scorecard.ts';
+import type { Evidence, FoundProblem, ProblemDraft, ProblemFacts } from './problem.ts';
+
+/** Gives each problem the stalls that hold its messages, and the recorded causes of these very messages and stalls. */
+
+/** The hazard of each way in which a setting ends a message. The ledger has no cause for these. */
+const HAZARDS_OF_SETTINGS: Readonly<Partial<Record<JobReason, HazardId>>> = {
+  unroutable: 'HAZ-1',
+  dropped_by_limit: 'HAZ-26',
+  expired: 'HAZ-26',
+  dropped_by_delivery_limit: 'HAZ-28',
+  purged: 'HAZ-29',
+  rejected: 'HAZ-68',
+};
+
+export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts): readonly FoundProblem[] {
+  const byQueue = groupBy(
+    facts.causes.flatMap((cause) => cause.queues.map((queue) => ({ queue, cause }))),
+    ({ queue }) => queue,
+  );
+  const listOfQueue = (queue: string) => (byQueue.get(queue) ?? []).map(({ cause }) => cause);
+  const ofClients = facts.stalls.filter((stall) => findEnding(stall) === undefined);
+  return drafts.map(({ groups = [], stalls: given = [], laggingQueue, ...problem }) => {
+    const holding = ofClients.filter((stall) => groups.some((group) => covers(stall, group)));
+    const stalls = [...new Set([...given, ...holding])];
+    const byReason = [...groupBy(groups, ({ reason }) => reason).values()].map((alike) =>
+      alike.flatMap((group) => listGroupCauses(group, facts, listOfQueue)),
+    );
+    const own = new Set(byReason.flat());
+    const reasons = new Set(stalls.map(({ reason }) => reason?.key));
+    const causes = facts.causes.filter((cause) => own.has(cause) || reasons.has(cause.key));
+    const queues = [
+      ...groups.map(({ queue }) => queue),
+      ...[...own, ...stalls].flatMap((each) => each.queues),
+      laggingQueue ?? '',
+    ];
+    const clients = [
+      ...groups.flatMap(({ publishers }) => publishers),
+      ...stalls.flatMap(listStalledWorkloads),
+      ...(problem.kind === 'unroutable' ? listUnbound(facts).map(({ workload }) => workload) : []),
+    ];
+    const reason = problem.kind === 'unroutable' ? problem.kind : groups[0]?.reason;
+    const records = { groups, stalls, ...(laggingQueue !== undefined && { laggingQueue }) };
+    return {
+      ...problem,
+      evidence: {
+        ...records,
+        weight: weigh(problem.kind, records, facts),
+        ...(failsWorkload(records, facts) && { failsWorkload: true }),
+        // A message that never reached a queue has an empty queue name.
+        queues: [...new Set(queues)].filter((queue) => queue !== ''),
+        clients: [...new Set(clients)],
+        causes,
+        ...(byReason.some(({ length }) => length === 0) && { lacksCause: true }),
+        hazard: stalls[0]?.hazard ?? causes[0]?.hazard ?? (reason && HAZARDS_OF_SETTINGS[reason]) ?? '',
+      },
+    };
+  });
+}
+
+type ProblemRecords = Pick<FoundProblem['evidence'], 'groups' | 'stalls' | 'laggingQueue'>;
+
+function weigh(
+  kind: ProblemKind,
+  { groups, stalls, laggingQueue }: ProblemRecords,
+  facts: ProblemFacts,
+): Evidence['weight'] {
+  if (kind === 'unroutable') return countUnbound(facts) > 0 ? 'adverse' : 'slight';
+  if (kind === 'late') return groups.length > 0 || laggingQueue !== undefined ? 'adverse' : 'slight';
+  const levels = groups.map(rateGroup).filter((level) => level !== 'none');
+  const isAdverse =
+    kind === 'incomplete' ||
+    kind === 'queued_twice' ||
+    levels.some((level) => level !== 'contained') ||
+    stalls.some((stall) => !isCountedInMessages(stall, facts.work.groups));
+  if (isAdverse) return 'adverse';
+  return levels.length > 0 ? 'contained' : 'slight';
+}
+
+export function failsWorkload(
+  { groups = [], stalls = [] }: Partial<ProblemRecords>,
+  { checkedDamage: checked }: Pick<ProblemFacts, 'checkedDamage'>,
+): boolean {
+  if (checked === undefined) return false;
+  const holdsChecked = (stall: FoundStall): boolean =>
+    checked.stalls.has(stall) || [...checked.groups].some((group) => covers(stall, group));
+  return groups.some((group) => checked.groups.has(group)) || stalls.some(holdsChecked);
+}
+
+/** Messages that missed the bindings of their exchange. Events to which nobody listens at all are not among them. */
+export function listUnbound({ unroutable, boundExchanges }: ProblemFacts): readonly UnroutableSummary[] {
+  return unroutable.filter(({ exchange }) => boundExchanges?.has(exchange) === true);
+}
+
+export function countUnbound(facts: ProblemFacts): number {
+  return Math.min(facts.work.unroutable ?? 0, sumMessages(listUnbound(facts)));
+}
+
+/** True for the wait of a caller whose calls timed out, and of a finished publisher whose confirms never came. */
+export function isCountedInMessages(stall: FoundStall, groups: readonly JobGroup[]): boolean {
+  const { kind, isAfterStop } = stall;
+  const clients = listStalledWorkloads(stall);
+  const allHave = (wanted: JobReason): boolean =>
+    clients.every((name) =>
+      groups.some(({ reason, publishers }) => reason === wanted && publishers.includes(name)),
+    );
+  if (isAfterStop === true && allHave('unconfirmed')) return true;
+  return kind === 'long_wait' && !lastsToEnd(stall) && clients.length === 1 && allHave('timed_out');
+}
+
+/** True if the stall is what became of these messages. */
+export function covers(stall: FoundStall, group: JobGroup): boolean {
+  const { kind, queues } = stall;
+  const { state, reason, queue, publishers, confirmed } = group;
+  if (reason === 'unsent' || reason === 'blocked')
+    return kind === 'not_published' && publishers.some((name) => listStalledWorkloads(stall).includes(name));
+  if (
+    state !== 'waiting' ||
+    (reason === 'unreachable' && confirmed) ||
+    kind === 'not_published' ||
+    rateStall(stall) !== 'unfinished'
+  )
+    return false;
+  return kind === 'cluster_down' || queues.includes(queue);
+}
+
+function listGroupCauses(
+  group: JobGroup,
+  facts: TracingFacts,
+  listOfQueue: (queue: string) => readonly TracedCause[],
+): readonly TracedCause[] {
+  const recorded = listShares(facts, [group]).flatMap(({ cause: { outcome, rule, ofAnyQueue }, queue }) => {
+    const isSame = (each: TracedCause): boolean =>
+      each.outcome === outcome && each.rule === rule && each.ofAnyQueue === ofAnyQueue;
+    const own = listOfQueue(queue).filter(isSame);
+    // A message that all its queues lost is listed under only one of them.
+    return own.length > 0 ? own : (facts.causes.find(isSame) ?? []);
+  });
+  if (recorded.length > 0) return recorded;
+  const held = findPublisherStall(facts, group)?.reason;
+  if (held) return facts.causes.filter(({ key }) => key === held.key);
+  const ofQueue = listOfQueue(group.queue);
+  const holding = findHoldingCause({ causes: ofQueue }, group);
+  if (holding !== undefined) return [holding];
+  // Consumers that are still busy on their own side of a split-brain have no stall. The cluster counts as merely
+  // partitioned if the other side has only copies of messages that they have received.
+  const split = facts.stalls.find(({ kind }) => kind === 'cluster_split' || kind === 'partitioned')?.reason;
+  if (split && facts.explainer?.isStrandedBySplit(group))
+    return facts.causes.filter(({ key }) => key === split.key);
+  // The ids of very many messages are not all kept.
+  const outcomes: readonly string[] = group.reason === 'lost' ? listOutcomes(group) : [];
+  return ofQueue.filter(({ outcome }) => outcomes.includes(outcome));
+}
+
+/** True if messages that count as damaged owe that to this stall. */
+export function holdsDamage(stall: FoundStall, { work, messages }: ProblemFacts): boolean {
+  return work.groups.some((group) => covers(stall, group) && classifyGroup(group, messages) !== null);
+}
+
+/** True if a queue holds messages for good that no client waits for, such as dead letters that no target accepts. */
+export function holdsOnlyMessages(stall: FoundStall): boolean {
+  return (
+    findEnding(stall) === undefined &&
+    lastsToEnd(stall) &&
+    stall.messages > 0 &&
+    listStalledWorkloads(stall).length === 0
+  );
+}

@@ -1,0 +1,102 @@
+import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
+import type { LateBacklog } from '../../world/records/pending-change.ts';
+import type { Shortage } from '../facts/cluster/fact.ts';
+import type { BrokenOff } from '../result/broken-off.ts';
+import type { DamageFault } from '../result/damage-shares.ts';
+import type { Scorecard } from '../result/measured-run.ts';
+import type { MeasuredProblem } from '../result/problems.ts';
+import type { ScorecardColumn } from '../result/scorecard-columns.ts';
+import type { WaitCause } from '../result/stall.ts';
+import type { WaitDivision } from '../result/wait-parts.ts';
+import type { JobGroup } from '../result/work.ts';
+import type { DescribedCause, TracedCause } from '../causes/chain/cause-list.ts';
+import type { TracingFacts } from '../causes/chain/impact-tracer.ts';
+import type { LedgerMetrics } from '../causes/ledger.ts';
+import type { FoundStall } from '../causes/waits/stalls.ts';
+import type { CheckedDamage } from './checked-damage.ts';
+import { findProblemColumn } from '../result/problem-column.ts';
+import type { JudgedCheck } from '../checks/judged-check.ts';
+
+/** The one account of what went wrong in a run: its problems, each with the records that show it. */
+
+export interface RecordedProblem extends MeasuredProblem {
+  readonly evidence: Evidence;
+}
+
+export interface Evidence {
+  /**
+   * `adverse` problems can be the headline. So can `contained` ones, which are parked poison messages, and messages in
+   * a queue that has no consumer by design. The others are `slight`, such as a short wait or redeliveries.
+   */
+  readonly weight: 'adverse' | 'contained' | 'slight';
+  readonly groups: readonly JobGroup[];
+  readonly stalls: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
+  /** The queue of a backlog that has drained by the end, but late. */
+  readonly laggingQueue?: string;
+  /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
+  readonly failsWorkload?: true;
+  readonly queues: readonly string[];
+  /** The publishers of the messages, or the clients that waited. */
+  readonly clients: readonly string[];
+  /** Its entries in the run's list of causes. Empty if no record shows one, and for what a setting dropped. */
+  readonly causes: readonly DescribedCause[];
+  /** Present if no record shows a cause for one of the ways in which its messages ended. */
+  readonly lacksCause?: true;
+  /** That of its first cause, or of the setting that dropped its messages; empty if the catalog has none. */
+  readonly hazard: CitedHazard;
+}
+
+/** A problem whose stalls are still linked to their records, and so cannot leave the process. */
+export interface FoundProblem extends MeasuredProblem {
+  readonly evidence: Omit<Evidence, 'stalls' | 'causes'> & {
+    readonly stalls: readonly FoundStall[];
+    readonly causes: readonly TracedCause[];
+  };
+}
+
+/** A problem with its messages and stalls, from which the rest of its evidence follows. */
+export interface ProblemDraft extends MeasuredProblem, Partial<Pick<Evidence, 'groups' | 'laggingQueue'>> {
+  readonly stalls?: readonly FoundStall[];
+}
+
+export interface ProblemFacts
+  extends
+    TracingFacts,
+    Pick<
+      LedgerMetrics,
+      'services' | 'damagedWork' | 'messages' | 'unroutable' | 'clients' | 'interruptions'
+    > {
+  readonly scorecard: Pick<Scorecard, 'unroutable' | 'ends'>;
+  /** Traces the parts of a service's longest wait. Undefined if it is not worth dividing. */
+  readonly divideWait: (service: string) => WaitDivision | undefined;
+  readonly faults: readonly DamageFault[];
+  readonly checked: readonly JudgedCheck[];
+  readonly checkedDamage?: CheckedDamage;
+  /** Present if a limit ended the run. */
+  readonly brokenOff?: BrokenOff | null;
+  readonly durationUs: number;
+  readonly lateBacklog?: LateBacklog | null | undefined;
+  /** The worst alarm or crash that the workload caused. */
+  readonly shortage?: Shortage | undefined;
+  /** The exchanges that the scenario binds to something. */
+  readonly boundExchanges?: ReadonlySet<string>;
+}
+
+/** The problems that the scorecard sums up in this column, without the slight ones. */
+export function selectColumn(
+  problems: readonly RecordedProblem[],
+  column: ScorecardColumn,
+): readonly RecordedProblem[] {
+  return problems.filter(
+    ({ kind, evidence }) => evidence.weight !== 'slight' && findProblemColumn(kind) === column,
+  );
+}
+
+export function selectAdverse(problems: readonly RecordedProblem[]): readonly RecordedProblem[] {
+  return problems.filter(({ evidence }) => evidence.weight === 'adverse');
+}
+
+/** The recorded causes of some problems, each once, in their order. */
+export function listCauses(problems: readonly RecordedProblem[]): readonly DescribedCause[] {
+  return [...new Set(problems.flatMap(({ evidence }) => evidence.causes))];
+}

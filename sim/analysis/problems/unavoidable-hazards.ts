@@ -1,0 +1,126 @@
+/** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
+import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
+import type { WaitCause } from '../result/stall.ts';
+import type { ScorecardColumn } from '../scorecard/scorecard.ts';
+import { outlastsClients } from '../causes/waits/client-endings.ts';
+import type { RunResult } from '../result/result.ts';
+import { type UnavoidableHazardName, unavoidableHazardNames } from '../../scenario/results.ts';
+import { type RecordedProblem, listCauses, selectColumn } from './problem.ts';
+
+interface RunWithProblems {
+  readonly result: RunResult;
+  readonly problems: readonly RecordedProblem[];
+}
+
+/** A stall, or the messages of a problem, with the kinds of their recorded causes. */
+interface LastingDamage {
+  readonly stall?: WaitCause;
+  readonly causeKinds: readonly string[];
+  readonly isStuck?: boolean;
+}
+
+interface UnavoidableHazard {
+  readonly explains?: (damage: LastingDamage, run: RunWithProblems) => boolean;
+  /** The cause of the losses that accepting this hazard allows. If absent, no loss is allowed. */
+  readonly lossCause?: CitedHazard;
+}
+
+export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, UnavoidableHazard>> = {
+  mnesia_split_brain: {
+    explains: (damage, run) => isUnhandledSplit(damage) || isStrandedBySplit(damage, run),
+  },
+  stalled_quorum_consumer: {
+    explains: (damage) => hasOnlyCauses(damage, ['deliveriesLost']),
+  },
+  stalled_stream_client: {
+    explains: (damage) => hasOnlyCauses(damage, ['forgottenByStream', 'writerMoved', 'writer_of_the_past']),
+  },
+  too_few_nodes: {},
+  duplicate_federation_link: {
+    lossCause: 'HAZ-93',
+  },
+  mirror_confirms_before_pause: {
+    lossCause: 'HAZ-90',
+  },
+};
+
+/** The races that a pausing strategy or autoheal can lose. `ignore` does not try, so it is not among them. */
+const SPLIT_RACES: readonly CitedHazard[] = ['HAZ-60', 'HAZ-61', 'HAZ-64', 'HAZ-78'];
+
+function isUnhandledSplit({ stall }: LastingDamage): boolean {
+  return (
+    (stall?.kind === 'partitioned' || stall?.kind === 'cluster_split') && SPLIT_RACES.includes(stall.hazard)
+  );
+}
+
+/** The clients of a mirrored queue wait for the other side of such a split. */
+function isStrandedBySplit(damage: LastingDamage, { problems }: RunWithProblems): boolean {
+  const splits = listStalls(selectColumn(problems, 'ends')).filter(isUnhandledSplit);
+  const ofSplits = damage.isStuck ? splits.flatMap(({ causeKinds }) => causeKinds) : [];
+  return splits.length > 0 && hasOnlyCauses(damage, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
+}
+
+function hasOnlyCauses({ causeKinds }: LastingDamage, kinds: readonly string[]): boolean {
+  return causeKinds.length > 0 && causeKinds.every((kind) => kinds.includes(kind));
+}
+
+/** The hazards that together explain all of a column. Empty if any part of it has another cause. */
+export function findColumnHazards(
+  run: RunWithProblems,
+  column: ScorecardColumn,
+): readonly UnavoidableHazardName[] {
+  const names =
+    column === 'lost'
+      ? nameLosses(run)
+      : listLastingDamage(run, column).map((damage) =>
+          unavoidableHazardNames.find((name) => unavoidableHazards[name].explains?.(damage, run)),
+        );
+  return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
+}
+
+/** Empty unless hazards explain each of the columns. */
+export function findHazardsOfColumns(
+  run: RunWithProblems,
+  columns: readonly ScorecardColumn[],
+): readonly UnavoidableHazardName[] {
+  const names = columns.map((column) => findColumnHazards(run, column));
+  return names.every((own) => own.length > 0) ? [...new Set(names.flat())] : [];
+}
+
+/** The name for each cause of lost messages. Empty unless the recorded causes account for all of them. */
+function nameLosses({ problems, result }: RunWithProblems): readonly (UnavoidableHazardName | undefined)[] {
+  const losses = selectColumn(problems, 'lost');
+  const causes = listCauses(losses);
+  const explained = causes.reduce((sum, { messages }) => sum + messages, 0);
+  if (explained < result.scorecard.lost || losses.some((loss) => loss.evidence.lacksCause)) return [];
+  return causes.map(({ hazard }) =>
+    unavoidableHazardNames.find((name) => unavoidableHazards[name].lossCause === hazard),
+  );
+}
+
+/** Empty for the columns that no stall explains. */
+function listLastingDamage(
+  { problems, result }: RunWithProblems,
+  column: ScorecardColumn,
+): readonly LastingDamage[] {
+  if (column === 'ends') return listStalls(selectColumn(problems, column));
+  if (column === 'stuck' || column === 'unconfirmed')
+    return selectColumn(problems, column).flatMap((problem) => {
+      const { causes, lacksCause } = problem.evidence;
+      const causeKinds = lacksCause ? [] : causes.map(({ kind }) => kind);
+      return [{ causeKinds, isStuck: column === 'stuck' }, ...listStalls([problem])];
+    });
+  const isOfClients =
+    column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
+  return isOfClients ? listStalls(problems).filter(({ stall }) => outlastsClients(stall!)) : [];
+}
+
+function listStalls(problems: readonly RecordedProblem[]): readonly LastingDamage[] {
+  return problems
+    .flatMap(({ evidence }) => evidence.stalls)
+    .map((stall) => ({
+      stall,
+      causeKinds: stall.reasonKind === undefined ? [] : [stall.reasonKind],
+      isStuck: stall.messages > 0,
+    }));
+}

@@ -1,0 +1,41 @@
+/** Sorts runs by their scorecards, in the one order of problems. No figure is derived from it. */
+import { measures } from '../result/problem-order.ts';
+import { rankedColumns } from '../result/scorecard-columns.ts';
+import { isSubstantial } from '../result/substantial.ts';
+import { sumScorecard, type RunTotals } from '../result/totals.ts';
+import type { ScorecardComparison } from './compare-scorecards.ts';
+import { isGrave, type Scorecard, type ScorecardColumn } from './scorecard.ts';
+
+/** The columns that make a run serious. */
+export const seriousColumns = rankedColumns.slice(0, rankedColumns.indexOf('unconfirmed') + 1);
+
+/** True if the run is grave, or a message or a client is missing. An all-clear allows neither. */
+export function isSerious(run: Scorecard): boolean {
+  return isGrave(run) || run.dropped + run.unconfirmed + run.not_recovered > 0;
+}
+
+/** A wait that is too short to be substantial only breaks ties. */
+function listSortKeys(run: Scorecard): readonly number[] {
+  const totals: RunTotals = sumScorecard(run);
+  const outage = Math.min(totals.outage!, Number.MAX_SAFE_INTEGER);
+  const sizes = { ...totals, outage: isSubstantial('outage', outage) ? outage : 0 };
+  const keys = measures.map((measure) => sizes[measure] ?? 0);
+  // A run that a limit has ended may yet lose messages.
+  return [...keys.toSpliced(measures.indexOf('parked'), 0, Number(run.isIncomplete)), run.outage.seconds];
+}
+
+/** A total order of runs without any tolerance. Positive if `a` is worse. */
+export function compareSeverity(a: Scorecard, b: Scorecard): number {
+  const ofB = listSortKeys(b);
+  const orders = listSortKeys(a).map((key, nth) => key - ofB[nth]!);
+  return orders.find((order) => order !== 0) ?? 0;
+}
+
+/** The worst column in which two sets differ, and whether the second is better there; null if there is none. */
+export function findDecisiveColumn({
+  better,
+  worse,
+}: Pick<ScorecardComparison, 'better' | 'worse'>): { column: ScorecardColumn; isBetter: boolean } | null {
+  const column = rankedColumns.find((each) => better.includes(each) || worse.includes(each));
+  return column === undefined ? null : { column, isBetter: better.includes(column) };
+}

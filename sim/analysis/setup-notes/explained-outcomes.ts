@@ -1,0 +1,163 @@
+/**
+ * Outcomes that notes explain. Such a note comes before the cause that the ledger found, because the note names what
+ * somebody has to fix.
+ */
+import type { HeadlineKind } from '../result/result.ts';
+import type { JobReason } from '../result/work.ts';
+import type { Note } from '../notes/note.ts';
+
+/** Outcomes after which users ask why a setting or a client did not do what they expected. */
+const HARMLESS: readonly HeadlineKind[] = ['nothing_lost', 'out_of_order', 'nothing_published'];
+
+const explained: { readonly [Kind in Note['kind']]?: readonly HeadlineKind[] } = {
+  key_leads_nowhere: [...HARMLESS, 'confirmed_lost', 'unconfirmed_lost', 'unroutable', 'refused'],
+  never_starts: [...HARMLESS, 'dropped', 'parked'],
+  disk_alarm_from_start: ['not_published', 'nothing_published'],
+  memory_alarm_from_start: ['not_published', 'nothing_published'],
+  priority_without_effect: HARMLESS,
+  moved_too_early: ['left_behind'],
+  work_exceeds_timeout: ['not_consumed'],
+  channel_limit_refused: ['not_consumed'],
+  timeout_not_enforced: HARMLESS,
+  over_limit: [...HARMLESS, 'parked'],
+  retained_not_sent: [...HARMLESS, 'unroutable'],
+  older_than_time_to_live: [...HARMLESS, 'dropped', 'parked'],
+  expired_late: [...HARMLESS, 'dropped', 'parked', 'long_wait'],
+  expired_behind_urgent: [...HARMLESS, 'dropped', 'parked', 'long_wait'],
+  stream_keeps_messages: HARMLESS,
+  message_kills_consumers: [...HARMLESS, 'dropped', 'parked', 'not_consumed', 'duplicated', 'long_wait'],
+  publishes_come_back: [...HARMLESS, 'dropped', 'parked', 'not_consumed', 'duplicated', 'long_wait'],
+  link_passes_alarm: [...HARMLESS, 'not_published', 'confirmed_unreachable', 'cluster_down', 'node_down'],
+  calls_time_out: [...HARMLESS, 'refused', 'duplicated', 'long_wait'],
+  declaration_is_no_use: ['confirmed_lost', 'unconfirmed_lost'],
+  urgent_waits: [...HARMLESS, 'long_wait'],
+  waits_for_slow_work: HARMLESS,
+  never_acknowledged: HARMLESS,
+  acknowledged_in_vain: HARMLESS,
+  began_at_end: [...HARMLESS, 'not_consumed', 'missed'],
+  dead_letters_lead_nowhere: [...HARMLESS, 'dropped', 'confirmed_lost', 'unconfirmed_lost'],
+  idle_consumers: HARMLESS,
+  slow_consumers: [...HARMLESS, 'dropped', 'parked'],
+  consumer_away: [...HARMLESS, 'not_consumed'],
+  silence_unnoticed: ['not_consumed', 'long_wait'],
+  policy_matches_nothing: HARMLESS,
+  policy_refused: [...HARMLESS, 'not_consumed', 'duplicated'],
+  policy_overridden: [...HARMLESS, 'not_consumed', 'duplicated'],
+  policy_overruled: ['dropped'],
+  death_header_kept: ['confirmed_lost', 'unconfirmed_lost', 'not_consumed', 'dropped'],
+  dead_letters_in_circles: ['confirmed_lost', 'unconfirmed_lost'],
+};
+
+const QUEUED: readonly JobReason[] = ['draining', 'growing', 'stalled', 'unattended'];
+const HELD_BY_ALARM: readonly JobReason[] = ['blocked', 'unsent', 'unconfirmed'];
+const AFTER_BACKLOG: readonly JobReason[] = [...QUEUED, 'expired', 'dropped_by_limit', 'set_aside'];
+const AFTER_EXPIRY: readonly JobReason[] = ['expired', 'set_aside'];
+const AFTER_RETRIES: readonly JobReason[] = [
+  ...QUEUED,
+  'circling',
+  'processed',
+  'dropped_by_delivery_limit',
+  'set_aside',
+];
+
+/** A headline about jobs is only explained by a note about jobs that ended in the same way. */
+const NOTED_JOBS: { readonly [Kind in Note['kind']]?: readonly JobReason[] } = {
+  key_leads_nowhere: ['unroutable', 'returned', 'timed_out'],
+  never_starts: [...AFTER_BACKLOG, 'no_consumer'],
+  disk_alarm_from_start: HELD_BY_ALARM,
+  memory_alarm_from_start: HELD_BY_ALARM,
+  link_passes_alarm: [...HELD_BY_ALARM, 'unreachable'],
+  moved_too_early: QUEUED,
+  work_exceeds_timeout: [...QUEUED, 'circling'],
+  channel_limit_refused: QUEUED,
+  older_than_time_to_live: AFTER_EXPIRY,
+  expired_late: AFTER_EXPIRY,
+  expired_behind_urgent: AFTER_EXPIRY,
+  message_kills_consumers: AFTER_RETRIES,
+  publishes_come_back: [...AFTER_RETRIES, 'purged'],
+  calls_time_out: ['timed_out', 'processed', 'draining'],
+  declaration_is_no_use: ['lost', 'unroutable'],
+  urgent_waits: QUEUED,
+  began_at_end: [...QUEUED, 'skipped'],
+  dead_letters_lead_nowhere: [
+    'dead_letter_unroutable',
+    'expired',
+    'rejected',
+    'dropped_by_limit',
+    'dropped_by_delivery_limit',
+  ],
+  over_limit: ['set_aside'],
+  retained_not_sent: ['unroutable'],
+  dead_letters_in_circles: ['dead_letter_cycle'],
+  death_header_kept: [...QUEUED, 'dead_letter_cycle'],
+  slow_consumers: AFTER_BACKLOG,
+  never_acknowledged: QUEUED,
+  consumer_away: QUEUED,
+  silence_unnoticed: QUEUED,
+  policy_refused: AFTER_RETRIES,
+  policy_overridden: AFTER_RETRIES,
+  policy_overruled: ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit'],
+};
+
+/** Settings whose absence users notice in a run without faults. */
+const LIMITS = /^(?:max-|message-ttl|expires|overflow|delivery-limit|dead-letter-)/;
+
+/** The settings among `LIMITS` that would have ended a series of redeliveries. */
+const RETRY_LIMITS = /^(?:delivery-limit|dead-letter-)/;
+
+const OF_CONSUMERS: ReadonlySet<Note['kind']> = new Set([
+  'consumer_away',
+  'work_exceeds_timeout',
+  'channel_limit_refused',
+  'began_at_end',
+  'calls_time_out',
+]);
+
+/** Notes that explain a backlog, unless a stall has a recorded reason. */
+const OF_PACE: ReadonlySet<Note['kind']> = new Set(['slow_consumers', 'never_acknowledged']);
+
+/** The effect in the headline, with its queues and clients, and the kind of its reason, as far as they are known. */
+export interface HeadlineEffect {
+  readonly kind: HeadlineKind;
+  readonly queues: readonly string[];
+  readonly clients: readonly string[];
+  readonly reason: string | null;
+  readonly hazard?: string;
+  /** What became of most of its jobs; absent for a stall. */
+  readonly jobReason?: JobReason | undefined;
+  /** The publishers of its jobs. */
+  readonly publishers: readonly string[];
+}
+
+/** True if the note explains why the run has this effect. */
+export function isReason(note: Note, effect: HeadlineEffect): boolean {
+  const { kind: outcome, queues, clients, reason, hazard, jobReason, publishers } = effect;
+  const isOfOtherJobs = jobReason !== undefined && NOTED_JOBS[note.kind]?.includes(jobReason) !== true;
+  if (isOfOtherJobs && !HARMLESS.includes(outcome)) return false;
+  if (note.kind === 'key_leads_nowhere' && reason === 'unbound') return true;
+  if (note.kind === 'key_leads_nowhere' && publishers.length > 0 && !publishers.includes(note.workload))
+    return false;
+  if (note.kind === 'over_limit' && outcome === 'parked' && note.deadLetters === 0) return false;
+  if (note.kind === 'never_acknowledged' && note.held === 0) return false;
+  // The consumer is not at fault if its queue went with a node.
+  if (note.kind === 'consumer_away' && hazard === 'HAZ-25') return false;
+  // A note on one consumer does not explain why another one gets nothing.
+  if (
+    OF_CONSUMERS.has(note.kind) &&
+    'workload' in note &&
+    clients.length > 0 &&
+    !clients.includes(note.workload)
+  )
+    return false;
+  const isOfBacklog =
+    reason === null && OF_PACE.has(note.kind) && ['not_consumed', 'long_wait'].includes(outcome);
+  if (!isOfBacklog && explained[note.kind]?.includes(outcome) !== true) return false;
+  if (note.kind === 'policy_matches_nothing') return note.keys.some((key) => LIMITS.test(key));
+  if (note.kind === 'policy_refused' || note.kind === 'policy_overridden')
+    return (
+      note.keys.some((key) => (HARMLESS.includes(outcome) ? LIMITS : RETRY_LIMITS).test(key)) &&
+      (queues.length === 0 || note.queues.some((queue) => queues.includes(queue)))
+    );
+  if (note.kind === 'publishes_come_back' && queues.includes(note.to)) return true;
+  return !('queue' in note) || queues.length === 0 || queues.includes(note.queue);
+}

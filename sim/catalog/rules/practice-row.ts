@@ -1,0 +1,81 @@
+/** What a row of `practices.ts` can say. */
+
+/** The structural changes of `sim/fixes/candidates/recipes.ts`. */
+export type RecipeName =
+  | 'alternate_exchange'
+  | 'at_least_once'
+  | 'back_pressure'
+  | 'binding'
+  | 'consumer'
+  | 'dead_letter_queue'
+  | 'delay_queues'
+  | 'delivery_limit'
+  | 'failover'
+  | 'nearest_name'
+  | 'no_delivery_limit'
+  | 'patch_release'
+  | 'pause_minority'
+  | 'predeclared_queue'
+  | 'quorum_queue'
+  | 'replicas'
+  | 'rolling_deployment'
+  | 'second_instance'
+  | 'shovel_source'
+  | 'three_nodes'
+  | 'upgrade'
+  | 'upstream_replicas'
+  | 'zones';
+
+/** Which of the values that a setting declares: all, those in one direction, or just this one. */
+export type WantedValue = 'any' | 'higher' | 'lower' | { readonly is: string | boolean };
+
+/** What a run shows of one damage, whatever its hazard. `sim/fixes/search/signs.ts` reads these. */
+export type DamageSign =
+  | 'volume_lost'
+  | 'split_brain'
+  | 'queue_failed'
+  | 'client_stalled'
+  | 'silent_peer'
+  | 'publish_failed'
+  | 'publisher_stalled'
+  | 'never_sent'
+  | 'work_interrupted'
+  | 'duplicates'
+  | 'repeated_outputs';
+
+/** Each setting and each recipe is one alternative. A setting gets the first value that its key declares. */
+export interface Practice {
+  /** A noun phrase. */
+  readonly text: string;
+  /** By the end of their paths. `max-length` also stands for the argument `x-max-length`. */
+  readonly settings?: Readonly<Record<string, WantedValue>>;
+  readonly recipes?: readonly RecipeName[];
+  /** True if the settings are no alternatives, but only work together. */
+  readonly isWhole?: true;
+  /** The kinds of the links in "Why" that call for it. */
+  readonly causes?: readonly string[];
+  /**
+   * The outcomes of messages that call for this practice. `waited`: they were processed after a long time. `late`:
+   * after a much longer time than any outage lasted. `memory` and `disk`: they filled a node. `mirror_sync`: they
+   * filled it while a mirror synchronised.
+   */
+  readonly outcomes?: readonly string[];
+  /** For the standard setup: what else calls for it. */
+  readonly signs?: readonly DamageSign[];
+  /** The practices that the same client or queue needs with it, whether or not a run shows that. */
+  readonly comesWith?: readonly string[];
+  /** Practices that wait while a cause calls for this one. */
+  readonly precedes?: readonly string[];
+  /** True if messages still fail, and are only kept or reported. That hides a value which makes them fail. */
+  readonly onlyContains?: true;
+  /** True if it is only tried where the standard setup does not help. */
+  readonly isFallback?: true;
+  /** True if its lack is a defect wherever "Why" cites it, which other changes would only keep from showing. */
+  readonly isEssential?: true;
+  /** True if it is advised without a gain in the run, because a race decides how each run ends. */
+  readonly needsNoGain?: true;
+  /** True if its lack is a known risk. Hardening then adds it. */
+  readonly preventsKnownRisk?: true;
+  /** True if messages can then arrive twice. `change-reasons.ts` has the purpose and other costs of each change. */
+  readonly mayRepeat?: true;
+}

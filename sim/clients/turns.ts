@@ -1,0 +1,122 @@
+/**
+ * The pace of an application that begins jobs by itself. Turn n is due at start + n/rate, independently of the other
+ * turns and also while the application is frozen. Without a rate, all turns are due at once.
+ */
+import { type EventHandle, Priority, type Simulation } from '../kernel/virtual-clock.ts';
+
+interface TurnPlan {
+  readonly ratePerSecond: number | null;
+  /** The number of turns. Null: they go on until `end`. */
+  readonly messages: number | null;
+}
+
+export class Turns {
+  /** The number of turns that were due and have not been taken. */
+  owed = 0;
+  private readonly perSecond: number;
+  private readonly operation: number = 0;
+  private count: number;
+  /** The number of turns that have come. */
+  private past = 0;
+  private firstTakenUs: number | undefined;
+  private lastTakenUs = 0;
+  private event: EventHandle = 0;
+
+  constructor(
+    private readonly simulation: Simulation,
+    private readonly startUs: number,
+    { ratePerSecond, messages }: TurnPlan,
+    onDue: () => void,
+  ) {
+    this.perSecond = ratePerSecond ?? 0;
+    this.count = messages ?? Infinity;
+    if (ratePerSecond === null) {
+      this.owed = this.count;
+      return;
+    }
+    this.operation = simulation.operation(() => {
+      this.past += 1;
+      this.resume();
+      this.owed += 1;
+      onDue();
+    });
+    this.resume();
+  }
+
+  /** True from the first turn until the last has been taken. */
+  get areUnderWay(): boolean {
+    if (this.simulation.nowUs <= this.startUs) return false;
+    return this.owed > 0 || (this.perSecond > 0 && this.past < this.count);
+  }
+
+  /** The virtual time of the last turn; Infinity without a number of turns. */
+  get lastUs(): number {
+    return this.perSecond > 0 ? this.findDueUs(this.count - 1) : Infinity;
+  }
+
+  /** The virtual time at which the oldest owed turn was due. */
+  get oldestUs(): number {
+    return this.findDueUs(this.past - this.owed);
+  }
+
+  /**
+   * Takes the oldest owed turn, and returns when it was due, or the turn `ahead` of it. Without a rate, each follows
+   * the one before. None is due before the first, which waits for the application to connect.
+   */
+  take(ahead = 0): number {
+    const { nowUs } = this.simulation;
+    const plannedUs =
+      this.perSecond > 0
+        ? this.findDueUs(Math.min(this.past - this.owed + ahead, this.count - 1))
+        : this.lastTakenUs;
+    this.owed -= 1;
+    this.lastTakenUs = nowUs;
+    return Math.max(plannedUs, (this.firstTakenUs ??= nowUs));
+  }
+
+  /** Gives up the oldest owed turn, and returns for how long it has been due. */
+  skip(): number {
+    const dueUs = this.perSecond > 0 ? this.oldestUs : this.simulation.nowUs;
+    this.owed -= 1;
+    return Math.max(0, this.simulation.nowUs - dueUs);
+  }
+
+  /** Stops the turns until `resume`. Call `pass` just before that. */
+  hold(): void {
+    this.simulation.cancel(this.event);
+  }
+
+  /** Plans the next turn. */
+  resume(): void {
+    if (this.past >= this.count) return;
+    const timeUs = Math.max(this.findDueUs(this.past), this.simulation.nowUs);
+    this.event = this.simulation.scheduleAt(timeUs, Priority.timer, this.operation, 0, 0);
+  }
+
+  /** Skips the held turns that were due before now, and returns their number. */
+  pass(): number {
+    const { nowUs } = this.simulation;
+    const before = this.past;
+    const about = Math.floor(((nowUs - this.startUs) * this.perSecond) / 1_000_000) - 1;
+    this.past = Math.max(before, about);
+    while (this.findDueUs(this.past) < nowUs) this.past += 1;
+    this.past = Math.min(this.past, this.count);
+    return this.past - before;
+  }
+
+  /** No more turns come, and those that are owed are given up. */
+  end(): void {
+    this.owed = 0;
+    this.stop();
+  }
+
+  /** No more turns come. */
+  stop(): void {
+    this.count = this.past;
+    this.hold();
+  }
+
+  private findDueUs(turn: number): number {
+    return this.startUs + Math.round((turn * 1_000_000) / this.perSecond);
+  }
+}

@@ -1,0 +1,218 @@
+/** Judges for the search of `fixes` whether a change prevents a weakness, and searches again with the best one. */
+import {
+  applyChanges,
+  type FailureJudge,
+  searchAcrossFailures,
+  type SharedFix,
+} from '../../fixes/across-failures.ts';
+import { formatChange, type Change } from '../../fixes/edits/change.ts';
+import type { TriedRun } from '../../fixes/trials/trials.ts';
+import { formatLabel, listChanges, listLines } from '../../fixes/edits/edit.ts';
+import type { AdviceLine } from '../../analysis/result/answer.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { selectSearchFaults } from '../../faults/selections/search.ts';
+import { Weaknesses, type Weakness, describeFaults } from './weaknesses.ts';
+import { ImpactJudge, type JudgedImpact, type ImpactOptions } from './impact-judge.ts';
+import type { Racks } from '../../faults/racks.ts';
+import type { Rounds } from '../../runs/rounds.ts';
+import { planSingleFaults } from './space.ts';
+import { computeSettledUs, Stage } from './stage.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+
+export interface ClusterRemedy {
+  /** The change in words: `quorum queues`. */
+  readonly change: string;
+  readonly changes: readonly Change[];
+  readonly lines: readonly AdviceLine[];
+  /** The indexes of the weaknesses that the change prevents. */
+  readonly prevents: readonly number[];
+  /** The cost of the change across these experiments: the longest outage in seconds, and the duplicates. */
+  readonly outage: { readonly before: number; readonly after: number };
+  readonly duplicated: { readonly before: number; readonly after: number };
+}
+
+/**
+ * The changes that prevent a weakness in the user's whole scenario, the most effective first. `shares` has the share of
+ * seeds that reproduce each weakness.
+ */
+export function* testRemedies(
+  scenario: Scenario,
+  findings: readonly Weakness[],
+  shares: readonly number[],
+  options: ImpactOptions,
+): Rounds<readonly ClusterRemedy[]> {
+  const seeds = shares.map(countRunsToRuleOutChance);
+  const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
+  const unchanged = new Stage(scenario, faults);
+  const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
+  const failures = findings.map(({ impact, placed }, nth) => ({
+    kind: `${impact.kind} ${impact.hazard}`,
+    changes: unchanged.changesFor(placed),
+    seeds: seeds[nth]!,
+  }));
+  const createJudge = (fixed: Scenario): FailureJudge => {
+    const stage = new Stage(fixed, faults);
+    const judge = new ImpactJudge(fixed, options);
+    return {
+      stage: (nth) => stage.with(findings[nth]!.placed),
+      isPrevented: (nth, run) => isPrevented(findings[nth]!, beside[nth]!, judge, run),
+    };
+  };
+  const fixes = yield* searchAcrossFailures({ scenario, failures, createJudge });
+  return fixes.map((fix) => describeRemedy(fix, before));
+}
+
+/** The results of each weakness's faults, and their impacts with other seeds, which must not be blamed on a change. */
+function* runWithoutChange(
+  stage: Stage,
+  findings: readonly Weakness[],
+  seeds: readonly number[],
+  options: ImpactOptions,
+): Rounds<{ readonly beside: readonly (readonly JudgedImpact[])[]; readonly before: readonly RunResult[] }> {
+  const { scenario } = stage;
+  const judge = new ImpactJudge(scenario, options);
+  const impacts = findings.map(({ beside }) => [...beside]);
+  const before: RunResult[] = [];
+  const runs = seeds.flatMap((count, nth) =>
+    Array.from({ length: count }, (_, more) => ({ nth, seed: scenario.seed + more })),
+  );
+  if (runs.length > 0)
+    yield {
+      scenarios: runs.map(({ nth, seed }) => ({ ...stage.with(findings[nth]!.placed), seed })),
+      onRun: (place, run) => {
+        const { nth, seed } = runs[place]!;
+        if (run === null) return;
+        // Other impacts hide the failed expectations, which would look new once those are prevented.
+        impacts[nth]!.push(...judge.judgeExpectations(run.result));
+        // The scenario's own seed is the one with which each weakness was found.
+        if (seed === scenario.seed) before.push(run.result);
+        else impacts[nth]!.push(...judge.listImpacts(run, findings[nth]!.placed));
+      },
+    };
+  return { beside: impacts, before };
+}
+
+function describeRemedy(
+  { edits, prevents, results: after }: SharedFix,
+  before: readonly RunResult[],
+): ClusterRemedy {
+  return {
+    change: formatLabel(edits),
+    changes: listChanges(edits),
+    lines: listLines(edits),
+    prevents,
+    outage: { before: findLongestOutage(before), after: findLongestOutage(after) },
+    duplicated: { before: countDuplicated(before), after: countDuplicated(after) },
+  };
+}
+
+/** The number of clean runs, up to `RUNS_MAX`, after which the chance of mere luck is at most 5%. */
+function countRunsToRuleOutChance(share: number): number {
+  let runs = 1;
+  for (let left = 1 - share; left > 0.05 && runs < RUNS_MAX; left *= 1 - share) runs += 1;
+  return runs;
+}
+
+const RUNS_MAX = 14;
+
+/** True if the impact is gone and no new one has appeared. */
+function isPrevented(
+  { impact, placed }: Weakness,
+  beside: readonly JudgedImpact[],
+  judge: ImpactJudge,
+  run: TriedRun,
+): boolean {
+  const left = judge.listImpacts(run, placed);
+  return (
+    !left.some((each) => isLike(each, impact)) &&
+    left.every((each) => beside.some((old) => isLike(each, old)))
+  );
+}
+
+/** True for the same kind of impact on the same queue. Queue classes and hazards can change with the settings. */
+function isLike(a: JudgedImpact, b: JudgedImpact): boolean {
+  if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
+  const isSameQueue =
+    a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));
+  return a.kind === b.kind && isSameQueue;
+}
+
+function findLongestOutage(results: readonly RunResult[]): number {
+  return Math.max(0, ...results.map(({ scorecard }) => scorecard.outage.seconds));
+}
+
+function countDuplicated(results: readonly RunResult[]): number {
+  return results.reduce((sum, { messages }) => sum + messages.duplicated, 0);
+}
+
+// --- the best remedy -------------------------------------------------------------------------------------
+
+export interface BestRemedy extends ClusterRemedy {
+  /** The number of faults that the remedy was retested against. `left` has the weaknesses that remain. */
+  readonly tried: number;
+  readonly left: readonly Weakness[];
+  /** How many of these are unlike any that the search had seen without the remedy. */
+  readonly unseen: number;
+}
+
+/** Runs every single fault with the remedy. Null if it then prevents none of the `known` weaknesses. */
+export function* retestRemedy(
+  scenario: Scenario,
+  remedy: ClusterRemedy,
+  known: readonly Weakness[],
+  options: ImpactOptions & { readonly racks?: Racks | null },
+): Rounds<BestRemedy | null> {
+  const changed = applyChanges(scenario, remedy.changes);
+  if (changed === null) return null;
+  const faults = selectSearchFaults(changed, options.racks);
+  const stage = new Stage(changed, faults);
+  const findings = new Weaknesses(new ImpactJudge(changed, options));
+  const experiments = planSingleFaults(faults, computeSettledUs(changed));
+  yield {
+    scenarios: experiments.map((placed) => stage.with(placed)),
+    onRun: (nth, run) => {
+      if (run !== null) findings.add(experiments[nth]!, findings.see(experiments[nth]!, run));
+    },
+  };
+  const left = findings.ranked();
+  const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
+  if (prevented.length === 0) return null;
+  const unseen = left.filter((each) => !known.some((old) => isLike(each.impact, old.impact))).length;
+  return { ...remedy, prevents: prevented, tried: experiments.length, left, unseen };
+}
+
+/** True if the same faults had this impact before the change. */
+function existedBefore({ impact, shownBy }: Weakness, left: Weakness): boolean {
+  return isLike(left.impact, impact) && shownBy.has(describeFaults(left.placed));
+}
+
+/** Removes the claims of single changes that retesting the best remedy, which contains them, has disproved. */
+export function dropDisproved(
+  single: readonly ClusterRemedy[],
+  best: BestRemedy | null,
+): readonly ClusterRemedy[] {
+  if (best === null) return single;
+  return single
+    .map((remedy) =>
+      isSubset(remedy, best)
+        ? { ...remedy, prevents: remedy.prevents.filter((nth) => best.prevents.includes(nth)) }
+        : remedy,
+    )
+    .filter(({ prevents }) => prevents.length > 0);
+}
+
+/** The remedies that prevent the weakness with this index, without those of which a part suffices. */
+export function listSmallestRemedies(
+  remedies: readonly ClusterRemedy[],
+  nth: number,
+): readonly ClusterRemedy[] {
+  const effective = remedies.filter(({ prevents }) => prevents.includes(nth));
+  return effective.filter(
+    (whole) => !effective.some((part) => isSubset(part, whole) && !isSubset(whole, part)),
+  );
+}
+
+function isSubset(part: ClusterRemedy, whole: ClusterRemedy): boolean {
+  const changes = new Set(whole.changes.map(formatChange));
+  return part.changes.every((change) => changes.has(formatChange(change)));
+}

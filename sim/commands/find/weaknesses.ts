@@ -1,0 +1,82 @@
+/** Groups the impacts of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import type { TriedRun } from '../../fixes/trials/trials.ts';
+import { compareWeaknesses, toWeaknessKey, type JudgedImpact, type ImpactJudge } from './impact-judge.ts';
+import type { ExperimentImpact } from './memory.ts';
+import type { TimedFault } from './stage.ts';
+
+/** So many of the worst weaknesses get a file and a tested fix. Nobody reads more at once. */
+export const EXAMINED_MAX = 10;
+
+export interface Weakness {
+  readonly impact: JudgedImpact;
+  /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */
+  readonly placed: readonly TimedFault[];
+  /** All impacts of that experiment. */
+  readonly beside: readonly JudgedImpact[];
+  /** The number of experiments that reproduced it. */
+  readonly shown: number;
+  /** The faults of these experiments, in words. */
+  readonly shownBy: ReadonlySet<string>;
+  /** Relative likelihood: the frequency of its faults, times the share of start times that reproduce it. */
+  readonly likelihood: number;
+}
+
+type Occurrence = Pick<Weakness, 'impact' | 'placed' | 'beside'>;
+
+export class Weaknesses {
+  private readonly occurrences = new Map<string, Occurrence[]>();
+  /** Number of experiments with each set of faults, at any instants. */
+  private readonly tries = new Map<string, number>();
+
+  constructor(private readonly judge: ImpactJudge) {}
+
+  get count(): number {
+    return this.occurrences.size;
+  }
+
+  see(placed: readonly TimedFault[], run: TriedRun): ExperimentImpact {
+    return { harms: this.judge.listImpacts(run, placed) };
+  }
+
+  add(placed: readonly TimedFault[], { harms: impacts }: ExperimentImpact): void {
+    const faults = describeFaults(placed);
+    this.tries.set(faults, (this.tries.get(faults) ?? 0) + 1);
+    for (const impact of impacts)
+      getOrInsert(this.occurrences, toWeaknessKey(impact), () => []).push({
+        impact,
+        placed,
+        beside: impacts,
+      });
+  }
+
+  /** The worst kind first, then the most likely. */
+  ranked(): readonly Weakness[] {
+    return [...this.occurrences.values()]
+      .map((all) => this.summariseWeakness(all))
+      .toSorted((a, b) => compareWeaknesses(a.impact, b.impact) || b.likelihood - a.likelihood);
+  }
+
+  private summariseWeakness(all: readonly Occurrence[]): Weakness {
+    const [simplest] = all.toSorted(
+      (a, b) => a.placed.length - b.placed.length || estimateOdds(b) - estimateOdds(a),
+    );
+    const sets = new Map(all.map((each) => [describeFaults(each.placed), estimateOdds(each)]));
+    let likelihood = 0;
+    for (const [faults, odds] of sets) {
+      const shown = all.filter((each) => describeFaults(each.placed) === faults).length;
+      likelihood += (odds * shown) / (this.tries.get(faults) ?? shown);
+    }
+    return { ...simplest!, shown: all.length, shownBy: new Set(sets.keys()), likelihood };
+  }
+}
+
+/** The faults of an experiment in words, without their times. */
+export function describeFaults(placed: readonly TimedFault[]): string {
+  return placed.map(({ fault }) => fault.words).join(' / ');
+}
+
+/** Frequency of an experiment's faults. Two faults at once are as rare as the product of their frequencies. */
+function estimateOdds({ placed }: Occurrence): number {
+  return placed.reduce((odds, { fault }) => odds * (fault.likelihood / 100), 100);
+}

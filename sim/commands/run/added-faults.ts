@@ -1,0 +1,99 @@
+/** `survives` in `run`: the whole grid after the scenario as it is written, or one fault instead of its steps. */
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { AsyncFeature } from '../../runs/rounds.ts';
+import type { FeatureOptions, Session } from '../../runs/runner.ts';
+import type { LoadedFile } from '../../inputs/scenario-files.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
+import type { RunPlan } from './plan.ts';
+import { repeatForReport } from './repeat-for-report.ts';
+import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
+import { type PlannedSet, planRuns } from '../../runs/plan.ts';
+import { planFault } from './plan-fault.ts';
+
+/** `--fault`. Throws UsageError if a scenario has no such fault. */
+export function planAddedFault(
+  loaded: readonly LoadedFile[],
+  id: string,
+  seeds: Parameters<typeof planRuns>[1],
+): { readonly files: readonly LoadedFile[]; readonly plans: readonly PlannedSet[] } {
+  const cells = new Map<Scenario, ReturnType<typeof planFault>>();
+  const stage = (scenario: Scenario): Scenario => {
+    const cell = planFault(scenario, id);
+    cells.set(cell.scenario, cell);
+    return cell.scenario;
+  };
+  const files = loaded.map((each) =>
+    'error' in each ? each : { ...each, scenarios: each.scenarios.map(stage) },
+  );
+  return { files, plans: planRuns(files, seeds).map((plan) => ({ ...plan, ...cells.get(plan.scenario) })) };
+}
+
+/** Gives each set that expects `survives` its check. */
+export async function* checkSurvival(
+  sets: readonly SeedSet[],
+  session: Session,
+  rerun: (set: SeedSet, seed: number, file?: string, fault?: string) => string,
+): AsyncFeature<void> {
+  const findRisks = await session.loadRules?.();
+  const owners = new Map<SurvivalCheck, SeedSet>();
+  for (const set of sets) {
+    if (set.setup === null || set.plan.scenario.expect?.survival === undefined) continue;
+    set.survival = new SurvivalCheck(set.plan);
+    set.survival.coverage = assessCoverage(set.plan.scenario, set.setup, findRisks);
+    owners.set(set.survival, set);
+  }
+  yield* runGrids([...owners.keys()], (check, { seed, fault }, file) =>
+    rerun(owners.get(check)!, seed, file, fault),
+  );
+}
+
+interface PageRun {
+  readonly run: ScenarioRun;
+  readonly scenario: Scenario;
+  readonly command: string;
+}
+
+/** A page lists the failures of `survives`. If the written run passes, it shows the worst cell instead. */
+export async function showSurvival(
+  written: PageRun,
+  { sets, rerun }: RunPlan,
+  options: FeatureOptions,
+): Promise<PageRun> {
+  const set = sets.find(({ plan }) => plan.scenario === written.scenario);
+  const failures = set === undefined ? [] : listSurvivalFailures(set);
+  if (set === undefined || failures.length === 0) return written;
+  const worst = written.run.result.verdict === 'passed' ? set.survival!.shown : null;
+  const { run, ...place } =
+    worst === null
+      ? written
+      : {
+          scenario: worst.cell.scenario,
+          command: rerun(set, worst.run.result.seed, undefined, formatFaultId(worst.cell.added)),
+          run: await repeatForReport(
+            { ...set.plan, ...planCell(set.plan.scenario, formatFaultId(worst.cell.added)) },
+            worst.run.result,
+            {
+              ...options,
+              remedies: false,
+            },
+          ),
+        };
+  const checks = failures.map(({ line, expected, observed }) => ({
+    line,
+    path: [],
+    expected,
+    observed,
+    held: false,
+  }));
+  const report: ScenarioRun['report'] = (...given) => {
+    const { result, expectations, ...rest } = run.report!(...given);
+    // The expectations of a cell are derived, and have no line in the file.
+    const all = [...(worst === null ? expectations : []), ...checks];
+    const failed = all.filter(({ held }) => !held).length;
+    const counts = { held: all.length - failed, failed, undecided: 0 };
+    const verdict = result.verdict === 'passed' ? 'failed' : result.verdict;
+    return { ...rest, result: { ...result, verdict, expectations: counts }, expectations: all };
+  };
+  return { ...place, run: { ...run, report } };
+}

@@ -1,0 +1,98 @@
+/** One run: what failed, the answer, how to repeat the run, and its details. */
+import { shortenTexts } from '../../../../reports/data/short-names.ts';
+import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
+import type { Failure, RunResult } from '../../../analysis/result/result.ts';
+import { omitRecovery } from '../../../output/document/advice-steps.ts';
+import { describeLines } from '../../../output/document/tried-changes.ts';
+import { describeChangeInFull } from '../../../output/document/advice.ts';
+import {
+  type Blocks,
+  firstScreen,
+  flatten,
+  keepFirst,
+  only,
+  TERMINAL,
+  topic,
+} from '../../../output/document/blocks.ts';
+import type { Document } from '../../../output/document/document.ts';
+import { describeWorseRun, pointToNext } from '../../../output/document/first-screen.ts';
+import { describeRecovery, describeRunbook } from '../../../output/document/recovery.ts';
+import { describeConclusion, describeIncident } from '../../../output/document/run-answer.ts';
+import type { ScenarioRun } from '../../../runs/engine-types.ts';
+import {
+  announceFailure,
+  describeNotJudged,
+  FAILURES_MAX,
+  listRunFailures,
+  omitRepetitions,
+} from './failures.ts';
+import { describeRunDetails, type RunSetting } from './run-details.ts';
+
+export interface RunDocumentOptions extends RunSetting {
+  /** `Next` is printed later, once the files are written. */
+  readonly writesFiles: boolean;
+  /** A command for `Next`, if there is no patch to save. */
+  readonly nextCommand?: string;
+  /** True if `describeRunHead` was printed before the search for a fix. */
+  readonly omitsHead?: boolean;
+  /** The same for `describeRunRecovery`. */
+  readonly omitsRecovery?: boolean;
+  /** The line that would accept a failed check. */
+  readonly acceptance?: Blocks;
+  /** The line about a check that has passed. */
+  readonly pass?: Blocks;
+}
+
+/** What no trial changes: failed expectations and the line that accepts them, the headline, the timeline and why. */
+export function describeRunHead(
+  result: RunResult,
+  file: string,
+  setFailures: readonly Failure[],
+  acceptance: Blocks,
+): Blocks {
+  const failures = omitRepetitions([...listRunFailures(result), ...setFailures]).map((each) =>
+    announceFailure(each, file),
+  );
+  const shown = shortenTexts({ answer: result.answer, lanes: result.lanes }, Object.keys(result.nodes));
+  return [
+    keepFirst(failures, FAILURES_MAX),
+    only(TERMINAL, acceptance),
+    describeIncident({ ...result, ...shown }),
+  ];
+}
+
+/** Follows the head directly, because it is known long before the fix. */
+export function describeRunRecovery(plan: RecoveryPlan | undefined, { nodes }: RunResult): Blocks {
+  return plan && describeRecovery(shortenTexts(plan, Object.keys(nodes)));
+}
+
+export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Document {
+  const { file, rerun, setFailures, notJudged, writesFiles, omitsHead = false } = options;
+  const { result } = run;
+  const answer = shortenTexts(result.answer, Object.keys(result.nodes));
+  return {
+    title: result.scenario,
+    rerun,
+    blocks: flatten(
+      firstScreen(
+        !omitsHead && describeRunHead(result, file, setFailures, options.acceptance),
+        !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
+        describeWorseRun(answer),
+        describeConclusion({
+          ...result,
+          answer: { ...answer, do_this: answer.do_this && omitRecovery(answer.do_this) },
+        }),
+        describeChangeInFull(result.answer.do_this, answer.do_this),
+        only(TERMINAL, describeNotJudged(notJudged, file), options.pass),
+        !writesFiles && pointToNext(answer.do_this, {}, { rerun, first: options.nextCommand }),
+        only('markdown', topic('Lines to copy', describeLines(answer.do_this?.lines))),
+      ),
+      only(
+        'full',
+        describeRunbook(result.answer.do_this?.first_step),
+
+        describeRunDetails(run, options),
+      ),
+    ),
+  };
+}

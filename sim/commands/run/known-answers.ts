@@ -1,0 +1,90 @@
+/** What earlier commands have computed for a scenario and a seed: the run, and the run with its fix. */
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnswerCache } from '../../runs/answer-cache.ts';
+import { ENGINE } from '../../runs/engine-key.ts';
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { PlannedSet } from '../../runs/plan.ts';
+import type { Session } from '../../runs/runner.ts';
+import type { MadeTrials } from '../../fixes/trials/trials.ts';
+import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
+import type { SearchGoalName } from '../../fixes/search/goals.ts';
+
+/** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix. */
+export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
+
+type AnsweredSet = Pick<PlannedSet, 'file' | 'scenario'>;
+
+export class KnownAnswers {
+  /** Without a cache, nothing is known or kept. */
+  constructor(
+    private readonly cache: AnswerCache | null,
+    private readonly session: Session,
+    /** That of every fix that is recalled or kept. */
+    readonly goal: SearchGoalName,
+  ) {}
+
+  /** The run has no `report`. Null if it is not known. */
+  recall(stage: AnswerStage, subject: AnsweredSet, seed: number): ScenarioRun | null {
+    const known = this.selectCache(subject)?.read(this.createKey(stage, subject, seed));
+    return (known as ScenarioRun | undefined) ?? null;
+  }
+
+  /** Returns the run. One that a limit, Ctrl-C or an internal error may have cut short is not kept. */
+  keep(stage: AnswerStage, subject: AnsweredSet, run: ScenarioRun): ScenarioRun {
+    const { verdict, seed } = run.result;
+    if (verdict === 'unknown' || this.isDisturbed) return run;
+    // What is left out here can only exist in the process that made the run.
+    const data = {
+      ...run,
+      report: null,
+      reportFixed: undefined,
+      reportRecovered: undefined,
+      history: undefined,
+      resourceSeries: undefined,
+    };
+    this.selectCache(subject)?.write(this.createKey(stage, subject, seed), data);
+    return run;
+  }
+
+  /** The runs behind a fix, so that a later command only has to add those for hardening. */
+  recallTrials(subject: AnsweredSet, seed: number): MadeTrials {
+    const known = this.selectCache(subject)?.read(this.createKey('trials', subject, seed));
+    return (known as MadeTrials | undefined) ?? new Map();
+  }
+
+  keepTrials(subject: AnsweredSet, seed: number, trials: MadeTrials): void {
+    if (trials.size > 0 && !this.isDisturbed)
+      this.selectCache(subject)?.write(this.createKey('trials', subject, seed), trials);
+  }
+
+  private get isDisturbed(): boolean {
+    return this.session.signal.aborted || this.session.brokenRuns.length > 0;
+  }
+
+  /** The run with its known fix, ready for a report if it was before. Null if no fix is known. */
+  async recallFix(subject: AnsweredSet, run: ScenarioRun): Promise<ScenarioRun | null> {
+    const known = this.recall('fixed', subject, run.result.seed);
+    if (known === null || run.report === null) return known;
+    const { offerFixedRun } = await import('./fixed-run.ts');
+    return offerFixedRun(
+      subject.scenario,
+      replaceResult(run, known.result),
+      await this.session[ENGINE].load(),
+    );
+  }
+
+  /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
+  private createKey(stage: AnswerStage | 'trials', { file, scenario }: AnsweredSet, seed: number): unknown {
+    return [stage, file, scenario, seed, stage === 'fixed' && this.goal];
+  }
+
+  /** The user's own code can depend on anything. */
+  private selectCache({ scenario }: AnsweredSet): AnswerCache | null {
+    return Object.keys(listHandlerModules(scenario)).length === 0 ? this.cache : null;
+  }
+}
+
+export function replaceResult(run: ScenarioRun, result: RunResult): ScenarioRun {
+  const { report } = run;
+  return { ...run, result, report: report && ((...given) => ({ ...report(...given), result })) };
+}

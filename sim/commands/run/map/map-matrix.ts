@@ -1,0 +1,357 @@
+/** Runs all configurations of a matrix with the same lengths of their fault, and then the fix for the best one. */
+import { seriousColumns } from '../../../analysis/scorecard/run-order.ts';
+import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
+import { hasImpact, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
+import type { SeedSet } from '../seed-set.ts';
+import type { SetRunner } from '../run-sets.ts';
+import type { PlannedSet } from '../../../runs/plan.ts';
+import type { LengthCell, LengthColumn, LengthMap } from '../../../analysis/result/length-map.ts';
+import type { Rounds, AsyncFeature } from '../../../runs/rounds.ts';
+import { planColumns, findUnmappedRace } from './plan-columns.ts';
+import { sampleLengths } from './sample-lengths.ts';
+import { lightenTraffic, listRates } from './stage-length.ts';
+import { describeOwnRun } from '../../../runs/fault-lengths.ts';
+import { applyAdvice } from '../apply-advice.ts';
+import { tryIfValid } from '../../../fixes/edits/change.ts';
+import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
+import { listFew } from '../../../output/words/phrases.ts';
+import { addWinnerAnswer } from './winner-answer.ts';
+import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
+import { addMap } from '../sweep-report.ts';
+import { labelConfigurations } from '../set-names.ts';
+import {
+  buildMapRow,
+  describeWrittenWorst,
+  isInconclusive,
+  type LengthSample,
+  toMapContender,
+} from '../../../output/sweep/map-rows.ts';
+import { buildRangesField } from '../../../output/scorecard/risk-ranges.ts';
+import {
+  classifyMapCell,
+  findWorstColumn,
+  formatMapCell,
+  isCleanRow,
+  listPlacedMaps,
+  nameMapRun,
+  rankMapOutcome,
+} from '../../../output/sweep/map-outcomes.ts';
+import { formatLengths } from '../../../output/scorecard/scorecard-words.ts';
+import { requireOtherLengths } from '../withhold-choice.ts';
+
+/** A column of the map, with a sample for each configuration. */
+interface SampledColumn {
+  readonly column: LengthColumn;
+  readonly samples: readonly LengthSample[];
+  /** The same with the written traffic, if the column is light. These rank, but the map has one rate throughout. */
+  readonly heavySamples?: readonly LengthSample[];
+}
+
+interface MapOptions {
+  /** The option `--seeds`. */
+  readonly seeds?: number | undefined;
+  /** Without it, no fix is searched for. */
+  readonly adviser?: Pick<SetRunner, 'adviseOnWorstRun'>;
+}
+
+interface MappedMatrix extends Required<Pick<MapOptions, 'adviser'>> {
+  readonly written: SweepReport;
+  readonly sets: readonly SeedSet[];
+  readonly sampled: readonly SampledColumn[] | null;
+  readonly others: OtherPlacements;
+  /** With the map, but without a fix. */
+  readonly sweep: SweepReport;
+  readonly best: SeedSet;
+}
+
+type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string };
+
+const AS_WRITTEN: OtherPlacements = { sampled: [] };
+
+export async function* mapMatrix(
+  written: SweepReport,
+  sets: readonly SeedSet[],
+  options: MapOptions = {},
+): AsyncFeature<SweepReport> {
+  const ranked = sets.some(({ runs }) => runs.length === 0) ? null : yield* sampleRanked(sets, options);
+  const sampled = ranked && (yield* addWrittenColumn(ranked, written.cells, sets));
+  const inPlace = sampled ? assemble(written, sets, sampled) : written;
+  const plans = sets.map(({ plan }) => plan);
+  const others =
+    ranked && inPlace.recommendations.length > 0
+      ? yield* tryPlacements(plans, written.cells, toSampledMap(ranked), inPlace.recommendations)
+      : AS_WRITTEN;
+  const sweep = sampled && others.sampled.length > 0 ? assemble(written, sets, sampled, others) : inPlace;
+
+  const [choice, other] = sweep.recommendations;
+  if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
+  if (isInconclusive(requireOtherLengths(sweep, sets, true))) return sweep;
+  const row = sweep.answer.length_map?.rows[choice.cell];
+  const best = sets[choice.cell]!;
+  const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
+  // The fix is for the written placement, in which a clean draw leaves nothing to cure.
+  if ([inPlace, sweep].some((each) => each.answer.do_this === null && !isInconclusive(each)) && isClean)
+    return sweep;
+  const mapped = { written, sets, sampled, others, sweep, best, adviser: options.adviser };
+  const { length_map: map } = sweep.answer;
+  const advised = yield* addFixRow(mapped, chooseRunToFix(best, map, choice.cell));
+  const lossy = row?.cells[findWorstColumn(row) ?? -1];
+  if (!losesWithFix(advised) || !lossy || lossy.scorecard.lost === 0) return advised;
+  // The cure of one length leaves a loss at another, which then matters more.
+  const second = yield* addFixRow(mapped, toRunToFix(best, map!, choice.cell, lossy));
+  return losesWithFix(second) === false ? second : advised;
+}
+
+function toSampledMap(sampled: readonly SampledColumn[]): SampledMap {
+  return {
+    columns: sampled.map(({ column }) => column),
+    rows: sampled[0]!.samples.map((_, row) => sampled.map(({ samples }) => samples[row]!)),
+  };
+}
+
+/** Undefined if the map has no row for a fix. */
+function losesWithFix({ answer }: SweepReport): boolean | undefined {
+  return answer.length_map?.rows
+    .find(({ isFix }) => isFix)
+    ?.cells.some((cell) => (cell?.scorecard.lost ?? 0) > 0);
+}
+
+/** Searches for the fix of one run of the best configuration, and tries it with every length. */
+async function* addFixRow(
+  { written, sets, sampled, others, sweep, best, adviser }: MappedMatrix,
+  toFix: RunToFix,
+): AsyncFeature<SweepReport> {
+  const plans = sets.map(({ plan }) => plan);
+  const winnerAnswer = yield* adviser.adviseOnWorstRun(toFix);
+  if (winnerAnswer === null) return sweep;
+
+  const advise = (report: SweepReport): SweepReport =>
+    addWinnerAnswer({ ...report, winnerRun: toFix.name }, winnerAnswer, best.plan.scenario) ?? sweep;
+  const { set = [] } = winnerAnswer.do_this ?? {};
+  // An operator's step has its time, which suits only one length.
+  const isOfSettings = set.length > 0 && set.every((change) => !change.startsWith('chaos.'));
+  const scenario = isOfSettings ? tryIfValid(() => applyAdvice(best.plan.scenario, set)) : null;
+  if (sampled === null || scenario === null) return advise(sweep);
+  // A fix that changes the tick time must not look safe only because its own race is off the map.
+  const race = findUnmappedRace(
+    scenario,
+    sampled.map(({ column }) => column),
+  );
+  const isNewRace =
+    race !== null && plans.every((plan) => plan.scenario.netTicktimeUs !== scenario.netTicktimeUs);
+  const all = sortColumns([...sampled, ...(isNewRace ? yield* sampleColumns(plans, [race]) : [])]);
+  const fix: (readonly LengthSample[])[] = [];
+  for (const { columns, placement } of [{ ...toSampledMap(all), placement: undefined }, ...others.sampled]) {
+    const [samples] = yield* sampleLengths([{ ...best.plan, scenario }], columns, placement);
+    fix.push(
+      samples!.map(({ runs, worst }) => ({
+        runs,
+        worst: worst && { ...worst, set: [...set, ...worst.set] },
+      })),
+    );
+  }
+  return advise(assemble(written, sets, all, others, fix));
+}
+
+/**
+ * Light traffic will do if it shows every impact of the written traffic. The longest fault tells that, and has the
+ * amounts to compare. If it is too costly with the written traffic, the written fault tells.
+ */
+function* sampleRanked(
+  sets: readonly SeedSet[],
+  { seeds }: MapOptions,
+): Rounds<readonly SampledColumn[] | null> {
+  const plans = sets.map(({ plan }) => plan);
+  const scenarios = plans.map(({ scenario }) => scenario);
+  const rates = scenarios.map((each) => listRates(each));
+  // A matrix that varies the rate asks about those rates.
+  const canLighten = new Set(rates.map(String)).size === 1 && lightenTraffic(scenarios[0]!).length > 0;
+  const columns = canLighten
+    ? (planColumns(scenarios, 'all_but_longest', seeds) ?? planColumns(scenarios, 'all', seeds))
+    : planColumns(scenarios, 'none', seeds);
+  if (columns === null) return null;
+  if (!canLighten) return yield* sampleColumns(plans, columns);
+  const last = columns.at(-1)!;
+  if (last.hasLightTraffic) {
+    const sampled = yield* sampleColumns(plans, columns);
+    return showsMore(sets, sampled) ? null : sampled;
+  }
+  const [longest, light] = yield* sampleColumns(plans, [last, { ...last, hasLightTraffic: true }]);
+  const needsTraffic = showsMore(longest!.samples, [light!]);
+  const planned = needsTraffic ? planColumns(scenarios, 'none', seeds) : columns;
+  const shown = needsTraffic ? longest! : { ...light!, heavySamples: longest!.samples };
+  return planned && [...(yield* sampleColumns(plans, planned.slice(0, -1))), shown];
+}
+
+function* sampleColumns(
+  plans: readonly PlannedSet[],
+  columns: readonly LengthColumn[],
+): Rounds<readonly SampledColumn[]> {
+  const rows = yield* sampleLengths(plans, columns);
+  return columns.map((column, nth) => ({ column, samples: rows.map((row) => row[nth]!) }));
+}
+
+/** True if some configuration has an impact with every seed here, and with none in `others`. */
+function showsMore(
+  samples: readonly Pick<LengthSample, 'runs'>[],
+  others: readonly SampledColumn[],
+): boolean {
+  return samples.some(({ runs }, row) =>
+    [...seriousColumns, 'parked' as const].some(
+      (impact) =>
+        runs.every(({ scorecard }) => hasImpact(scorecard, impact)) &&
+        !others
+          .flatMap((other) => other.samples[row]!.runs)
+          .some(({ scorecard }) => hasImpact(scorecard, impact)),
+    ),
+  );
+}
+
+function* addWrittenColumn(
+  ranked: readonly SampledColumn[],
+  cells: readonly SweepCell[],
+  sets: readonly SeedSet[],
+): Rounds<readonly SampledColumn[]> {
+  const seconds = describeOwnRun(sets[0]!.plan.scenario).faultSeconds!;
+  const seeds = Math.min(...sets.map(({ size }) => size));
+  const column = { seconds, seeds, isWritten: true, isRanked: false, hasLightTraffic: false };
+  const samples = sets.map(({ runs }, nth) => ({ runs, worst: describeWrittenWorst(cells[nth]!) }));
+  if (!ranked[0]!.column.hasLightTraffic) return sortColumns([...ranked, { column, samples }]);
+  const lightSeeds = Math.min(seeds, Math.max(...ranked.map((each) => each.column.seeds)));
+  const [light] = yield* sampleColumns(
+    sets.map(({ plan }) => plan),
+    [{ ...column, seeds: lightSeeds, hasLightTraffic: true }],
+  );
+  return sortColumns([...ranked, { ...light!, heavySamples: samples }]);
+}
+
+function sortColumns(sampled: readonly SampledColumn[]): readonly SampledColumn[] {
+  return sampled.toSorted((a, b) => a.column.seconds! - b.column.seconds!);
+}
+
+/**
+ * The user's own run if it ends as badly as the longest fault. A fix for one lost race may only be luckier, so that
+ * comes last.
+ */
+function chooseRunToFix(set: SeedSet, map: LengthMap | undefined, nth: number): RunToFix {
+  if (map === undefined) return set;
+  const row = map.rows[nth]!;
+  const longest = row.cells[map.columns.findLastIndex(({ isRanked }) => isRanked)] ?? null;
+  const isTelling = longest !== null && classifyMapCell(longest) !== 'clean';
+  const worst = isTelling ? longest : row.cells[findWorstColumn(row)!]!;
+  if (rankMapOutcome(classifyMapCell(mergeRuns(set))) <= rankMapOutcome(classifyMapCell(worst))) return set;
+  return toRunToFix(set, map, nth, worst);
+}
+
+function toRunToFix({ plan }: SeedSet, map: LengthMap, nth: number, cell: LengthCell): RunToFix {
+  return {
+    plan: { ...plan, scenario: applyAdvice(plan.scenario, cell.set) },
+    worstSeed: cell.seed,
+    name: nameMapRun(map, nth, map.rows[nth]!.cells.indexOf(cell)),
+  };
+}
+
+/** `fix` has a row for the written placement, and then one for each of `others`. */
+function assemble(
+  written: SweepReport,
+  sets: readonly SeedSet[],
+  sampled: readonly SampledColumn[],
+  others = AS_WRITTEN,
+  fix: SampledMap['rows'] = [],
+): SweepReport {
+  const { cells } = written;
+  const inPlace = toSampledMap(sampled);
+  const { columns } = inPlace;
+  const labels = labelConfigurations(cells);
+  const nouns = new Set(cells.map((cell) => cell.fault!.noun));
+  const fault = nouns.size > 1 ? 'fault' : [...nouns][0]!;
+  const contenders =
+    others.contenders ??
+    cells.map((cell, nth) =>
+      toMapContender(
+        cell,
+        columns,
+        sampled.map(({ samples, heavySamples = samples }) => heavySamples[nth]!),
+      ),
+    );
+  const [rate, ...otherRates] = new Set(
+    sets.flatMap(({ plan }) => listRates(plan.scenario, columns[0]!.hasLightTraffic)),
+  );
+  const buildMap = (own: SampledMap, ofFix: readonly LengthSample[] | undefined): LengthMap => ({
+    fault,
+    ...(Number.isInteger(rate) && otherRates.length === 0 && { ratePerSecond: rate! }),
+    columns: own.columns,
+    rows: [
+      ...cells.map(({ name }, nth) =>
+        buildMapRow({ name, label: labels[nth]!, isFix: false }, own.columns, own.rows[nth]!),
+      ),
+      ...(ofFix
+        ? [buildMapRow({ name: 'the fix', label: 'with the fix', isFix: true }, own.columns, ofFix)]
+        : []),
+    ],
+  });
+  const placements = others.sampled.map((each, nth) => ({
+    ...buildMap(each, fix[nth + 1]),
+    where: each.placement.where,
+    weakRow: each.weakRow,
+  }));
+  const map = { ...buildMap(inPlace, fix[0]), ...(placements.length > 0 && { placements }) };
+  const ranksByLightTraffic = sampled.every(
+    ({ column, heavySamples }) => column.isWritten || (column.hasLightTraffic && !heavySamples),
+  );
+  const sweep = addMap(written, sets, {
+    map,
+    contenders,
+    ranksByLightTraffic,
+    ...(others.contenders && { ranksByPlacement: true, ranksByLightTraffic: columns[0]!.hasLightTraffic }),
+  });
+  const runs = sampled.flatMap(({ column: { seconds: faultSeconds }, samples, heavySamples = [] }) =>
+    samples.flatMap((sample, row) =>
+      [...sample.runs, ...(heavySamples[row]?.runs ?? [])].map(({ scorecard }) => ({
+        configuration: cells[row]!.name,
+        fault,
+        faultSeconds,
+        scorecard,
+      })),
+    ),
+  );
+  const caveats = [
+    ...listHeavierOutcomes(map, sampled),
+    ...listGaps(map, sets, ranksByLightTraffic),
+    ...sweep.answer.caveats,
+  ];
+  return { ...sweep, answer: { ...sweep.answer, ...buildRangesField(runs), caveats } };
+}
+
+function mergeRuns({ runs }: Pick<LengthSample, 'runs'>) {
+  return runs.length === 0 ? null : { scorecard: mergeScorecards(runs.map(({ scorecard }) => scorecard)) };
+}
+
+/** Where the written traffic does a worse kind of damage than its cell shows. */
+function listHeavierOutcomes({ rows }: LengthMap, sampled: readonly SampledColumn[]): readonly string[] {
+  const worse = sampled.flatMap(({ column, heavySamples = [] }, nth) =>
+    heavySamples.map(mergeRuns).flatMap((heavy, row) => {
+      const { label, cells } = rows[row]!;
+      const isWorse = rankMapOutcome(classifyMapCell(heavy)) < rankMapOutcome(classifyMapCell(cells[nth]!));
+      return isWorse
+        ? `"${label}" at ${formatLengths([column.seconds!])} (${formatMapCell(heavy, 'meaning')})`
+        : [];
+    }),
+  );
+  return worse.length === 0 ? [] : [`Worse with your own traffic: ${listFew(worse, 'cells')}.`];
+}
+
+/** What the map cannot show. */
+function listGaps(map: LengthMap, sets: readonly SeedSet[], ranksByLightTraffic: boolean): readonly string[] {
+  const { columns } = map;
+  const fault = nameFaultKind(map.fault);
+  const rows = listPlacedMaps(map).flatMap((each) => each.rows);
+  return [
+    sets.some(({ plan }) => findUnmappedRace(plan.scenario, columns) !== null) &&
+      `Not tried: a ${fault} that ends as it is detected, because later steps depend on it.`,
+    ranksByLightTraffic &&
+      `Only the written ${fault} ran with your traffic, which is too heavy to repeat. With it, a longer one may also fill a queue or raise an alarm.`,
+    rows.some(({ cells }) => cells.some((cell) => cell?.scorecard.isIncomplete !== false)) &&
+      'Some runs of the map did not finish, so their cells may be worse than shown.',
+  ].filter((text) => text !== false);
+}

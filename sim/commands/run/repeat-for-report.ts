@@ -1,0 +1,35 @@
+/** Repeats one run of many to collect the data of its report, which is too large to keep for every run. */
+import type { RunResult } from '../../analysis/result/result.ts';
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { PlannedSet } from '../../runs/plan.ts';
+import type { AsyncFeature } from '../../runs/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import { invariant } from '../../kernel/invariant.ts';
+import { addFix } from './with-fix.ts';
+import { checkBlame } from './check-blame.ts';
+import type { FixSearchOptions } from '../../fixes/search-request.ts';
+
+export function repeatForReport(
+  plan: PlannedSet,
+  { seed, trace_hash: hash }: Pick<RunResult, 'seed' | 'trace_hash'>,
+  {
+    remedies,
+    effort,
+    goal,
+    ...options
+  }: FeatureOptions & Pick<FixSearchOptions, 'effort' | 'goal'> & { readonly remedies: boolean },
+): Promise<ScenarioRun> {
+  return runFeature(async function* (session): AsyncFeature<ScenarioRun> {
+    const runs: ScenarioRun[] = [];
+    yield {
+      scenarios: [plan.scenario],
+      getSeed: () => seed,
+      observed: { forReport: true },
+      isRequired: true,
+      onRun: (_, run) => void runs.push(run as ScenarioRun),
+    };
+    const run = plan.rejudge?.(runs[0]!) ?? runs[0]!;
+    invariant(run.result.trace_hash === hash, 'a second run of the same seed diverged from the first');
+    return remedies ? addFix(yield* checkBlame(plan.scenario, run), plan, session, { effort, goal }) : run;
+  }, options);
+}

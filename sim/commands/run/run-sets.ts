@@ -1,0 +1,254 @@
+/** Makes the planned runs and collects them in their sets. An internal error costs only the run that has it. */
+import type { Answer } from '../../analysis/result/answer.ts';
+import { getRating } from '../../analysis/result/headlines.ts';
+import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
+import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
+import type { Verdict } from '../../analysis/result/result.ts';
+import type { SweepReport } from '../../analysis/sweep/sweep.ts';
+import { ENGINE } from '../../runs/engine-key.ts';
+import type { SeededRunOptions, ScenarioRun } from '../../runs/engine-types.ts';
+import type { RunJob, JobEnd } from '../../runs/job.ts';
+import { type AsyncFeature, runEach } from '../../runs/rounds.ts';
+import type { BrokenRun, Session } from '../../runs/runner.ts';
+import type { BrokenTrial } from './trial-command.ts';
+import type { ScenarioError } from '../../scenario/problem.ts';
+import { type KnownAnswers, replaceResult } from './known-answers.ts';
+import type { RunPlan, RunRequest } from './plan.ts';
+import type { SeedSet } from './seed-set.ts';
+import { addFix } from './with-fix.ts';
+import { addWrittenFaultCaveat } from './written-fault-caveat.ts';
+import { WorstRuns } from './worst-runs.ts';
+import { checkBlame } from './check-blame.ts';
+import { addSettingCaveats } from './with-setting-caveats.ts';
+
+/** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
+export interface RunListener {
+  /** True if a single run is refused when it is certain to stop at the default limit of messages. */
+  readonly needsVerdict?: boolean;
+  /** True if somebody will read the comparison of a matrix, which is then worth extra seeds. */
+  readonly showsComparison?: boolean;
+  /** Called before the first run. */
+  onPlan?(plan: RunPlan): void;
+  /** Whether the fix for a set with this verdict would be shown. If not, the search is skipped. */
+  showsFix?(set: SeedSet, verdict: Verdict): boolean;
+  /** The only run has ended, and the search for its fix is about to start. It waits for the listener. */
+  onSearchForFix?(set: SeedSet, run: ScenarioRun, isFixKnown: boolean): void | Promise<void>;
+  /** A run that ends badly has its plan. Not called if the whole answer is in the cache. */
+  onRecovery?(plan: RecoveryPlan, run: ScenarioRun): void;
+  /** The seeds of the only set have their answer, and other fault lengths are about to be tried. */
+  onVaryFaults?(sweep: SweepReport): Promise<void>;
+  /** The only run was interrupted. Its answer follows after the analysis. */
+  readonly onInterrupted?: SeededRunOptions['onInterrupted'];
+  /** The cluster of a set cannot form. Called once for each such set. */
+  onRefused?(error: ScenarioError): void;
+  onBroken?(run: BrokenRun): void;
+  /** All seeds of a set have run. Its runs are released afterwards. */
+  onSet?(set: SeedSet): void;
+}
+
+interface SeedJob extends RunJob {
+  readonly set: SeedSet;
+}
+
+const WORST_RUNS_KEPT = 10;
+
+export class SetRunner {
+  readonly worst = new WorstRuns(WORST_RUNS_KEPT);
+  readonly refusals: ScenarioError[] = [];
+  /** Internal errors in the search for a fix. The run itself still counts. */
+  readonly brokenSearches: BrokenRun[] = [];
+  /** The first set that did not pass, or else the first. Only it keeps its run. */
+  shown: SeedSet | null = null;
+  private failed = 0;
+  private brokenTrial: BrokenTrial | null = null;
+
+  constructor(
+    private readonly plan: RunPlan,
+    private readonly request: RunRequest,
+    private readonly listener: RunListener,
+    private readonly session: Session,
+    private readonly answers: KnownAnswers,
+  ) {}
+
+  async *rounds(): AsyncFeature<void> {
+    const { plan, request, session, answers } = this;
+    const { forReport = false, onTraceLine, remedies = true } = request;
+    const { onInterrupted } = this.listener;
+    const isSingle = plan.total === 1;
+    /** The only run, which is held back until its fix and its queues at risk are known. */
+    const held: { set: SeedSet; run: ScenarioRun }[] = [];
+    const total = plan.sets.reduce((sum, { size }) => sum + size, 0);
+    session.announce({ total, status: () => `${this.failed} failed` });
+    const stage = remedies ? 'blamed' : 'simulated';
+    const only = isSingle ? plan.sets[0] : undefined;
+    const known = only ? answers.recall(stage, only.plan, only.plan.firstSeed) : null;
+    // A report and a trace need more of a run than the cache has.
+    if (only && known && !forReport && !onTraceLine) held.push({ set: only, run: known });
+    try {
+      yield* runEach(listJobs(held.length === 0 ? plan.sets : []), {
+        observed: isSingle
+          ? {
+              forReport,
+              takesInventory: remedies,
+              ...(onTraceLine && { onTraceLine }),
+              ...(onInterrupted && { onInterrupted }),
+            }
+          : undefined,
+        getRerun:
+          ({ set, seed }) =>
+          (file) =>
+            plan.rerun(set, seed, file),
+        onOutcome: (outcome, { set }) => {
+          if (outcome.kind !== 'ended') return this.add(outcome, set);
+          const run = set.plan.rejudge?.(outcome.run) ?? outcome.run;
+          if (isSingle) held.push({ set, run: dropHistory(run) });
+          else this.add({ ...outcome, run }, set);
+        },
+      });
+      for (const each of held) {
+        if (known !== null) each.run = replaceResult(each.run, known.result);
+        else {
+          if (remedies) each.run = yield* checkBlame(each.set.plan.scenario, each.run);
+          answers.keep(stage, each.set.plan, each.run);
+        }
+        each.run = await addSettingCaveats(each.run, each.set.plan.scenario, this.session);
+        if (remedies) each.run = await this.fixed(each.run, each.set);
+        each.run = await this.surveyQueues(each.run, each.set);
+      }
+    } finally {
+      // If the search is cancelled, the run is still reported, without a fix.
+      for (const { set, run } of held) this.add({ kind: 'ended', run }, set);
+    }
+    if (remedies && !isSingle) yield* this.fixWorstSeed();
+  }
+
+  private add(outcome: JobEnd, set: SeedSet): void {
+    const { listener } = this;
+    if (outcome.kind !== 'ended' || outcome.run.result.verdict !== 'passed') this.failed += 1;
+    if (outcome.kind === 'ended') {
+      set.add(outcome.run);
+      this.worst.add(set, outcome.run);
+      const { result } = outcome.run;
+      const { scenario, file } = set.plan;
+      if (!set.isExtra(result.seed))
+        this.request.onResult?.(
+          this.plan.isComparison ? addWrittenFaultCaveat(result, scenario) : result,
+          file,
+        );
+    } else if (outcome.kind === 'broken') {
+      set.defects += 1;
+      // Extra seeds would mostly repeat the same error.
+      if (set.defects === 1 || set.extraSeeds === 0) listener.onBroken?.(this.session.brokenRuns.at(-1)!);
+    } else if ((set.refused += 1) === 1) {
+      this.refusals.push(outcome.error);
+      listener.onRefused?.(outcome.error);
+    }
+    if (set.ended === set.size) this.complete(set);
+  }
+
+  private complete(set: SeedSet): void {
+    const { shown } = this;
+    this.listener.onSet?.(set);
+    const replacesShown = shown === null || (shown.verdict() === 'passed' && set.verdict() !== 'passed');
+    if (set.shownRun === null || !replacesShown) return set.release();
+    shown?.release();
+    this.shown = set;
+  }
+
+  private async fixed(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
+    const { listener, answers } = this;
+    if (listener.showsFix?.(set, run.result.verdict) === false) return run;
+    const known = await answers.recallFix(set.plan, run);
+    await listener.onSearchForFix?.(set, run, known !== null);
+    return known ?? this.tryToExtend(run, set, () => this.searchFix(run, set.plan));
+  }
+
+  private async searchFix(run: ScenarioRun, plan: SeedSet['plan']): Promise<ScenarioRun> {
+    const { goal } = this.answers;
+    const madeTrials = this.answers.recallTrials(plan, run.result.seed);
+    const fixed = await addFix(run, plan, this.session, {
+      goal,
+      madeTrials,
+      onRecovery: (recovery) => this.listener.onRecovery?.(recovery, run),
+      onBrokenTrial: (trial) => void (this.brokenTrial = trial),
+    });
+    if (goal !== 'hardening') this.answers.keepTrials(plan, run.result.seed, madeTrials);
+    return this.answers.keep('fixed', plan, fixed);
+  }
+
+  private async surveyQueues(run: ScenarioRun, set: SeedSet): Promise<ScenarioRun> {
+    const { loadRules, interruptibly } = this.session;
+    const { scenario } = set.plan;
+    const isShown = !this.plan.isSweep && this.listener.showsFix?.(set, run.result.verdict) !== false;
+    if (!isShown || !loadRules || scenario.topology.queues.length < SURVEYED_QUEUES_MIN) return run;
+    const [findRisks, { addQueueRisks }] = await Promise.all([loadRules(), import('./with-queue-risks.ts')]);
+    return this.tryToExtend(run, set, async () =>
+      interruptibly(() => addQueueRisks(run, scenario, findRisks)),
+    );
+  }
+
+  /** After an internal error, the run is reported as it is. */
+  private async tryToExtend(
+    run: ScenarioRun,
+    set: SeedSet,
+    extend: () => Promise<ScenarioRun>,
+  ): Promise<ScenarioRun> {
+    const { listener, session } = this;
+    const { seed } = run.result;
+    try {
+      return await extend();
+    } catch (error) {
+      session.signal.throwIfAborted();
+      const { brokenTrial: trial } = this;
+      this.brokenTrial = null;
+      const { formatTrialCommand } = await import('./trial-command.ts');
+      const rerun = (file?: string): string =>
+        (trial && formatTrialCommand(trial, set.plan.scenario, file ?? set.plan.file)) ??
+        this.plan.rerun(set, seed, file);
+      const broken = { error, rerun, text: set.plan.scenario.source.text };
+      this.brokenSearches.push(broken);
+      listener.onBroken?.(broken);
+      return run;
+    }
+  }
+
+  /** Several configurations are compared with each other, so only a single one needs a search. */
+  private async *fixWorstSeed(): AsyncFeature<void> {
+    const [set, other] = this.plan.sets;
+    if (set === undefined || other !== undefined) return;
+    if (set.worstOutcome === null || getRating(set.worstOutcome) === 'good') return;
+    if (this.listener.showsFix?.(set, set.verdict()) === false) return;
+    set.worstAnswer = (yield* this.adviseOnWorstRun(set)) ?? set.worstAnswer;
+  }
+
+  /** Null if no run of the set ended. */
+  async *adviseOnWorstRun({
+    plan,
+    worstSeed: seed,
+  }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<Answer | null> {
+    if (seed === null) return null;
+    const known = this.answers.recall('fixed', plan, seed);
+    if (known !== null) return known.result.answer;
+    const onProgress = this.session.trackProgress('Testing fixes', plan.scenario, seed);
+    const run = await this.session[ENGINE]
+      .simulateInSlices(plan.scenario, { seed, onProgress })
+      .then(dropHistory);
+    const confirmed = yield* checkBlame(plan.scenario, plan.rejudge?.(run) ?? run);
+    return (await this.searchFix(confirmed, plan)).result.answer;
+  }
+}
+
+/** The history keeps the whole simulated cluster alive, which would stay in memory beside that of each trial. */
+function dropHistory(
+  run: ScenarioRun & { readonly history?: unknown; readonly outcomes?: unknown },
+): ScenarioRun {
+  const { history: _, outcomes: __, ...rest } = run;
+  return rest;
+}
+
+function* listJobs(sets: readonly SeedSet[]): Iterable<SeedJob> {
+  for (const set of sets) {
+    const { scenario, firstSeed } = set.plan;
+    for (let nth = 0; nth < set.size; nth++) yield { set, scenario, seed: firstSeed + nth };
+  }
+}

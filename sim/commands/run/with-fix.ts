@@ -1,0 +1,86 @@
+/** The search for a fix as part of a feature: it reports progress and can be cancelled. */
+import { formatReplayCommand } from '../../engine/replay.ts';
+import { ENGINE } from '../../runs/engine-key.ts';
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { PlannedSet } from '../../runs/plan.ts';
+import type { Session } from '../../runs/runner.ts';
+import { hasMoreToTry } from '../../fixes/measures/needs-fix.ts';
+import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
+import type { BrokenTrial } from './trial-command.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { ScenarioError } from '../../scenario/problem.ts';
+import { selectCritical } from '../../runs/setup-risks.ts';
+import type { FixSearchOptions } from '../../fixes/search-request.ts';
+
+/** Returns the run with its fix as the advice of its answer. */
+export async function addFix(
+  run: ScenarioRun,
+  { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
+  session: Session,
+  options: Pick<FixSearchOptions, 'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'> & {
+    /** Gets a trial that throws, before the error is passed on. */
+    readonly onBrokenTrial?: (trial: BrokenTrial) => void;
+  } = {},
+): Promise<ScenarioRun> {
+  const { [ENGINE]: engine, loadRules, interruptibly, trackProgress } = session;
+  const simulate = await engine.load();
+  // Loaded on demand, because sweeps and passing tests do not need it.
+  const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
+  const { awaitTrial } = await import('../../fixes/trials/perform-steps.ts');
+  const { offerFixedRun } = await import('./fixed-run.ts');
+  const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;
+  const { seed } = run.result;
+  const { source } = scenario;
+  const { allowUnmodelled = false } = source;
+  let trials = 0;
+  const runHere = async (changed: Scenario): Promise<ScenarioRun> => {
+    const onProgress = trackProgress(`Testing fixes, trial ${++trials}`, changed, changed.seed);
+    const stagesUs: number[] = [];
+    const onStage = (timeUs: number): void => void stagesUs.push(timeUs);
+    try {
+      return await engine.simulateInSlices(changed, { seed: changed.seed, onProgress, onStage });
+    } catch (error) {
+      if (!(error instanceof ScenarioError) && !session.signal.aborted)
+        options.onBrokenTrial?.({ scenario: changed, stagesUs });
+      throw error;
+    }
+  };
+  const runBatch = async (batch: TrialBatch): Promise<BatchRuns> => {
+    session.announce({ unconfirmed: batch.change });
+    const runs = paysForWorkers(batch, session) ? [...(await runOnWorkers(batch, session))] : [];
+    trials += runs.length;
+    for (const changed of batch.scenarios.slice(runs.length)) runs.push(await awaitTrial(runHere(changed)));
+    return runs;
+  };
+  const steps = addRemediesInSteps(scenario, run, {
+    ...options,
+    listFindings: findRisks && ((changed) => selectCritical(findRisks(changed))),
+    command: (changes, own = seed) =>
+      formatReplayCommand({ file, seed: own, ...changes, allowUnmodelled, source }),
+  });
+  let made: BatchRuns | undefined;
+  try {
+    for (;;) {
+      const { done, value } = await interruptibly(() => steps.next(made));
+      if (done === true) return offerFixedRun(scenario, value, simulate);
+      made = value && (await runBatch(value));
+    }
+  } finally {
+    session.announce({ unconfirmed: '' });
+  }
+}
+
+/** This process has optimised the engine already. A worker needs about as long for that as for so many events. */
+const WORKER_START_EVENTS = 1_200_000;
+
+function paysForWorkers({ scenarios, events }: TrialBatch, { parallelism }: Session): boolean {
+  const workers = Math.min(parallelism, Math.floor(scenarios.length / 2));
+  return workers > 1 && events - events / workers > WORKER_START_EVENTS;
+}
+
+/** Ends before the first run without a result. This process repeats that one, and so meets its error itself. */
+async function runOnWorkers({ scenarios }: TrialBatch, session: Session): Promise<BatchRuns> {
+  const runs: (ScenarioRun | null)[] = [];
+  await session.runRound({ scenarios, onRun: (_, run) => void runs.push(run as ScenarioRun | null) });
+  return runs.includes(null) ? runs.slice(0, runs.indexOf(null)) : runs;
+}

@@ -1,0 +1,55 @@
+/** One cell outside its grid, as `run --fault` and reports repeat it. Its verdict must agree with the grid's. */
+import { list } from '../../output/words/phrases.ts';
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { PlannedSet } from '../../runs/plan.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { SurvivalGrid } from './grid.ts';
+import { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
+import type { AddedFault } from '../../faults/selections/survives.ts';
+import { findWorstFailure } from './failure-order.ts';
+import { focusAnswer } from './focus-answer.ts';
+
+/** The scenario must expect `survives`. Throws UsageError if it has no such fault. */
+export function planCell(scenario: Scenario, faultId: string): Pick<PlannedSet, 'scenario' | 'rejudge'> {
+  const grid = new SurvivalGrid(scenario);
+  const added = grid.findFault(faultId);
+  const { line } = scenario.expect!.survival!;
+  return {
+    scenario: grid.stageFault(added),
+    // Only the run as written could tell which gaps in the traffic are the cell's own.
+    rejudge: (run) => restateVerdict(run, added, judgeCellRun(grid, added, run, []), line),
+  };
+}
+
+function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun, line: number): ScenarioRun {
+  const { verdict, expectations } = run.result;
+  if (verdict === 'unknown') return run;
+  const answer = focusAnswer(run, added, findWorstFailure(cell.failures));
+  const isInForce = ({ expected }: { readonly expected: string }): boolean =>
+    ![...cell.waived, ...cell.exempt].some((each) => each.expected === expected);
+  const further = cell.failures
+    .filter(({ isBeyondExpect }) => isBeyondExpect)
+    .map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));
+  // The expectations of a cell are generated from `survives`, so they cite its line.
+  const failures = [...run.result.failures.filter(isInForce).map((each) => ({ ...each, line })), ...further];
+  const checked = [
+    ...run.judgement.checked.filter(isInForce).map((each) => ({ ...each, line })),
+    ...further.map((failure) => ({ ...failure, path: [], held: false })),
+  ];
+  const names = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
+  const accepted = names.length === 0 ? [] : [`This run shows ${list(names)}, which the scenario accepts.`];
+  const result: ScenarioRun['result'] = {
+    ...run.result,
+    verdict: failures.length === 0 ? 'passed' : 'failed',
+    failures,
+    expectations: { ...expectations, failed: failures.length },
+    answer: { ...answer, caveats: [...accepted, ...answer.caveats] },
+  };
+  const { report } = run;
+  return {
+    ...run,
+    result,
+    judgement: { ...run.judgement, checked, failures },
+    report: report && ((...given) => ({ ...report(...given), result, expectations: checked })),
+  };
+}

@@ -1,0 +1,110 @@
+/** The advice for a failed test: as the steps that `run` prints, and as a paragraph for reporters without blocks. */
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { list } from '../../output/words/phrases.ts';
+import { wordAdvice } from '../../output/fix-text/worded-advice.ts';
+import { formatSteps } from '../../output/document/advice-steps.ts';
+import { listAdviceCaveats } from '../../output/document/advice.ts';
+import {
+  describeOpenChoice,
+  findComparison,
+  formatComparison,
+  listRemains,
+} from '../../output/document/comparison.ts';
+import { listMeasureRows, type MeasureRow } from '../../output/document/measures.ts';
+import type { ReportedAnswer } from './report.ts';
+import { columnHeadings } from '../../output/scorecard/scorecard-table.ts';
+
+/** For the failed cells of `survives`. The sentence need not name the key of rabbitmq.conf that it means. */
+export function formatGridAdvice(advice: Advice | null): string {
+  if (advice === null) return '';
+  const { lines, coverage = '', price } = advice;
+  const settings = lines.filter(({ place }) => place === 'rabbitmq.conf').map(({ text }) => text);
+  const ofConf = settings.length === 0 ? '' : `In rabbitmq.conf: ${settings.join(', ')}.`;
+  return [formatSteps(advice), ofConf, coverage, price].filter((text) => text !== '').join(' ');
+}
+
+/** Negative if the figure falls. */
+function findSign({ cells }: MeasureRow): number {
+  const [before, after] = [cells[0]!, cells.at(-1)!];
+  if (before.text === after.text) return 0;
+  return (after.value ?? Infinity) < (before.value ?? Infinity) ? -1 : 1;
+}
+
+function listFailedMeasures(advice: Advice, failed: readonly ScorecardColumn[]): readonly MeasureRow[] {
+  const table = findComparison(advice);
+  return (table ? listMeasureRows(table) : []).filter(({ column }) => column && failed.includes(column));
+}
+
+/** True if the advice improves none of the `failed` columns. */
+function leavesFailure(advice: Advice, failed: readonly ScorecardColumn[]): boolean {
+  const measures = listFailedMeasures(advice, failed);
+  return (
+    advice.kind === 'no_change' || (measures.length > 0 && measures.every((each) => findSign(each) >= 0))
+  );
+}
+
+/** Marks advice that is shown although it is no fix. */
+export function classifyAdvice(
+  advice: Advice | null,
+  failed: readonly ScorecardColumn[] = [],
+): Pick<ReportedAnswer, 'advice_kind'> {
+  if (advice === null || leavesFailure(advice, failed)) return {};
+  return advice.kind === 'mitigation' || advice.kind === 'choice' ? { advice_kind: advice.kind } : {};
+}
+
+/** Returns the `advice` field of a report. Empty unless a fix was tested and helps against the `failed` columns. */
+export function storeSteps(
+  advice: Advice | null,
+  failed: readonly ScorecardColumn[] = [],
+): Pick<ReportedAnswer, 'advice'> {
+  if (!advice?.step_table || leavesFailure(advice, failed)) return {};
+  const worded = wordAdvice(advice, advice.step_table);
+  const { first_step: plan } = advice;
+  const recovery = plan ? [`To recover: ${plan.sentence}`, ...(plan.lost === 0 ? [] : [plan.outcome])] : [];
+
+  return {
+    advice: {
+      ...worded,
+      opening: [...recovery, ...worded.opening],
+      remarks: [...worded.remarks, ...listAdviceCaveats(advice)],
+    },
+  };
+}
+
+/** The change, with its figures in the `failed` columns and in those that it makes worse, and what remains. */
+export function formatAdvice(advice: Advice | null, failed: readonly ScorecardColumn[]): string {
+  if (advice === null || advice.sentence === '') return '';
+  const { gain, price, coverage = '', tried, kind } = advice;
+  const sentence = formatSteps(advice);
+  const join = (...texts: readonly string[]): string => texts.filter((text) => text !== '').join(' ');
+  const table = findComparison(advice);
+  if (table === undefined && kind !== 'no_change')
+    return tried === undefined ? join(sentence, gain, price, coverage) : join(sentence, price);
+  const headings = failed.map((column) => columnHeadings[column]);
+  const hasFailed = ({ column }: MeasureRow): boolean => column !== undefined && failed.includes(column);
+  const ofFailed = listFailedMeasures(advice, failed);
+  if (leavesFailure(advice, failed))
+    return `No fix was found for ${list(headings.map((heading) => `"${heading}"`)) || 'this expectation'}.`;
+  const isShown = (each: MeasureRow): boolean =>
+    ofFailed.length === 0 || findSign(each) > 0 || hasFailed(each);
+  return join(
+    sentence,
+    formatComparison(advice, isShown),
+    price,
+    ...listRemains(advice),
+    describeOpenChoice(advice),
+    ...(advice.caveats ?? []),
+  );
+}
+
+/** Adds a sentence to both forms of the advice. */
+export function addAdviceRemark(answer: ReportedAnswer, remark: string): ReportedAnswer {
+  const { advice, do_this: paragraph } = answer;
+  if (remark === '') return answer;
+  return {
+    ...answer,
+    do_this: `${paragraph} ${remark}`.trim(),
+    ...(advice && { advice: { ...advice, remarks: [...advice.remarks, remark] } }),
+  };
+}

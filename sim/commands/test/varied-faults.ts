@@ -1,0 +1,74 @@
+/** `--vary-faults`: plans runs with other seeds and fault lengths, as `run` does, but with a larger budget. */
+import { type FaultVariation, findMainFault, listFaults, resizeFault } from '../../runs/fault-lengths.ts';
+import type { PlannedSet } from '../../runs/plan.ts';
+import { formatReplayCommand } from '../../engine/replay.ts';
+import type { Rounds } from '../../runs/rounds.ts';
+import type { VariationBudget } from '../../runs/aim-variations.ts';
+import { toRereadOptions } from '../../fixes/edits/change.ts';
+import { reread } from '../../fixes/edits/reread.ts';
+import { applyVariation, planVariations } from '../../fixes/trials/try-variations.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { keepUpperLimits } from './varied-expectations.ts';
+import { describeFaultLengths } from '../../output/scorecard/scorecard-words.ts';
+
+export interface VariedRun {
+  readonly variation: FaultVariation;
+  /** With only those expectations that hold for any fault. */
+  readonly scenario: Scenario;
+  readonly replay: string;
+}
+
+export interface VariedPlan {
+  readonly runs: readonly VariedRun[];
+  /** Why a case with faults has no further runs; null if it has some, or no fault. */
+  readonly obstacle: string | null;
+}
+
+/** For each seed of the case. With its pilot runs, that stays below 100 runs. */
+const BUDGET: VariationBudget = { aimed: 55, endsPerSeed: 2, asWritten: 4, messages: 600_000 };
+/** Further seeds add no budget, because all variations of a suite are in memory at once. */
+const BUDGETED_SEEDS_MAX = 20;
+
+export function* planVariedRuns(plan: PlannedSet): Rounds<VariedPlan> {
+  const { file, scenario, firstSeed, seeds, baseSeeds = seeds } = plan;
+  if (scenario.expect === null || listFaults(scenario).length === 0) return { runs: [], obstacle: null };
+  const expect = keepUpperLimits(scenario.expect);
+  if (expect === null) return { runs: [], obstacle: 'it expects no upper limit, such as "lost: 0"' };
+  const { allowUnmodelled = false } = scenario.source;
+  const shares = Math.min(baseSeeds, BUDGETED_SEEDS_MAX);
+  const budget = { ...BUDGET, aimed: BUDGET.aimed * shares, messages: BUDGET.messages * shares };
+  const variations = yield* planVariations(scenario, firstSeed, budget);
+  // The case itself runs the written fault with its own seeds.
+  const isNew = ({ seed, changes }: FaultVariation): boolean =>
+    changes.length > 0 || seed >= firstSeed + seeds;
+  const runs = variations.filter(isNew).flatMap((variation) => {
+    const varied = applyVariation(scenario, variation);
+    const { seed, changes } = variation;
+    const replay = formatReplayCommand({
+      file,
+      seed,
+      ...toRereadOptions(scenario, changes),
+      allowUnmodelled,
+    });
+    return varied === null ? [] : { variation, scenario: { ...varied, expect }, replay };
+  });
+  if (runs.some(({ variation }) => variation.changes.length > 0)) return { runs, obstacle: null };
+  if (variations.length === 0) return { runs, obstacle: 'the scenario is too large to repeat' };
+  return { runs, obstacle: 'no fault has a fixed time and a length that could vary' };
+}
+
+/** The scenario of a variation that has run. `seconds` is undefined for the fault as written. */
+export function rebuildVariation(scenario: Scenario, seconds: number | undefined): Scenario {
+  const resized =
+    seconds === undefined
+      ? null
+      : resizeFault(scenario, findMainFault(scenario)!, Math.round(seconds * 1_000_000));
+  const varied = resized === null ? scenario : reread(scenario, resized.changes);
+  return { ...varied, expect: keepUpperLimits(scenario.expect!) };
+}
+
+/** `with seed 4 and a partition of 75 s`. */
+export function describeVariation({ seed, fault, faultSeconds, changes }: FaultVariation): string {
+  if (changes.length === 0) return `with seed ${seed}`;
+  return `with seed ${seed} and ${describeFaultLengths(fault, [faultSeconds!])}`;
+}

@@ -1,0 +1,167 @@
+/** The result of `verify` in words, in the layout of `watership run`. */
+import type { Answer } from '../../analysis/result/answer.ts';
+import type { ChainSetting } from '../../analysis/result/chain.ts';
+import type { RunProblem } from '../../analysis/result/problems.ts';
+import type { Failure } from '../../analysis/result/result.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { toPrintable } from '../../output/words/printable.ts';
+import { describeOutcome } from '../../output/document/run-answer.ts';
+import {
+  type Blocks,
+  command,
+  group,
+  keepFirst,
+  paragraph,
+  pointToFile,
+} from '../../output/document/blocks.ts';
+import { describeHowToApply } from '../../output/document/advice.ts';
+import { formatCell } from '../../runs/plan.ts';
+import { parseOverride } from '../../scenario/settings/overrides.ts';
+import {
+  announceFailure,
+  describeAcceptingLines,
+  listRunFailures,
+  listSurvivalFailures,
+  listAllowed,
+  omitRepetitions,
+} from '../run/index.ts';
+import { announceRisks, describeGrid, formatSurvived } from '../survival/index.ts';
+import type { VerifiedSet } from './verify-runs.ts';
+import { listAssumedLines } from '../../output/words/assumed.ts';
+import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
+
+const LINES_MAX = 12;
+
+/** `set` is the one of `sets` that decides the status. */
+export function describeVerification(
+  set: VerifiedSet,
+  sets: readonly VerifiedSet[],
+  {
+    answer,
+    rerun,
+    report,
+  }: { readonly answer: Answer; readonly rerun: string; readonly report: string | null },
+): Blocks {
+  if (set.status === 'passed')
+    return [keepFirst(sets.map(summarize).map(paragraph), LINES_MAX), pointToFile('Report', report)];
+  const { file, pipe, scenario } = set.subject;
+  const others = sets.filter((each) => each !== set && each.status !== 'passed').map(summarize);
+  const hasLines =
+    pipe === '' &&
+    !(scenario.source.overrides ?? []).some(([path]) => /^expect\b(?!\.(?:strict|survives\.\+)$)/.test(path));
+  const failures = omitRepetitions(listFailures(set)).map((failure) =>
+    announceFailure(failure, hasLines ? file : null),
+  );
+  const risks = set.seeds.survival?.leadingRisks ?? [];
+  const shown = pipe === '' ? answer : detachFromFile(answer, scenario.source.file);
+  return [
+    paragraph(summarize(set)),
+    keepFirst(others.map(paragraph), LINES_MAX),
+    group(announceRisks(risks.map((risk) => (pipe === '' ? risk : { ...risk, location: null })))),
+    group(describeGrid((set.seeds.survival?.cells ?? []).map(({ outcome }) => outcome))),
+    group(
+      keepFirst(failures, LINES_MAX),
+      describeAcceptingLines(sets.map(({ seeds }) => seeds)),
+      describeOutcome({ ...set.shown!, answer: shown }),
+      shown.do_this && describeHowToApply(shown.do_this),
+      shown.do_this?.choice && command('Compare', shown.do_this.choice.command),
+
+      command('Rerun', rerun),
+      pointToFile('Report', report),
+    ),
+  ];
+}
+
+/** `ofRun` are the failures of the run that is shown. */
+export function listFailures({ shown, seeds }: VerifiedSet, ofRun = shown!.failures): readonly Failure[] {
+  return [
+    ...listRunFailures({ ...shown!, failures: ofRun }),
+    ...seeds.setFailures(),
+    ...listSurvivalFailures(seeds),
+  ];
+}
+
+export function listWarnings(sets: readonly VerifiedSet[]): readonly string[] {
+  const warnings = sets.flatMap((set) => {
+    const { leftOut } = set.subject.scenario;
+    const unsimulated =
+      leftOut === undefined
+        ? null
+        : `${formatCounted(leftOut.length, 'item of the definitions is', 'items of the definitions are')} not simulated; "watership check" lists them.`;
+
+    return [
+      ...listWarningNotes(set.subject.scenario, set.stepRemarks.missedLines),
+      ...listAssumedLines(set.subject.scenario),
+      ...(set.subject.scenario.bootCaveats ?? []),
+      ...set.stepRemarks.sentences,
+      unsimulated,
+      ...(set.seeds.survival?.caveats ?? []),
+    ].flatMap((text) => (text === null ? [] : `${nameSet(set)}: ${text}`));
+  });
+  return [...new Set(warnings)];
+}
+
+function summarize(set: VerifiedSet): string {
+  const { plan, counts } = set.seeds;
+  const seeds = formatCounted(plan.seeds, 'seed');
+  const name = nameSet(set);
+  const states = set.seeds.survival?.cells.map(({ outcome }) => outcome.state) ?? [];
+  if (set.status === 'passed') {
+    const cellSeeds = set.seeds.survival?.plan.seeds ?? plan.seeds;
+    const perCell = cellSeeds === plan.seeds ? '' : ` (${formatCounted(cellSeeds, 'seed')} each)`;
+    const survived = states.length === 0 ? '' : `, and ${formatSurvived(states)}${perCell}`;
+    return `${[`${name} held with ${seeds}${survived}`, ...listAllowed(set.seeds)].join('; ')}.`;
+  }
+  if (set.status === 'incomplete') return `${name} could not be checked: ${set.obstacle}.`;
+  if (counts.failed === 0 && set.seeds.survival?.verdict === 'failed')
+    return `${name} passes as written, but fails "survives".`;
+  if (plan.seeds === 1) return `${name} failed with seed ${plan.firstSeed}.`;
+  if (counts.failed === 0) return `${name} failed across its ${seeds}.`;
+  return `${name} failed with ${formatNumber(counts.failed)} of ${seeds}, first with seed ${set.shown!.seed}.`;
+}
+
+function nameSet({ subject: { file, pipe, scenario } }: VerifiedSet): string {
+  const cell = formatCell(scenario.matrix);
+  return toPrintable(pipe === '' ? file : `Scenario "${scenario.name}"`) + (cell === '' ? '' : ` [${cell}]`);
+}
+
+/** An object would keep only one of several changes to a path such as `policies.+`, so these need a list. */
+function formatSetOption(changes: readonly string[]): string {
+  const pairs = changes.map((change) => parseOverride(change));
+  const hasRepeats = new Set(pairs.map(([path]) => path)).size < pairs.length;
+  const entries = pairs.map((pair) => pair.map((part) => JSON.stringify(part)).join(': '));
+  return toPrintable(`{ set: ${hasRepeats ? JSON.stringify(pairs) : `{ ${entries.join(', ')} }`} }`);
+}
+
+/** There is no file to point into, so settings lose their lines, and the fix becomes an option for the same check. */
+function detachFromFile(answer: Answer, file: string): Answer {
+  const { chain, problems, do_this: advice } = answer;
+  const detach = <Cause extends { readonly settings: readonly ChainSetting[] }>(cause: Cause): Cause => ({
+    ...cause,
+    settings: cause.settings.map((each) => (each.file === file ? { ...each, file: null } : each)),
+  });
+  const detachProblem = (problem: RunProblem): RunProblem => ({
+    ...problem,
+    parts: problem.parts?.map(detach),
+    causes: problem.causes.map((cause) => ({
+      ...detach(cause),
+      decided_by: cause.decided_by && detach(cause.decided_by),
+    })),
+  });
+  const steps = advice?.step_table;
+  return {
+    ...answer,
+    problems: problems?.map(detachProblem),
+    do_this: advice && {
+      ...advice,
+      step_table: steps && {
+        ...steps,
+        open: steps.open?.map((each) => ({ ...each, problem: detachProblem(each.problem) })),
+      },
+      diff: undefined,
+      command: formatSetOption(advice.set ?? []),
+      choice: advice.choice && { ...advice.choice, command: formatSetOption(advice.choice.set) },
+    },
+    chain: chain && { ...chain, links: chain.links.map(detach), factors: chain.factors?.map(detach) },
+  };
+}

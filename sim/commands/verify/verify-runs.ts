@@ -1,0 +1,129 @@
+/** Runs the seeds of `verify`, and decides whether the expectations held, failed or could not be judged. */
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { formatReplayCommand } from '../../engine/replay.ts';
+import type { ScenarioRun } from '../../runs/engine-types.ts';
+import { planChecks } from '../../runs/plan.ts';
+import { type AsyncFeature, runEach } from '../../runs/rounds.ts';
+import type { Session } from '../../runs/runner.ts';
+import { checkSurvival, SeedSet } from '../run/index.ts';
+import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
+import type { VerifiedScenario } from './subject.ts';
+import { StepRemarks } from '../../output/notes/step-remarks.ts';
+
+export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
+
+/** The runs of one scenario. */
+export class VerifiedSet {
+  readonly seeds: SeedSet;
+  /** The run that explains the status: the first that failed, or else the first incomplete one, or else the first. */
+  shown: RunResult | null = null;
+
+  readonly stepRemarks = new StepRemarks();
+
+  /** The keys of `expect` that have failed in a run which proves something. */
+  private readonly refutedKeys = new Set<unknown>();
+
+  constructor(
+    readonly subject: VerifiedScenario,
+    wanted: { readonly seed: number | null; readonly seeds: number | null },
+  ) {
+    const { scenario, file } = subject;
+    const [plan] = planChecks([{ file, scenarios: [scenario] }], wanted);
+    this.seeds = new SeedSet(plan!);
+  }
+
+  add(run: ScenarioRun): void {
+    const { result } = run;
+    this.seeds.add(run);
+    this.seeds.release();
+    for (const { path } of listRefutations(run)) this.refutedKeys.add(path[1]);
+    const order = ['passed', 'unknown', 'failed'];
+    if (this.shown === null || order.indexOf(result.verdict) > order.indexOf(this.shown.verdict))
+      this.shown = result;
+    this.stepRemarks.add(result);
+  }
+
+  get status(): VerificationStatus {
+    const { counts } = this.seeds;
+    // A run that was cut short might have satisfied an expectation across seeds.
+    if (this.seeds.survival?.verdict === 'failed') return 'failed';
+    if (counts.failed > 0 || (counts.unknown === 0 && this.seeds.setFailures().length > 0)) return 'failed';
+    return this.obstacle === null ? 'passed' : 'incomplete';
+  }
+
+  /** True if the runs show that an expectation does not hold. With `keys`, it must be under one of these. */
+  isRefuted(keys: readonly string[] | null): boolean {
+    const { seeds, refutedKeys } = this;
+    const hasFailed = keys === null ? refutedKeys.size > 0 : keys.some((key) => refutedKeys.has(key));
+    return (
+      this.status === 'failed' &&
+      (hasFailed || seeds.survival?.verdict === 'failed' || seeds.setFailures().length > 0)
+    );
+  }
+
+  /** Why the runs prove nothing; null if they do. */
+  get obstacle(): string | null {
+    if (this.seeds.counts.unknown > 0) return 'a run hit a limit before it ended';
+    if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
+    return this.seeds.notJudged().length > 0 ? 'an expectation across seeds needs more than one seed' : null;
+  }
+
+  /** The command for one seed, without the `pipe` of its subject. */
+  rerun(seed: number, fault?: string): string {
+    const { file, scenario } = this.subject;
+    const { overrides = [], allowUnmodelled = false } = scenario.source;
+    return formatReplayCommand({ file, seed, fault, matrix: scenario.matrix, overrides, allowUnmodelled });
+  }
+}
+
+/** The failed checks of a run. None if it has a gap, or if a step never started, because it then proves nothing. */
+function listRefutations({ result, judgement }: ScenarioRun): readonly CheckedExpectation[] {
+  const failed = judgement.checked.filter(({ held }) => !held);
+  const hasOtherFailures = result.failures.length > failed.length;
+  if (result.verdict !== 'failed' || hasOtherFailures || failed.some(({ gap }) => gap !== undefined))
+    return [];
+  return failed.filter(({ isUndecided }) => !isUndecided);
+}
+
+/** Throws the error of a cluster that cannot form, and internal errors. */
+export async function* runSets(sets: readonly VerifiedSet[], session: Session): AsyncFeature<void> {
+  yield* runEach(listJobs(sets), {
+    getRerun:
+      ({ set, seed }) =>
+      () =>
+        set.rerun(seed),
+    onOutcome: (outcome, { set }) => {
+      if (outcome.kind !== 'ended') throw outcome.error;
+      set.add(outcome.run);
+    },
+  });
+  const owners = new Map(
+    sets.filter((set) => set.subject.scenario.expect?.survival).map((set) => [set.seeds, set]),
+  );
+  if (owners.size === 0) return;
+  yield* checkSurvival([...owners.keys()], session, (own, seed, _, fault) =>
+    owners.get(own)!.rerun(seed, fault),
+  );
+  if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
+}
+
+/** The first of `caveats` says how the failed cells fare with the fix. */
+export async function* adviseOnGrid(
+  check: SurvivalCheck,
+  session: Session,
+  effort: number,
+): AsyncFeature<Advice | null> {
+  const advice = yield* findGridFix(check, { effort, findRisks: await session.loadRules?.() });
+  if (advice?.coverage === undefined) return advice;
+  const { coverage, caveats = [] } = advice;
+  return { ...advice, caveats: [coverage, ...caveats] };
+}
+
+function* listJobs(sets: readonly VerifiedSet[]) {
+  for (const set of sets) {
+    const { scenario, firstSeed, seeds } = set.seeds.plan;
+    for (let nth = 0; nth < seeds; nth++) yield { set, scenario, seed: firstSeed + nth };
+  }
+}

@@ -1,7 +1,0 @@
-import { findColumnHazards } from '../../analysis/verdict/index.ts';
-import type { TriedRun } from '../trials/trials.ts';
-
-/** Tells whether a run ends badly through a race that no strategy rules out. Any change can flip such a race. */
-export function hasLostRace(run: TriedRun): boolean {
-  return findColumnHazards(run, 'ends').length > 0;
-}

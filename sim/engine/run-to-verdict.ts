@@ -1,0 +1,238 @@
+/** Simulates one run from scenario to verdict. */
+import type { MessageMetrics } from '../analysis/result/result.ts';
+import { fail } from '../kernel/invariant.ts';
+import type { EndedRun } from '../analysis/facts/ended-run.ts';
+import { gatherFacts } from '../analysis/facts/gather-facts.ts';
+import type { History } from '../analysis/facts/cluster/history.ts';
+import type { Journal } from '../kernel/journal.ts';
+import { createCluster } from './run/create-cluster.ts';
+import type { FastForwardPlan } from './run/fast-forward/fast-forward.ts';
+import { OpenExperiment, runExperiment } from './run/experiment.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { hasLargeCluster } from '../scenario/queries/planned-size.ts';
+import { watchPhases } from './run-phases.ts';
+import type { Experiment } from './run/finished-experiment.ts';
+import type { RunOptions, RunWithHistory } from './scenario-run.ts';
+import { JournalListeners } from './journal-listeners.ts';
+import { computeTraceHash } from './trace-hash.ts';
+import { listSubscriberWaits, writeSubscriberWait } from '../analysis/causes/waits/subscriber-waits.ts';
+import { settleFacts } from '../analysis/causes/settle-facts.ts';
+import { reachVerdict } from '../analysis/reach-verdict.ts';
+import { answerRun } from '../output/answer-run.ts';
+import { describeVerdict } from '../output/checks/describe-verdict.ts';
+
+/** Runs a scenario like `simulate`. `version` is the version of the package, which reports show. */
+export function runToVerdict(version: string, scenario: Scenario, options: RunOptions = {}): RunWithHistory {
+  let last: OpenRun | undefined;
+  for (last of generateAttempts(version, scenario, options)) last.experiment.settle();
+  return last!.close();
+}
+
+/** Fast-forward gives up after this many runs in which an event came at a time that it had not planned for. */
+const ATTEMPTS_MAX = 3;
+
+/**
+ * Yields runs for the caller to settle, and the caller uses the last. Fast-forward repeats a run until no event
+ * surprises it. Only the last run gets the caller's listeners.
+ */
+function* generateAttempts(version: string, given: Scenario, options: RunOptions): Generator<OpenRun, void> {
+  const { fastForward: asked, ...exact } = given;
+  if (!(options.fastForward ?? asked === true))
+    return yield new OpenRun(version, asked ? exact : given, options);
+  const scenario: Scenario = { ...exact, fastForward: true };
+  const { onTraceLine, onJournal, ...unheard } = options;
+  let plan: FastForwardPlan = { surprisesUs: [] };
+  for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
+    const run = new OpenRun(version, scenario, unheard, plan);
+    yield run;
+    const { surprisesUs } = run.experiment.fastForward!;
+    if (run.experiment.isInterrupted) return;
+    if (surprisesUs.length === 0) {
+      if ((onTraceLine ?? onJournal) !== undefined) yield new OpenRun(version, scenario, options, plan);
+      return;
+    }
+    plan = { surprisesUs: [...plan.surprisesUs, ...surprisesUs] };
+  }
+  yield new OpenRun(version, scenario, options, {
+    ...plan,
+    obstacle: 'events kept occurring at unforeseen times',
+  });
+}
+
+/** Makes the same run. If `isInterrupted` becomes true between its slices, the result says what is known so far. */
+export async function simulateInSlices(
+  version: string,
+  scenario: Scenario,
+  options: RunOptions,
+  isInterrupted: () => Promise<boolean>,
+): Promise<RunWithHistory> {
+  const { guardStep = (work) => work(), checkpoint = isInterrupted } = options;
+  let isTold = false;
+  const pause = async (run: OpenRun): Promise<void> => {
+    if (!(await isInterrupted()) || isTold) return;
+    isTold = true;
+    run.experiment.interrupt();
+    options.onInterrupted?.(run.experiment.nowUs, run.messagesSoFar());
+  };
+  const runs = generateAttempts(version, scenario, { ...options, formsInSlices: hasLargeCluster(scenario) });
+  let last: OpenRun | undefined;
+  for (let next; (next = guardStep(() => runs.next())).done !== true;) {
+    const { experiment } = (last = next.value);
+    // A cluster that has not formed has no result to keep, so its formation is simply abandoned.
+    while (guardStep(() => experiment.formOn())) await checkpoint();
+    while (guardStep(() => experiment.settleOn())) await pause(last);
+  }
+  const run = last!;
+  while (guardStep(() => run.experiment.finishOn())) await pause(run);
+  const steps = run.closeInSteps();
+  for (;;) {
+    const { done, value } = guardStep(() => steps.next());
+    if (done === true) return value;
+    await pause(run);
+  }
+}
+
+/** Makes a run a second time. `listen` gets the new journal before its first record. */
+export type RunAgain = (
+  listen: (journal: Journal) => void,
+  onProgress?: (timeUs: number) => void,
+) => Experiment;
+
+/**
+ * A run in progress. Its listeners are attached, and the caller moves the clock of `experiment`. Throws the same errors
+ * as `runToVerdict`.
+ */
+export class OpenRun {
+  readonly experiment: OpenExperiment;
+  private readonly version: string;
+  private readonly scenario: Scenario;
+  private readonly seed: number;
+  private readonly options: RunOptions;
+  private readonly listeners: JournalListeners;
+
+  /** Without a `plan`, every message is simulated, whatever the scenario and the options say. */
+  constructor(
+    version: string,
+    scenario: Scenario,
+    options: RunOptions,
+    private readonly plan?: FastForwardPlan,
+  ) {
+    const { seed = scenario.seed } = options;
+    if (!Number.isSafeInteger(seed)) throw new RangeError(`a seed is a whole number, not ${seed}`);
+    this.version = version;
+    this.scenario = scenario;
+    this.seed = seed;
+    this.options = options;
+    let listeners: JournalListeners | undefined;
+    this.experiment = new OpenExperiment(scenario, {
+      seed,
+      createCluster,
+      fastForward: plan,
+      onStage: options.onStage,
+      formsInSlices: options.formsInSlices === true,
+      countsMetrics: options.countsMetrics === true,
+      takesInventory: options.takesInventory === true && !hasLargeCluster(scenario),
+      keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
+      prepare: (simulation) => {
+        listeners = new JournalListeners(simulation, scenario, options);
+        if (options.onPhase !== undefined)
+          watchPhases(simulation.journal, scenario, () => this.experiment.observe(), options.onPhase);
+      },
+      closing: () => listeners?.ledger.endWorkloads(),
+      ...(options.onProgress && { progress: options.onProgress }),
+      ...(options.forReport === true && {
+        changed: (seen) => listeners?.reportBuilder?.clusterMoments.add(seen.timeUs, seen),
+        linkChanged: (...change) => listeners?.reportBuilder?.links.change(...change),
+      }),
+    });
+    this.listeners = listeners ?? fail('the experiment did not call prepare');
+  }
+
+  /** The cluster over time, up to now. */
+  get history(): History {
+    return this.listeners.history;
+  }
+
+  /** The messages of all clients, counted from the beginning of the run up to now. */
+  messagesSoFar(): MessageMetrics {
+    return this.listeners.ledger.countsSoFar();
+  }
+
+  /** Number of confirmed messages that are lost in the present state of the cluster. */
+  confirmedLostSoFar(): number {
+    return this.listeners.ledger.confirmedLostSoFar(this.experiment.observe());
+  }
+
+  /**
+   * Ends the experiment and judges the run. `again` makes the same run a second time; it is needed if the seed alone
+   * does not.
+   */
+  close(again?: RunAgain): RunWithHistory {
+    const steps = this.closeInSteps(again);
+    for (;;) {
+      const { done, value } = steps.next();
+      if (done === true) return value;
+    }
+  }
+
+  /** The same, with pauses between the parts of the analysis that are slow for a large cluster. */
+  *closeInSteps(again = createRerun(this.scenario, this.seed, this.plan)): Generator<void, RunWithHistory> {
+    const { listeners } = this;
+    const recorded = gatherFacts(this.end(), listeners);
+    yield;
+    const facts = settleFacts(recorded, listeners);
+    yield;
+    const verdict = describeVerdict(reachVerdict(facts, listeners));
+    const answer = yield* answerRun(facts, verdict, listeners, {
+      version: this.version,
+      isChanged: this.options.isChanged === true,
+      rerun: (listen, onProgress) => again(listen, onProgress).simulation.journal,
+    });
+    const { flows, events, history, resourceSeries } = facts;
+    const { judgement, coverage } = verdict;
+    const { outcomes, outcomeSeries } = facts.metrics;
+    return {
+      ...answer,
+      flows,
+      events,
+      history,
+      outcomes: {
+        series: outcomeSeries,
+        waits: listSubscriberWaits(history, facts.metrics.waits).map(writeSubscriberWait),
+        [Symbol.iterator]: outcomes.listRows.bind(outcomes),
+      },
+      judgement,
+      ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
+      ...(coverage && { coverage }),
+      ...(resourceSeries && { resourceSeries }),
+    };
+  }
+
+  private end(): EndedRun {
+    const { scenario, seed, experiment } = this;
+    const { simulation, ...ended } = experiment.finish();
+    const { journal } = simulation;
+    return {
+      ...ended,
+      scenario,
+      seed,
+      journal,
+      traceHash: computeTraceHash(seed, journal.hash()),
+      resources: experiment.resources.summarise(),
+      resourceSeries: experiment.resources.series(),
+      fastForward: experiment.fastForward?.summarise(),
+    };
+  }
+}
+
+/** Makes the run of this seed again. */
+function createRerun(scenario: Scenario, seed: number, fastForward?: FastForwardPlan): RunAgain {
+  return (listen, progress) =>
+    runExperiment(scenario, {
+      seed,
+      createCluster,
+      fastForward,
+      prepare: ({ journal }) => listen(journal),
+      ...(progress && { progress }),
+    });
+}

@@ -1,0 +1,64 @@
+/** Compares the other runs of the user's fault, as written and with the fix, and sums them up in a table. */
+import type { OtherRuns } from '../../analysis/result/other-runs.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { describeOwnRun } from '../../runs/fault-lengths.ts';
+import type { FixCase } from '../search/fix-case.ts';
+import type { DamageLimit } from '../search/goals.ts';
+import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
+import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
+import { tabulateOtherRuns } from '../../output/scorecard/other-runs-table.ts';
+
+export interface PairedRuns {
+  readonly each: FixCase;
+  readonly before: Pick<Trial, 'scenario' | 'run'>;
+  readonly after: Trial;
+}
+
+/** The cases whose two runs could be made and have settled. Cases with the same run count once. */
+export function* compareCases(
+  { cure }: CureContext,
+  cases: readonly FixCase[],
+): Steps<readonly PairedRuns[]> {
+  const { searcher } = cure;
+  const fixed = yield* joinSteps(cases.map((each) => searcher.run(listPatchedMoves(cure), each)));
+  const written = yield* joinSteps(cases.map((each) => each.run([])));
+  const seen = new Set([searcher.trials.baseline.run]);
+  return cases.flatMap((each, nth) => {
+    const [before, after] = [written[nth], fixed[nth]];
+    if (!before || !after || seen.has(before.run) || !isQuotable(after.run.result)) return [];
+    seen.add(before.run);
+    return { each, before, after };
+  });
+}
+
+/** Undefined if there are too few runs for a table, or if a caller judges them itself. */
+export function tabulateEvidence(
+  context: CureContext,
+  compared: readonly PairedRuns[],
+): OtherRuns | undefined {
+  if (compared.length < 2 || compared.some(({ each }) => each.judge)) return undefined;
+  const parksHealthy = compared.some(({ before }) => before.run.result.work.parked_healthy > 0);
+  const runs = compared.map(({ each, before, after }) => ({
+    fault: each.subject,
+    fault_seconds: describeOwnRun(before.scenario).faultSeconds,
+    ...(each.check === 'other_node' && ({ is_elsewhere: true } as const)),
+    ...((each.traffic === 'light' || context.reduced) && ({ is_light: true } as const)),
+    before: recordRun(context, before),
+    after: recordRun(context, after),
+  }));
+  return tabulateOtherRuns(runs, parksHealthy);
+}
+
+/** True if `main`, the damage that the fix is for, comes back with the same fault or a longer one. */
+export function* returnsWithFault(
+  { cure }: CureContext,
+  compared: readonly PairedRuns[],
+  main: DamageLimit | undefined,
+): Steps<boolean> {
+  if (main === undefined) return false;
+  for (const { each } of compared) {
+    const counts = each.check === 'same_fault' || (each.check === 'longer_fault' && main.measure !== 'split');
+    if (counts && (yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each))) return true;
+  }
+  return false;
+}

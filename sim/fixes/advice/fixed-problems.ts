@@ -1,0 +1,76 @@
+/** What the whole fix leaves of the problems in the user's run. */
+import type { StepTable } from '../../analysis/result/advice-steps.ts';
+import type { Claim } from '../../analysis/result/claim.ts';
+import {
+  doesDamage,
+  measureProblem,
+  needsAttention,
+  type RunProblem,
+} from '../../analysis/result/problems.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import {
+  compareProblems,
+  listRemainingProblems,
+  listGrownProblems,
+} from '../../analysis/scorecard/compare-problems.ts';
+import { type Edits, onlyContains } from '../edits/edit.ts';
+import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
+import type { Trial } from '../trials/trials.ts';
+
+/**
+ * Compares the problems of the run as written with those after the fix. With `listsCured`, the cured ones are listed
+ * too, for a fix whose steps have no figures at the user's traffic.
+ */
+export function compareFixed(
+  written: RunResult,
+  { scenario, run: { result: fixed } }: Pick<Trial, 'scenario' | 'run'>,
+  patch: Edits,
+  claims: readonly Claim[],
+  listsCured: boolean,
+): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
+  const [before, after] = [written.answer.problems, fixed.answer.problems];
+  if (before === undefined || after === undefined || !isQuotable(fixed)) return {};
+  const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
+  const remaining = listRemainingProblems(before, after);
+  const left = new Set(remaining.map(({ key }) => key));
+  const cured = listsCured ? gains.filter(({ key }) => !left.has(key)) : [];
+  const lead = before.find((problem) => problem.in_chain && needsAttention(problem));
+  const unhelped = gains.some(({ key }) => key === lead?.key)
+    ? undefined
+    : remaining.find(({ key }) => key === lead?.key);
+  const isQuick = (wait: RunProblem): boolean =>
+    measureProblem(wait) < (gains.some(({ key }) => key === wait.key) ? DETECTED_OUTAGE_S : LONG_OUTAGE_S);
+  // Quick failovers, planned downtime and messages that the fix parks on purpose are not open problems.
+  const isOpen = (problem: RunProblem): boolean =>
+    needsAttention(problem) &&
+    doesDamage(problem.kind) &&
+    !problem.planned &&
+    (problem.kind !== 'wait' || problem.fails === true || !isQuick(problem)) &&
+    (problem.kind !== 'parked' || !patch.some(onlyContains));
+  const open = after.filter(isOpen);
+  const findWayOut = (problem: RunProblem): string | undefined => {
+    const column = findProblemColumn(problem.kind);
+    const isFirst = open.find(({ kind }) => findProblemColumn(kind) === column) === problem;
+    return claims.find(({ is_own: isOwn, measure }) => isOwn && isFirst && measure === column)?.way_out;
+  };
+  return {
+    remaining: [...remaining, ...cured],
+    overall: { gains: listsCured ? gains : [], costs: listGrownProblems(before, after) },
+    open: open.map((problem) => {
+      const wayOut = findWayOut(problem);
+      const isExplained = before.some(
+        (each) => needsAttention(each) && identifyCauses(each) === identifyCauses(problem),
+      );
+      return { problem, ...(isExplained && { is_explained: true }), ...(wayOut && { way_out: wayOut }) };
+    }),
+    ...(unhelped && { unhelped }),
+  };
+}
+
+function identifyCauses({ key, parts, causes, end }: RunProblem): string {
+  const reasons = parts !== undefined && end === undefined ? parts : causes;
+  return [key, ...reasons.map(({ kind }) => kind)].join();
+}

@@ -1,0 +1,58 @@
+/** Lists what has to come with a higher limit, because some message will exceed that one too. */
+import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
+import { endsInSetting } from '../../catalog/rules/setting-purposes.ts';
+import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
+import { listNamedQueues } from '../edits/declarations.ts';
+import { type Edit, type Edits, listChanges, sets } from '../edits/edit.ts';
+import { listSites } from '../edits/sites.ts';
+import { findAffected } from '../trials/affected.ts';
+import type { Trials } from '../trials/trials.ts';
+import { addDeadLetterQueue, hasDeadLetterExchange } from './recipes.ts';
+import { listEdits } from './setting-edits.ts';
+import { isOfPublisher } from './standard-setup.ts';
+
+/** Turns on confirms for the affected publishers, if the edits raise a size limit. */
+export function listConfirms({ scenario, baseline }: Trials, edits: Edits): Edits {
+  if (!edits.some((edit) => needs(edit, 'confirms'))) return [];
+  const affected = findAffected(scenario, baseline.run);
+  return listSites(scenario, [])
+    .filter(({ entryName }) => affected.has(entryName))
+    .flatMap((site) => listEdits(site).edits.slice(0, 1))
+    .filter((edit) => sets(edit, 'confirms') && isOfPublisher(edit) && edit.direction === undefined);
+}
+
+/** Gives a dead-letter queue to each queue whose messages get more attempts, and are discarded after the last. */
+export function listDeadLetterQueues(trials: Trials, edits: Edits): Edits {
+  const raised = edits.filter((edit) => needs(edit, 'keep_exhausted'));
+  const fixed = raised.length === 0 ? null : trials.apply(listChanges(edits));
+  if (fixed === null) return [];
+  const { scenario, baseline } = trials;
+  const affected = findAffected(scenario, baseline.run);
+  const exposed = new Set(
+    raised.flatMap(({ entryName }) => {
+      const consumer = fixed.workloads.find(({ name }) => name === entryName);
+      if (consumer === undefined)
+        return fixed.workloads.flatMap(getWorkloadQueues).filter((name) => affected.has(name));
+      return 'errorTarget' in consumer && consumer.errorTarget ? [] : getWorkloadQueues(consumer);
+    }),
+  );
+  const unprotected = listNamedQueues(fixed)
+    .filter((queue) => exposed.has(queue.name) && !hasDeadLetterExchange(fixed, queue))
+    .map(({ name }) => name);
+  return listNamedQueues(scenario)
+    .filter(({ name }) => unprotected.includes(name))
+    .flatMap((queue) => addDeadLetterQueue(scenario, queue))
+    .map((edit) => ({ ...edit, recipe: 'dead_letter_queue' }));
+}
+
+/** True if the edit raises a setting of some practice that comes with `companion`. */
+function needs(edit: Edit, companion: PracticeName): boolean {
+  return (
+    edit.direction !== 'lower' &&
+    Object.values(practices).some(
+      ({ comesWith = [], settings = {} }) =>
+        comesWith.includes(companion) &&
+        Object.keys(settings).some((key) => sets(edit, key) || endsInSetting(edit.target, key)),
+    )
+  );
+}

@@ -1,0 +1,143 @@
+/** Converts a queue of a scenario to a quorum queue: every declaration of it, and its policy. */
+import { getVersion } from '../../catalog/versions/versions.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { formatDisplayName } from '../../world/records/resource-name.ts';
+import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
+import { formatShortList, list, quote } from '../../output/words/phrases.ts';
+import type { Policy, Scenario } from '../../scenario/model.ts';
+import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
+import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { toMap } from '../../scenario/text/document.ts';
+import type { Change } from '../edits/change.ts';
+import {
+  groupDeclarations,
+  type NamedQueue,
+  findDeclarations,
+  type WrittenDeclaration,
+} from '../edits/declarations.ts';
+import type { Edit, Edits } from '../edits/edit.ts';
+import { changePolicy, listClassicKeys } from '../edits/policies.ts';
+import type { SettingSite } from '../edits/sites.ts';
+import { addReplicas, REPLICAS_MAX } from './replica-count.ts';
+
+export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
+const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
+const NAMES_MAX = 10;
+
+/** Empty unless the site is the type of a queue. */
+function findGroup({ path, context }: SettingSite): readonly WrittenDeclaration[] {
+  return TYPE_PATH.test(path)
+    ? (groupDeclarations(context.scenario).get(path.replace(TYPE_PATH, '')) ?? [])
+    : [];
+}
+
+function findObstacle({ fields }: WrittenDeclaration): string | null {
+  const { auto_delete: autoDelete, exclusive, arguments: table } = fields;
+  return findQuorumObstacle({
+    autoDelete: autoDelete === true,
+    exclusive: exclusive === true,
+    arguments: toMap(table),
+  });
+}
+
+export function mustStayClassic(scenario: Scenario, queue: NamedQueue): boolean {
+  return findDeclarations(scenario, queue).some((each) => isClassic(each) && findObstacle(each) !== null);
+}
+
+function isClassic({ fields }: WrittenDeclaration): boolean {
+  return (fields['type'] ?? toMap(fields['arguments'])['x-queue-type'] ?? 'classic') === 'classic';
+}
+
+/** True if no type edit is offered: the queue cannot be converted, or the edit of `queues` covers it. */
+export function isTypeWithheld(site: SettingSite): boolean {
+  const isOfClient = site.path.startsWith('workloads.');
+  return findGroup(site).some(
+    (each) => findObstacle(each) !== null || (isOfClient && each.isListed && isClassic(each)),
+  );
+}
+
+/** Adds to the edit of a queue's type everything that has to change with it. Other edits stay as they are. */
+export function completeConversion(site: SettingSite, edit: Edit): Edit {
+  const { scenario } = site.context;
+  const group = findGroup(site).filter(isClassic);
+  if (group.length === 0) return edit;
+  const listRefused = ({ fields }: WrittenDeclaration): readonly string[] =>
+    listRefusedArguments(toMap(fields['arguments']), getVersion(scenario.rabbitmq));
+  const isTransient = ({ fields, isListed }: WrittenDeclaration): boolean => !(fields['durable'] ?? isListed);
+  const changes = group.flatMap((each): readonly Change[] => {
+    const { path, fields } = each;
+    const key = 'x-queue-type' in toMap(fields['arguments']) ? 'arguments.x-queue-type' : 'type';
+    return [
+      { path: `${path}.${key}`, value: 'quorum' },
+      ...(isTransient(each) ? [{ path: `${path}.durable`, value: true }] : []),
+      ...listRefused(each).map((name) => ({ path: `${path}.arguments.${name}`, value: UNSET })),
+    ];
+  });
+  const refused = [...new Set(group.flatMap(listRefused))];
+  const durable = group.some(isTransient) ? ['durable: true'] : [];
+  const queues = group.flatMap((each) => each.queues);
+  const replicas = queues.slice(0, 1).flatMap((queue) => addReplicas(scenario, queue));
+  const remarks = [
+    ...(replicas.length > 0 ? [`with ${REPLICAS_MAX} replicas`] : []),
+    ...durable.map((text) => `with ${text}`),
+    ...(refused.length > 0 ? [`without ${list(refused)}`] : []),
+    ...(group.length > 1 ? ['in every declaration'] : []),
+  ];
+  const texts = [...durable, ...refused.map((name) => `# remove ${name}`)];
+  return [...groupBy(queues, (queue) => findPolicy(scenario, queue))].reduce<Edit>(
+    (sofar, [policy, own]) => (policy === undefined ? sofar : leavePolicy(scenario, sofar, policy, own)),
+    {
+      ...edit,
+      changes: [...changes, ...replicas],
+      instruction: edit.instruction + (remarks.length === 0 ? '' : ` (${remarks.join(', ')})`),
+      lines: [
+        ...edit.lines,
+        ...buildAdviceLines(replicas),
+        ...texts.map((text) => ({ place: 'queue', text }) as const),
+      ],
+    },
+  );
+}
+
+/** Removes the classic keys from the queues' policy, because a quorum queue ignores a policy that has any. */
+function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: readonly NamedQueue[]): Edit {
+  const keys = listClassicKeys(scenario, policy);
+  if (keys.length === 0) return edit;
+  const removed = Object.fromEntries(keys.map((key) => [key, UNSET]));
+  const changes = queues.flatMap((queue) => changePolicy(scenario, queue, removed));
+  const remark =
+    changes[0]!.use!.userCount > 1
+      ? ` (with the keys of policy "${policy.name}" except ${list(keys)})`
+      : ` (without ${list(keys)} in policy "${policy.name}")`;
+  return {
+    ...edit,
+    instruction: edit.instruction + (keys.length < Object.keys(policy.definition).length ? remark : ''),
+    changes: [...edit.changes, ...changes],
+  };
+}
+
+/** For advice that converts queues: the declarations of those that have to stay classic queues. */
+function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
+  const changes = edits.flatMap((edit) => edit.changes);
+  if (!changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path))) return [];
+  // Exclusive queues are not reported, because nobody expects them to outlive their connection.
+  return [...new Set(groupDeclarations(fixed).values())]
+    .flat()
+    .filter((each) => each.fields['exclusive'] !== true && findObstacle(each) !== null);
+}
+
+/** Empty if there are none. */
+export function describeUnconvertible(
+  fixed: Scenario,
+  edits: Edits,
+  expand: (names: readonly string[]) => readonly string[],
+): string {
+  const parts = [...groupBy(listUnconvertible(fixed, edits), findObstacle)].map(([obstacle, own]) => {
+    const names = own.flatMap(({ queues }) =>
+      queues.map(({ vhost, name }) => formatDisplayName(vhost, name)),
+    );
+    return `${formatShortList(expand([...new Set(names)]).map(quote), NAMES_MAX)} (${obstacle})`;
+  });
+  return parts.length === 0 ? '' : `Cannot be converted: ${parts.join('; ')}.`;
+}

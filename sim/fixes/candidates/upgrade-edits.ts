@@ -1,0 +1,119 @@
+/** Builds the edits that upgrade RabbitMQ, to a later series or to a patch release. */
+import { walKeys } from '../../catalog/versions/defaults.ts';
+import { ADVISED_SERIES } from '../../catalog/versions/releases.ts';
+import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';
+import { compareVersions, getVersion } from '../../catalog/versions/versions.ts';
+import { formatDisplayName } from '../../world/records/resource-name.ts';
+import { formatShortList, list, quote, quoteFew } from '../../output/words/phrases.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { findPolicy } from '../../scenario/queries/queue-policy.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { listNamedQueues, type NamedQueue, toQueueId } from '../edits/declarations.ts';
+import { createEdit, type Edits, joinEffects } from '../edits/edit.ts';
+import { listEdits } from './setting-edits.ts';
+import { listSites } from '../edits/sites.ts';
+import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+import { findPatchBugs } from '../../catalog/versions/patches.ts';
+import { isUncompared } from '../../catalog/versions/old-releases/releases.ts';
+
+const NAMES_MAX = 10;
+
+export function rehearsesUpgrade({ chaos }: Scenario): boolean {
+  return chaos.some(({ action }) => action.verb === 'upgrade');
+}
+
+/** The upgrade to the advised series, with its path and the migration of mirrored queues. Empty from that series on. */
+export function listUpgrades(scenario: Scenario): Edits {
+  const own = getVersion(scenario.rabbitmq);
+  // A scenario that rehearses an upgrade keeps its version, because that is where the real cluster starts.
+  if (rehearsesUpgrade(scenario) || compareVersions(own.name, ADVISED_SERIES) >= 0) return [];
+  // The upgrade from such an old release is long, so only `listLaterFeatures` offers it, for a needed feature.
+  if (isUncompared(scenario.rabbitmq)) return [];
+  const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
+  const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
+  const renames = renameWalSettings(scenario);
+  const effects = joinEffects(migration);
+  const between = findUpgradePath(scenario.rabbitmq ?? own.name, ADVISED_SERIES)?.slice(0, -1) ?? [];
+  const first = migration.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
+  const route = between.length === 0 ? '' : ` (through ${list(between)})`;
+  const last =
+    renames.length === 0 ? '' : `, and ${list([...new Set(renames.map(({ instruction }) => instruction))])}`;
+  return [
+    createEdit({
+      target: 'rabbitmq',
+      label: `RabbitMQ ${ADVISED_SERIES}`,
+      instruction: `${first}upgrade to RabbitMQ ${ADVISED_SERIES}${route}${last}`,
+      ...effects,
+      changes: [
+        ...effects.changes,
+        { path: 'rabbitmq', value: ADVISED_SERIES },
+        ...joinEffects(renames).changes,
+      ],
+      cost: 'high',
+      drawback: own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined,
+    }),
+  ];
+}
+
+/** Renames the WAL limits. The advised series ignores the old keys, and would silently use its defaults. */
+function renameWalSettings(scenario: Scenario): Edits {
+  if (scenario.nodes.every(({ config }) => config.wal === undefined)) return [];
+  const prefix = getVersion(ADVISED_SERIES).footprint.walKeys;
+  return listSites(scenario, []).flatMap(({ path, context: { key, value, siblings } }) => {
+    const renamed = key.replace(/^\w+/, prefix);
+    if (!walKeys.some((each) => each === key) || typeof value !== 'number' || renamed in siblings) return [];
+    return createEdit({
+      label: `${renamed}: ${value}`,
+      instruction: `rename ${key} to ${renamed}`,
+      changes: [
+        { path, value: UNSET },
+        { path: path.replace(key, renamed), value },
+      ],
+    });
+  });
+}
+
+/** The first patch release without the simulated bugs that a run has hit. `rules` are those that the run used. */
+export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]): Edits {
+  const bugs = findPatchBugs(scenario.patchRelease).filter(({ rule }) => rules.includes(rule));
+  if (bugs.length === 0 || rehearsesUpgrade(scenario)) return [];
+  const release = `${bugs[0]!.series}.${Math.max(...bugs.map(({ fixedIn }) => fixedIn))}`;
+  return [
+    createEdit({
+      label: `RabbitMQ ${release}`,
+      instruction: `upgrade to RabbitMQ ${release} or later`,
+      changes: [{ path: 'rabbitmq', value: release }],
+      // These flags rank the upgrade as a correction, because other changes would only hide the bug.
+      isWritten: true,
+      entersRange: true,
+    }),
+  ];
+}
+
+function isMirrored(scenario: Scenario, queue: NamedQueue): boolean {
+  return findPolicy(scenario, queue)?.definition['ha-mode'] !== undefined;
+}
+
+export function listMirroredQueues(scenario: Scenario): readonly NamedQueue[] {
+  return listNamedQueues(scenario).filter((queue) => isMirrored(scenario, queue));
+}
+
+function describeLostMirrors(scenario: Scenario, migration: Edits): string | undefined {
+  const migrated = new Set(joinEffects(migration).changes.map(({ use }) => use?.queueId));
+  const names = listMirroredQueues(scenario)
+    .filter((queue) => !migrated.has(toQueueId(queue)))
+    .map(({ vhost, name }) => quote(formatDisplayName(vhost, name)));
+  return names.length === 0
+    ? undefined
+    : `the upgrade leaves ${formatShortList(names, NAMES_MAX)} without mirrors`;
+}
+
+function migrateMirroredQueues(scenario: Scenario): Edits {
+  const mirrored = scenario.topology.queues
+    .filter((queue) => isMirrored(scenario, queue))
+    .map(({ name }) => name);
+  return (mirrored.length === 0 ? [] : listSites(scenario, []))
+    .filter(({ context, entryName }) => QUEUE_TYPE_KEYS.includes(context.key) && mirrored.includes(entryName))
+    .filter(({ path }) => path.startsWith('queues.'))
+    .flatMap((site) => listEdits(site).edits);
+}

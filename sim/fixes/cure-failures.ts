@@ -1,0 +1,173 @@
+/** Searches for the steps with which one setup survives several failures, which the caller stages and judges. */
+import { getOrInsert } from '../kernel/get-or-insert.ts';
+import type { Advice } from '../analysis/result/answer.ts';
+import { measures } from '../analysis/result/problem-order.ts';
+import type { RunResult } from '../analysis/result/result.ts';
+import { toScorecardColumn } from '../analysis/result/scorecard-columns.ts';
+import type { RunTotals } from '../analysis/result/totals.ts';
+import type { ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
+import type { ScenarioRun } from '../runs/engine-types.ts';
+import type { Rounds } from '../runs/rounds.ts';
+import type { Scenario } from '../scenario/model.ts';
+import { tryIfValid } from './edits/change.ts';
+import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
+import { createReader, reread } from './edits/reread.ts';
+import { adviseOnCure } from './advice/advise.ts';
+import { StepChooser } from './search/choose-steps.ts';
+import type { FoundCure } from './search/cure.ts';
+import { type FixCase, createCase } from './search/fix-case.ts';
+import { goalMeasures } from './search/goals.ts';
+import { listChoices } from './search/offers.ts';
+import { FixSearcher } from './search/searcher.ts';
+import { measureTotals, NO_PROBLEMS } from './search/sizes.ts';
+import { listUndoMoves } from './search/undo.ts';
+import { createExtender } from './large-clusters/extend-edits.ts';
+import { SafetyGate } from './safety/safety-gate.ts';
+import type { FixSearchOptions } from './search-request.ts';
+import {
+  type ScenarioRunner,
+  type Steps,
+  type Trial,
+  Trials,
+  type TriedRun,
+  toRounds,
+} from './trials/trials.ts';
+
+export interface JudgedFailure {
+  /** A noun phrase. */
+  readonly name: string;
+  readonly seed: number;
+  /** The failure in the setup with a fix; null if it does not fit. */
+  readonly stage: (fixed: Scenario) => Scenario | null;
+  /** Lists the scorecard columns in which the run fails. A null entry is a failure without a column. */
+  readonly judge: (fixed: Scenario, run: ScenarioRun) => readonly (ScorecardColumn | null)[];
+}
+
+export interface FailuresToCure extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
+  readonly scenario: Scenario;
+  /** The worst first. */
+  readonly failed: readonly JudgedFailure[];
+  /** The scenario with the worst failure as overrides. Needed if reading its staged form again loses the failure. */
+  readonly withWorst?: Scenario;
+  /** The failures that the setup survives already. It has to survive them with the fix too. */
+  readonly passed: readonly JudgedFailure[];
+  /** If true, values that are the user's to choose count towards passing. */
+  readonly allowsChoices: boolean;
+  readonly command?: ScenarioRunner['command'];
+}
+
+export interface CuredFailures {
+  readonly edits: Edits;
+  /** The steps that are safe by themselves. */
+  readonly listParts: () => Rounds<readonly Edits[]>;
+  readonly advise: () => Rounds<Advice | null>;
+}
+
+/** Null if no change helps. */
+export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | null> {
+  const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
+  // The whole runs are kept here, because the caller's judge reads more than a trial stores.
+  const wholeRuns = new WeakMap<RunResult, ScenarioRun>();
+  const perform = <Result>(steps: Steps<Result>) =>
+    toRounds(steps, (run) => void wholeRuns.set(run.result, run));
+  const worst = { ...(request.withWorst ?? failed[0]!.stage(scenario)!), seed: failed[0]!.seed };
+  const run = yield* perform(runOnce(worst));
+  if (run === null || run.result.verdict === 'unknown') return null;
+  const trials = new Trials(worst, run, createReader(worst), request.effort);
+  const fix = createFixer(scenario, trials.baseline);
+  const toCase = ({ name, seed, stage, judge }: JudgedFailure): FixCase => {
+    const measure = ({ edits, run: { result } }: Trial) =>
+      measureFailed(result, judge(fix(edits)!, wholeRuns.get(result)!));
+    return createCase(trials, { subject: name, traffic: 'own', judge: measure }, (_, edits) => {
+      const fixed = fix(edits);
+      return fixed === null ? undefined : { seed, changes: [], stage: () => stage(fixed) };
+    });
+  };
+  const own: FixCase = { ...toCase(failed[0]!), check: 'same_fault' };
+  const others = [...failed.slice(1), ...passed].map(toCase);
+  const gate = new SafetyGate(trials, request.listFindings);
+  const searcher = new FixSearcher(trials, own, gate, {
+    meetsFailovers: true,
+    proposed: listUndoMoves(worst, undo),
+  });
+  const limits = goalMeasures.map((measure) => ({
+    measure,
+    isTolerated: (size: number) => size === 0,
+    isPresent: true,
+    isExpected: true,
+  }));
+  const chooser = new StepChooser(searcher, { hardens: true });
+  yield* perform(chooser.cure(limits));
+  // A step for one failure can make another fail, so all are run again until none gets a further step.
+  for (let known = -1; known < chooser.steps.length;) {
+    known = chooser.steps.length;
+    yield* perform(chooser.cover(limits, [own, ...others]));
+  }
+  const choosing = new StepChooser(searcher, { base: chooser.plan, offer: listChoices });
+  if (allowsChoices) yield* perform(choosing.cover(limits, [own, ...others]));
+  if (choosing.plan.length === 0) return null;
+  const cases = {
+    own,
+    varied: [],
+    others: others.slice(0, failed.length - 1),
+    longer: [],
+    failsElsewhere: false,
+  };
+  const cure = {
+    searcher,
+    cases,
+    limits,
+    steps: chooser.steps,
+    choices: choosing.steps,
+    hardening: null,
+  };
+  return {
+    edits: omitFaults(searcher.complete(chooser.plan)),
+    listParts: () => perform(listSafeParts(cure)),
+    advise: () => perform(adviseOnCure({ cure, scenario: worst, run, runner: { command }, options: {} })),
+  };
+}
+
+function* runOnce(scenario: Scenario): Steps<TriedRun | null> {
+  const [run = null] = yield { scenarios: [scenario], change: '', events: 0 };
+  return run;
+}
+
+/** Drops the edits' changes to `chaos`, because each failure is staged with steps of its own. */
+function omitFaults(edits: Edits): Edits {
+  return edits.map((edit) => ({
+    ...edit,
+    changes: edit.changes.filter(({ path }) => !/^chaos\b/.test(path)),
+  }));
+}
+
+/** Applies edits of the staged scenario to the setup itself, which may have more queues. */
+function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scenario | null {
+  const known = new Map<string, Scenario | null>([['', scenario]]);
+  const isGrouped = staged.scenario.source.text !== scenario.source.text;
+  const extend = isGrouped ? createExtender(staged, { scenario, run: staged.run }) : (edits: Edits) => edits;
+  return (edits) =>
+    getOrInsert(known, identifyEdits(edits), () =>
+      tryIfValid(() => reread(scenario, listChanges(omitFaults(extend(edits))))),
+    );
+}
+
+function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<RunTotals> {
+  const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
+  const failed = measures.filter(
+    (measure) => sizes[measure] > 0 && columns.some((column) => column === toScorecardColumn(measure)),
+  );
+  return {
+    ...NO_PROBLEMS,
+    ...Object.fromEntries(failed.map((measure) => [measure, sizes[measure]])),
+    expectations: Number(columns.length > 0 && failed.length === 0),
+  };
+}
+
+function* listSafeParts({ searcher, steps }: FoundCure): Steps<readonly Edits[]> {
+  const parts: Edits[] = [];
+  for (const { moves } of steps.length > 1 ? steps : [])
+    if ((yield* searcher.run(moves)) !== null && (yield* searcher.isSafe(moves)))
+      parts.push(omitFaults(searcher.complete(moves)));
+  return parts;
+}

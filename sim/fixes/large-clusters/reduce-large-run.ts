@@ -1,0 +1,23 @@
+/** Reduces a large scenario to one queue of each class, so that a search needs few runs at full size. */
+import { selectAdverse } from '../../analysis/problems/problem.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { keepOneOfEachClass } from './groups.ts';
+import { isLargeRun } from '../measures/needs-fix.ts';
+import type { TriedRun } from '../trials/trials.ts';
+import { needsLoad } from './needs-load.ts';
+
+/** The publish rate of the reduced scenario, which is enough to show what a failover does. */
+const RATE_PER_SECOND = 0.5;
+
+/** Null if the run is small or green, or if its queues are too unlike. */
+export function reduceLargeRun(scenario: Scenario, run: TriedRun): Scenario | null {
+  const { headline, verdict } = run.result;
+  if (!isLargeRun(run) || headline.gravity === 'good' || verdict === 'unknown') return null;
+  if (Object.keys(scenario.matrix).length > 0) return null;
+  const damaged = selectAdverse(run.problems).flatMap(({ evidence }) => evidence.queues);
+  return keepOneOfEachClass(
+    scenario,
+    new Set(damaged),
+    needsLoad(scenario, run) ? Infinity : RATE_PER_SECOND,
+  );
+}

@@ -1,0 +1,7 @@
+import { findColumnHazards } from '../../analysis/problems/unavoidable-hazards.ts';
+import type { TriedRun } from '../trials/trials.ts';
+
+/** Tells whether a run ends badly through a race that no strategy rules out. Any change can flip such a race. */
+export function hasLostRace(run: TriedRun): boolean {
+  return findColumnHazards(run, 'ends').length > 0;
+}

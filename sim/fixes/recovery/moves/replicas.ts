@@ -1,0 +1,169 @@
+/** Offers the moves that give queues and streams their replicas back. */
+import { FORCED_SHRINK_SINCE } from '../../../catalog/versions/old-releases/cli-syntax.ts';
+import { compareVersions, getVersion } from '../../../catalog/versions/versions.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
+import { selectVhost } from '../../../scenario/settings/shell-commands.ts';
+import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
+import {
+  type EndState,
+  type InventoryQueue,
+  type KeyedQueue,
+  listLastingStalls,
+  listNodes,
+  nameQueues,
+} from '../end-state.ts';
+import {
+  printOnly,
+  type RecoveryMove,
+  type RecoveryOffer,
+  SUCCEEDED,
+  typeCommand,
+  typeForQueues,
+} from '../move.ts';
+import { explainNames, nameNode } from '../shell.ts';
+import { awaitSteadyCluster } from './faults.ts';
+
+const TOOLS = {
+  quorum: { tool: 'rabbitmq-queues', add: 'add_member', remove: 'delete_member', noun: 'queue' },
+  stream: { tool: 'rabbitmq-streams', add: 'add_replica', remove: 'delete_replica', noun: 'stream' },
+} as const;
+
+/** Up to this size, a quorum queue has a replica on every node by default. */
+const DEFAULT_GROUP_SIZE = 3;
+
+const isMember = ({ seen }: InventoryQueue, node: string): boolean =>
+  seen.type !== 'classic' && seen.members.includes(node);
+
+function addReplicas(
+  state: EndState,
+  type: keyof typeof TOOLS,
+  node: string,
+  queues: readonly InventoryQueue[],
+): readonly RecoveryMove[] {
+  if (queues.length === 0) return [];
+  const { tool, add, remove, noun } = TOOLS[type];
+  const target = nameNode(state, node);
+  const change = (command: string, own: readonly InventoryQueue[]) =>
+    typeForQueues(node, own, ({ vhost, name }) => [tool, command, ...selectVhost(vhost), name, target]);
+  // `grow` is preferred where it fits, because it also reaches the real queues that the scenario lacks.
+  const growsAll =
+    type === 'quorum' &&
+    state.scenario.nodes.length <= DEFAULT_GROUP_SIZE &&
+    state.inventory.queues.every((queue) => queue.seen.type !== type || queues.includes(queue));
+  // The plan waits first, because add_replica does nothing until the old replica has been removed.
+  const awaitRemoval: RecoveryMove = {
+    name: 'wait',
+    instruction: `Give the cluster a minute to remove the old stream replicas of ${node}`,
+    acts: [printOnly()],
+    doneWhen: awaitSteadyCluster(state),
+  };
+  return [
+    {
+      name: growsAll ? 'grow' : add,
+      instruction: `Give ${growsAll ? 'the quorum queues' : nameQueues(queues, noun)} a replica on ${node}`,
+      precautions: type === 'stream' && state.inventory.erasedNodes.includes(node) ? [awaitRemoval] : [],
+      acts: [
+        // A member that is offline on a running node has no data, so it is removed before it is added again.
+        ...change(
+          remove,
+          queues.filter((queue) => isMember(queue, node)),
+        ),
+        ...(growsAll ? [typeCommand(node, [tool, 'grow', target, 'all'])] : change(add, queues)),
+      ],
+      doneWhen: {
+        kind: 'replicated',
+        node,
+        type,
+        queues: queues.map(({ key, vhost, name }) => ({ key, vhost, name })),
+      },
+      notes: explainNames(state),
+    },
+  ];
+}
+
+export function synchronise(node: string, queues: readonly KeyedQueue[]): RecoveryMove {
+  return {
+    name: 'sync_queue',
+    instruction: `Synchronise the mirrors of ${nameQueues(queues)}`,
+    acts: typeForQueues(node, queues, ({ vhost, name }) => [
+      'rabbitmqctl',
+      'sync_queue',
+      ...selectVhost(vhost),
+      name,
+    ]),
+    doneWhen: { kind: 'synchronised', node, queues: queues.map(({ key, vhost }) => ({ key, vhost })) },
+    notes: ['A queue serves no client while it synchronises.'],
+  };
+}
+
+/** One offer for each type of queue, so that one that fails does not hold up the others. */
+export function restoreReplicas(state: EndState): readonly RecoveryOffer[] {
+  const gaps = state.replicaGaps.filter(({ queue }) => queue.seen.state === 'running');
+  const ofGroups = (['quorum', 'stream'] as const).map((type) =>
+    listNodes(state, 'running').flatMap((node) =>
+      addReplicas(
+        state,
+        type,
+        node,
+        gaps.flatMap(({ queue, nodes }) => (queue.seen.type === type && nodes.includes(node) ? queue : [])),
+      ),
+    ),
+  );
+  const mirrored = gaps.flatMap(({ queue, nodes }) =>
+    queue.seen.type === 'classic' && nodes.length > 0 ? queue : [],
+  );
+  const ofMirrors = [...groupBy(mirrored, ({ viewer }) => viewer)].map(([node, own]) =>
+    synchronise(node, own),
+  );
+  return [...ofGroups, ofMirrors].flatMap((moves) => (moves.length === 0 ? [] : { moves }));
+}
+
+/** Adds stream replicas on the nodes of their consumers. A node that joins later has none, and refuses them. */
+export function addReadersReplicas(state: EndState): readonly RecoveryOffer[] {
+  const moves = listNodes(state, 'running').flatMap((node) => {
+    const read = state.clients.all
+      .filter(({ via }) => via.some(({ name }) => name === node))
+      .flatMap((each) => getWorkloadQueues(each));
+    const streams = state.inventory.queues.filter(
+      (queue) => queue.seen.type === 'stream' && read.includes(queue.name) && !isMember(queue, node),
+    );
+    return addReplicas(state, 'stream', node, streams);
+  });
+  return moves.length === 0 ? [] : [{ moves }];
+}
+
+/** For a quorum queue whose other replicas were all erased. Deleting it would lose the messages of the last one. */
+export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
+  const { scenario, inventory } = state;
+  if (compareVersions(getVersion(scenario.rabbitmq).name, FORCED_SHRINK_SINCE) < 0) return [];
+  // Only running nodes count as erased, because one that is down may have got a new replica since.
+  const emptied = listNodes(state, 'running').filter((node) => inventory.erasedNodes.includes(node));
+  const down = listLastingStalls(state, 'queue_down').flatMap(({ queues }) => queues);
+  const moves = listNodes(state, 'running').flatMap((node): readonly RecoveryMove[] => {
+    const queues = inventory.queues.filter(
+      ({ key, seen }) =>
+        seen.type === 'quorum' &&
+        down.includes(key) &&
+        seen.online.join() === node &&
+        seen.members.every((member) => member === node || emptied.includes(member)) &&
+        // Only names of plain ASCII qualify, because other characters would need escapes in Erlang.
+        /^[ !#-[\]-~]+$/.test(key),
+    );
+    if (queues.length === 0) return [];
+    return [
+      {
+        name: 'force_shrink',
+        instruction: `Force ${nameQueues(queues)} to run on ${node} alone`,
+        acts: typeForQueues(node, queues, ({ vhost, name }) => [
+          'rabbitmqctl',
+          'eval',
+          `rabbit_quorum_queue:force_shrink_member_to_current_member(<<"${vhost}">>, <<"${name}">>).`,
+        ]),
+        doneWhen: SUCCEEDED,
+        notes: ['Repeat this for any other quorum queue whose only remaining replica is there.'],
+        isIrreversible: true,
+      },
+    ];
+  });
+  return moves.length === 0 ? [] : [{ moves }];
+}

@@ -1,0 +1,313 @@
+/**
+ * Chooses the steps of a fix. For each damage, it runs the changes that `offers.ts` lists, and keeps the first that
+ * helps. docs/internals/fix-search.md describes the procedure.
+ */
+import { practices } from '../../catalog/rules/practices.ts';
+import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { measureProblem } from '../../analysis/result/problems.ts';
+import { listStalls, listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { UNSET } from '../../scenario/settings/setting.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { type Edits, findIntent, identifyEdits, isCorrection, isEssential } from '../edits/edit.ts';
+import { type Steps, joinSteps } from '../trials/trials.ts';
+import { compareStep } from './compare.ts';
+import type { FixCase } from './fix-case.ts';
+import type { DamageLimit } from './goals.ts';
+import { type FixOffer, listOffers } from './offers.ts';
+import { listOpenProblems } from './problems.ts';
+import type { FixSearcher } from './searcher.ts';
+import { findCauseKind } from './sizes.ts';
+
+export interface CureStep {
+  /** The changes of the step. There are several if they only help together. */
+  readonly moves: Plan;
+  /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
+  readonly need?: { readonly measure: Measure; readonly each: FixCase };
+}
+
+/** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
+const STRANDED: readonly Measure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
+
+export function listMoves(steps: readonly CureStep[]): Plan {
+  return steps.flatMap(({ moves }) => moves);
+}
+
+interface ChooserOptions {
+  /** The moves that are decided already. */
+  readonly base?: Plan;
+  readonly offer?: typeof listOffers;
+  /**
+   * True if the fix has to withstand many kinds of fault. A cheap standard setting is then kept even without a gain of
+   * its own.
+   */
+  readonly hardens?: boolean;
+}
+
+/** Adds steps to the moves that are decided already. */
+export class StepChooser {
+  readonly steps: CureStep[] = [];
+  /** The keys of the searches that found no step, so that they are not repeated. */
+  private readonly exhausted = new Set<string>();
+  private readonly base: Plan;
+  private readonly offer: typeof listOffers;
+  private readonly hardens: boolean;
+
+  constructor(
+    private readonly searcher: FixSearcher,
+    { base = [], offer = listOffers, hardens = false }: ChooserOptions = {},
+  ) {
+    this.base = base;
+    this.offer = offer;
+    this.hardens = hardens;
+  }
+
+  get plan(): Plan {
+    return [...this.base, ...listMoves(this.steps)];
+  }
+
+  /** Adds a step for the most serious damage of the case, and repeats that until no offer lessens any damage. */
+  *cure(limits: readonly DamageLimit[], each = this.searcher.own): Steps<void> {
+    for (const limit of limits) {
+      if (!(yield* this.searcher.isLeft(this.plan, limit, each))) continue;
+      const { run } = (yield* this.searcher.run(this.plan, each))!;
+      // This key of `exhausted` mostly omits the case: the same cause gets the same offers in any case.
+      const question = JSON.stringify([
+        limit.measure,
+        each === this.searcher.own || each.judge ? each.subject : null,
+        findCauseKind(run.result, limit.measure),
+        failureMeasures.includes(limit.measure) && this.steps.length,
+        limit.measure === 'outage' && listStalls(run.result).flatMap(listStalledWorkloads).toSorted(),
+      ]);
+      if (this.exhausted.has(question)) continue;
+      const step = yield* this.findStep(limit, each);
+      if (step === undefined) {
+        this.exhausted.add(question);
+        continue;
+      }
+      this.steps.push(step);
+      return yield* this.cure(limits, each);
+    }
+  }
+
+  /** Runs the fix so far in all cases, and cures those in which it leaves damage. */
+  *cover(limits: readonly DamageLimit[], cases: readonly FixCase[]): Steps<void> {
+    const { searcher, plan } = this;
+    yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
+    for (const limit of limits)
+      for (const each of cases) if (yield* searcher.isLeft(plan, limit, each)) yield* this.cure(limits, each);
+  }
+
+  /**
+   * Tries the offers in their order, and returns the first with which the damage shrinks and nothing more serious
+   * grows. A justified offer that gains nothing yet is held, and the next ones are tried together with it.
+   */
+  private *findStep(damage: DamageLimit, each: FixCase): Steps<CureStep | undefined> {
+    const { searcher, plan } = this;
+    const tried = new Set<string>();
+    let held: readonly FixOffer[] = [];
+    const extend = (offers: readonly FixOffer[]): Plan => [...plan, ...offers.map(({ move }) => move)];
+    for (;;) {
+      // If the held offers bring a worse or a different damage, the next offer has to address that one.
+      const setback =
+        (yield* this.findSetback(extend(held), damage.measure, each)) ??
+        ((yield* searcher.isLeft(extend(held), damage, each))
+          ? undefined
+          : yield* this.findSetback(extend(held), 'expectations', each));
+      const wanted = setback
+        ? { measure: setback, isTolerated: (size: number) => size === 0, isPresent: true }
+        : damage;
+      const trial = yield* searcher.run(extend(held), each);
+      if (trial === null) return undefined;
+      // The key of a fallback includes the cause, so that it is tried again once the cause has changed.
+      const identify = ({ kind, move }: FixOffer): string =>
+        [
+          kind,
+          kind === 'fallback' && findCauseKind(trial.run.result, damage.measure),
+          identifyEdits(move),
+        ].join();
+      const offer = this.offer(searcher, trial, wanted).find(
+        (one) => !tried.has(identify(one)) && !(setback && one.kind === 'fallback'),
+      );
+      if (offer === undefined && held.length === 0) return undefined;
+      if (
+        offer === undefined ||
+        (offer.kind === 'fallback' && held.some(({ kind }) => kind === 'standard'))
+      ) {
+        held = offer === undefined ? held.slice(0, -1) : held.filter(({ kind }) => kind !== 'standard');
+        continue;
+      }
+      tried.add(identify(offer));
+      if (searcher.trials.isExhausted) {
+        if (searcher.untested.length === 0 && !findIntent(offer.move)) searcher.untested = offer.move;
+        return undefined;
+      }
+      const verdict = yield* this.judge(offer, extend(held), damage, each);
+      if (verdict === 'hold') held = [...held, offer];
+      if (verdict !== 'take') continue;
+      const needed = yield* this.omitNeedless(held, offer, damage, each);
+      const move = yield* this.chooseSize(extend(needed), offer.move, damage, each);
+      return { moves: [...needed.map((one) => one.move), move], need: { measure: damage.measure, each } };
+    }
+  }
+
+  /** Runs the offer, and takes, holds or drops it. `before` has the steps so far and the held offers. */
+  private *judge(
+    { kind, move }: FixOffer,
+    before: Plan,
+    damage: DamageLimit,
+    each: FixCase,
+  ): Steps<'take' | 'hold' | 'drop'> {
+    const { searcher, plan } = this;
+    const { measure } = damage;
+    const after = [...before, move];
+    if (!(yield* searcher.isSafe(after))) return 'drop';
+    const [from, to] = [yield* searcher.run(before, each), yield* searcher.run(after, each)];
+    if (to === null || to.run === from!.run) return 'drop';
+    const { practice } = move[0]!;
+    if (kind === 'standard' && practices[practice!].needsNoGain) return 'take';
+    const [had, has] = [
+      (yield* searcher.measure(before, each, measure))!,
+      (yield* searcher.measure(after, each, measure))!,
+    ];
+    const removesCause = findCauseKind(from!.run.result, measure) !== findCauseKind(to.run.result, measure);
+    const start = (yield* searcher.measure(plan, each, measure))!;
+    const grown = STRANDED.filter(
+      (other) => other !== measure && compareStep(other, start[other], has[other]) > 0,
+    );
+    const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
+    const [wereOpen, areOpen] = [from!, to].map(({ run }) => listOpenProblems(run.result, measure).length);
+    // Latency also counts as gone once no service has it as a problem, because a backlog can keep its total large.
+    const isGone =
+      damage.isTolerated(has[measure]) || (measure === 'latency' && wereOpen! > 0 && areOpen === 0);
+    const isEnough =
+      kind === 'own'
+        ? (isGone || removesCause || isDefect) && grown.length === 0
+        : findIntent(move) === undefined || !grown.includes('stuck');
+    const gains = isEnough && (yield* searcher.gains(plan, after, damage, each));
+    // An offer that helps but brings a worse damage is held, because the next offer may remove that damage.
+    if (gains && (yield* this.findSetback(after, measure, each)) !== undefined) return 'hold';
+    if (
+      gains &&
+      (yield* this.findSetback(after, measure, searcher.own)) === undefined &&
+      (kind !== 'own' || (yield* this.outlasts(after, move, damage))) &&
+      !(yield* searcher.isVetoed(plan, after, measure, each))
+    )
+      return 'take';
+    // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
+    const uncovers = move.every(isCorrection) && (removesCause || (kind === 'own' && isDefect));
+    const isWorse = compareStep(measure, had[measure], has[measure]) > 0;
+    return (kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
+  }
+
+  /** The most serious damage above `measure` that is worse with these moves than with the steps so far. */
+  private *findSetback(moves: Plan, measure: Measure, each: FixCase): Steps<Measure | undefined> {
+    const before = yield* this.searcher.measure(this.plan, each, measure);
+    const after = yield* this.searcher.measure(moves, each, measure);
+    if (before === null || after === null) return undefined;
+    return listGraver(measure).find(
+      (other) =>
+        compareStep(other, before[other], after[other]) > 0 &&
+        // A short outage is ignored, as the cost of a retry. So is latency in other cases: it varies with the seed.
+        (other !== 'outage' || isSubstantial(other, after[other])) &&
+        (other !== 'latency' || each === this.searcher.own),
+    );
+  }
+
+  /** Drops each held offer that gains nothing for any service. It is offered again if another run needs it. */
+  private *omitNeedless(
+    held: readonly FixOffer[],
+    last: FixOffer,
+    damage: DamageLimit,
+    each: FixCase,
+  ): Steps<readonly FixOffer[]> {
+    const extend = (offers: readonly FixOffer[]): Plan => [
+      ...this.plan,
+      ...[...offers, last].map(({ move }) => move),
+    ];
+    let kept = held;
+    const needsProof = ({ kind, move }: FixOffer): boolean =>
+      kind === 'own' || !this.hardens || move.some(({ cost, isCode }) => cost === 'high' || isCode);
+    for (const offer of held.filter(needsProof)) {
+      const fewer = kept.filter((other) => other !== offer);
+      const isNeeded =
+        // A first correction that helps by itself is kept. It removes the cause, which the later offers might only
+        // hide.
+        (offer === held[0] &&
+          offer.move.some(isCorrection) &&
+          (yield* this.searcher.gains(this.plan, [...this.plan, offer.move], damage, each))) ||
+        !(yield* this.searcher.gains(this.plan, extend(fewer), damage, each)) ||
+        (yield* this.searcher.gains(extend(fewer), extend(held), damage, each)) ||
+        (offer.kind === 'standard' &&
+          !this.hardens &&
+          (yield* this.helpsSomeone(extend(fewer), extend(held), each))) ||
+        (yield* this.findSetback(extend(fewer), damage.measure, each)) !== undefined;
+      if (!isNeeded) kept = fewer;
+    }
+    return kept;
+  }
+
+  /** True if `to` at least halves a problem of some service. A smaller gain may be due to timing. */
+  private *helpsSomeone(from: Plan, to: Plan, each: FixCase): Steps<boolean> {
+    const { gains = [] } = (yield* this.searcher.compare(from, to, each)) ?? {};
+    return gains.some(({ before, after }) => 2 * measureProblem(after) <= measureProblem(before));
+  }
+
+  /** False for a higher value that helps in the user's run, but not in a longer one. */
+  private *outlasts(moves: Plan, [edit]: Edits, damage: DamageLimit): Steps<boolean> {
+    if (edit!.direction !== 'higher' || edit!.entersRange || edit!.replacesZero) return true;
+    for (const each of this.searcher.longer)
+      if (
+        (yield* this.searcher.isLeft(moves, damage, each)) &&
+        !(yield* this.searcher.gains(this.plan, moves, damage, each))
+      )
+        return false;
+    return true;
+  }
+
+  /** An offer has the boldest value of its setting. This finds the mildest that does as well, with headroom. */
+  private *chooseSize(before: Plan, boldest: Edits, damage: DamageLimit, each: FixCase): Steps<Edits> {
+    const { chaos, workloads } = this.searcher.trials.scenario;
+    const first = boldest[0]!;
+    // Without any outage, a removed limit stays removed: the same traffic could reach a higher one after the run.
+    const isUndisturbed =
+      chaos.length === 0 && workloads.every((one) => isPublisher(one) || one.startUs === 0);
+    const milder = (isUndisturbed && first.changes[0]?.value === UNSET ? [] : (first.milder ?? [])).map(
+      (_, nth) => boldest.map((edit) => ({ ...edit, ...edit.milder?.[nth], milder: [] })),
+    );
+    let least = boldest;
+    // This bisects, on the assumption that a bolder value helps at least as much as a milder one.
+    for (let [low, high] = [0, milder.length]; low < high;) {
+      const middle = Math.floor((low + high) / 2);
+      const tight = milder[middle]!.map((edit) => edit.withoutHeadroom ?? edit);
+      if (yield* this.matches([...before, tight], [...before, boldest], damage, each))
+        [least, high] = [milder[middle]!, middle];
+      else low = middle + 1;
+    }
+    return (yield* this.searcher.gains(this.plan, [...before, least], damage, each)) ? least : boldest;
+  }
+
+  /** True if `mild` leaves no more damage than `bold`, also in the longer runs. */
+  private *matches(
+    mild: Plan,
+    bold: Plan,
+    { measure, isTolerated }: DamageLimit,
+    each: FixCase,
+  ): Steps<boolean> {
+    for (const one of new Set([each, ...this.searcher.longer])) {
+      const best = yield* this.searcher.measure(bold, one, measure);
+      if (best === null) continue;
+      const sizes = yield* this.searcher.measure(mild, one, measure);
+      if (sizes === null) return false;
+      const exceeds = (other: Measure): boolean => compareStep(other, best[other], sizes[other]) > 0;
+      // The milder value fails if it needs redeliveries to save messages that the bolder one saves at once.
+      const repeatsWork =
+        one === each && failureMeasures.includes(measure) && best.redelivered === 0 && sizes.redelivered > 0;
+      const fallsShort = !isTolerated(sizes[measure]) && (isTolerated(best[measure]) || exceeds(measure));
+      if (fallsShort || repeatsWork || STRANDED.some((other) => other !== measure && exceeds(other)))
+        return false;
+    }
+    return true;
+  }
+}

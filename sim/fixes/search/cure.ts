@@ -1,0 +1,148 @@
+/** Finds the steps for one run: required ones, choices and hardening. `choose-steps.ts` finds each step. */
+import { practices, standardPractices } from '../../catalog/rules/practices.ts';
+import { failureMeasures } from '../../analysis/result/problem-order.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { isAboutFailover } from '../candidates/standard-setup.ts';
+import type { Edits } from '../edits/edit.ts';
+import type { SafetyGate } from '../safety/safety-gate.ts';
+import type { Steps, Trials } from '../trials/trials.ts';
+import { type CureStep, StepChooser, listMoves } from './choose-steps.ts';
+import { isWorseRun, spoilsFix } from './compare.ts';
+import { type FixCase, createOwnCase } from './fix-case.ts';
+import type { FullSize } from './full-size.ts';
+import { type DamageLimit, isFailure, selectForOtherRuns } from './goals.ts';
+import { listChoices } from './offers.ts';
+import { type RunCases, listOtherFaults, prepareRunCases } from './run-cases.ts';
+import { FixSearcher } from './searcher.ts';
+import { cureCosts, omitIdle, weighSteps } from './weigh-steps.ts';
+
+export interface FoundCure {
+  readonly searcher: FixSearcher;
+  readonly cases: RunCases;
+  readonly limits: readonly DamageLimit[];
+  /** Present if the scenario is a reduced one. */
+  readonly fullSize?: FullSize | undefined;
+  /** The required steps. */
+  readonly steps: readonly CureStep[];
+
+  /** The optional steps, and the other faults that they were run in. Null if hardening was not asked for. */
+  readonly hardening: { readonly steps: readonly CureStep[]; readonly faults: readonly FixCase[] } | null;
+  /** Changes against the remaining damage that only the user can decide on, such as a longer TTL. */
+  readonly choices: readonly CureStep[];
+}
+
+interface CureRequest {
+  readonly limits: readonly DamageLimit[];
+  readonly hardens: boolean;
+  /** Present if the scenario is a reduced one. */
+  readonly fullSize?: FullSize | undefined;
+  readonly proposed: Plan;
+  readonly variationsMax?: number | undefined;
+}
+
+export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequest): Steps<FoundCure> {
+  const { limits, fullSize, proposed } = request;
+  const cases = yield* prepareRunCases(trials, createOwnCase(trials), limits, request.variationsMax);
+  const searcher = new FixSearcher(trials, cases.own, gate, { proposed, longer: cases.longer });
+
+  // Steps 1 to 3: fix the user's run, then its variations, then any damage that those steps add to the user's run.
+  const chooser = new StepChooser(searcher);
+  yield* chooser.cure(limits);
+  const ofOwnRun = [...chooser.steps];
+  const others = cases.others.filter(({ check }) => check !== 'longer_run');
+  yield* chooser.cover(selectForOtherRuns(limits), others);
+  yield* cureCosts(searcher, chooser, limits, others);
+  yield* chooser.cure(limits);
+  // Step 4: fix what only shows at full size. Splits are skipped, because one run cannot judge a race. So are
+  // waits, which do not depend on the rate.
+  const ofFullSize =
+    fullSize?.limits.filter(({ measure }) => !['split', 'outage', 'latency'].includes(measure)) ?? [];
+  if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
+  const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
+  const weighed = yield* weighSteps(searcher, [...ofOwnRun, ...further], limits, others);
+  const harmless = yield* omitHarmful(searcher, [], weighed);
+  const steps = yield* omitIdle(searcher, harmless, chooser.steps, limits, others);
+
+  // Choices are not offered against waits, because a shorter wait does not justify changing the application.
+  const choosing = new StepChooser(searcher, { base: listMoves(steps), offer: listChoices });
+  yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
+  if (fullSize) yield* choosing.cure(ofFullSize, fullSize.each);
+
+  // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
+  const isDamaged = steps.length > 0 || cases.failsElsewhere;
+  const hardens = request.hardens && isDamaged;
+  const risks = hardens ? listKnownRisks(searcher, listMoves(steps)) : [];
+  const faults = hardens ? listOtherFaults(trials) : [];
+  const hardening = request.hardens
+    ? { faults, steps: yield* harden(searcher, steps, risks, limits, faults) }
+    : null;
+
+  return { searcher, cases, limits, fullSize, steps, hardening, choices: choosing.steps };
+}
+
+/** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
+function* omitHarmful(
+  searcher: FixSearcher,
+  base: Plan,
+  steps: readonly CureStep[],
+): Steps<readonly CureStep[]> {
+  const before = (yield* searcher.measure(base, searcher.own, 'lost'))!;
+  const written = (yield* searcher.measure([], searcher.own, 'lost'))!;
+  function* harms(some: readonly CureStep[]): Steps<boolean> {
+    const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
+    if (after === null) return true;
+    return base.length === 0 ? isWorseRun(before, after, failureMeasures) : spoilsFix(written, before, after);
+  }
+  if (steps.length === 0 || !(yield* harms(steps))) return steps;
+  for (const step of steps.toReversed()) {
+    const others = steps.filter((each) => each !== step);
+    if (!(yield* harms(others))) return others;
+  }
+  return yield* omitHarmful(searcher, base, steps.slice(0, -1));
+}
+
+/** The missing practices whose lack is a known risk. Only those of consumers apply unless a node or a link fails. */
+function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
+  const { scenario } = searcher.trials;
+  if (scenario.chaos.length === 0) return [];
+  const risks: Edits[] = [];
+  for (const name of standardPractices) {
+    const { preventsKnownRisk, signs = [] } = practices[name];
+    const isOfConsumers = name === 'manual_acks' || name === 'confirmed_outputs';
+    // Practices that need a cluster are skipped for a single node, because adding nodes is a separate decision.
+    const needsCluster = signs.includes('queue_failed') && scenario.nodes.length === 1;
+    if (!preventsKnownRisk || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
+    const taken = searcher.complete([...plan, ...risks]);
+    const isMade = ({ target, changes }: Edits[number]): boolean =>
+      searcher.complete([...plan, ...risks, searcher.parts[name]]).every((edit) => edit.target !== target) ||
+      taken.some(
+        (edit) => edit.target === target || edit.changes.some(({ path }) => path === changes[0]!.path),
+      );
+    const missing = searcher.parts[name].filter((edit) => !isMade(edit));
+    if (missing.length > 0) risks.push(missing);
+  }
+  return risks;
+}
+
+/** Adds steps for the known risks, and then for the damage that the usual faults of `survives` still do. */
+function* harden(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  risks: Plan,
+  limits: readonly DamageLimit[],
+  faults: readonly FixCase[],
+): Steps<readonly CureStep[]> {
+  const base = listMoves(steps);
+  const ofRisks: CureStep[] = [];
+  for (const move of risks)
+    if (yield* searcher.isSafe([...base, ...listMoves(ofRisks), move])) ofRisks.push({ moves: [move] });
+  const chooser = new StepChooser(searcher, { base: [...base, ...listMoves(ofRisks)], hardens: true });
+  const goal = limits.flatMap((limit) => {
+    if (limit.measure === 'outage' && limit.isExpected) return limit;
+    const isTolerated = limit.isExpected ? limit.isTolerated : (size: number) => size === 0;
+    return isFailure(limit) ? { ...limit, isTolerated } : [];
+  });
+  yield* chooser.cover(goal, faults);
+  if (ofRisks.length + chooser.steps.length > 0) yield* chooser.cure(limits);
+  return yield* omitHarmful(searcher, base, [...ofRisks, ...chooser.steps]);
+}

@@ -1,0 +1,183 @@
+/** Decides which damages the search has to remove from a run, and how much of each it may leave. */
+import { SECOND_US } from '../../time.ts';
+import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
+import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';
+import { hasBacklog } from '../../analysis/result/problems.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { isUpperLimit } from '../../analysis/checks/expect-columns.ts';
+import { satisfies } from '../../analysis/checks/expect-metrics.ts';
+import { listFaults } from '../../runs/fault-lengths.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { listOutcomes } from '../candidates/causes.ts';
+import { listGreedyConsumers, MANY_REDELIVERIES } from '../candidates/prefetch-limits.ts';
+import { isLargeRun, needsFix } from '../measures/needs-fix.ts';
+import { measurePlannedRetries } from '../measures/planned-retries.ts';
+import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
+import type { TriedRun } from '../trials/trials.ts';
+import { listOpenProblems } from './problems.ts';
+import { measureTotals } from './sizes.ts';
+
+/** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
+export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
+
+export interface DamageGoal {
+  readonly measure: Measure;
+  readonly isTolerated: (size: number) => boolean;
+  /** True if the damage only counts where the run lists it as a problem of some service, whatever its total. */
+  readonly needsProblem?: boolean;
+}
+
+export interface DamageLimit extends DamageGoal {
+  /** True if the run as written has the damage. Any other only needs a cure if a step brings it about. */
+  readonly isPresent: boolean;
+  /** True if the user's own check sets the limit. */
+  readonly isExpected?: boolean;
+}
+
+export type CheckedRun = TriedRun & {
+  readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
+};
+
+/** A failed expectation comes last: it only needs a step of its own if the steps for the problems leave it. */
+export const goalMeasures: readonly Measure[] = [
+  ...measures.filter((measure) => measure !== 'expectations'),
+  'expectations',
+];
+
+/**
+ * The measures that are judged by each service's problems instead of their totals, because any failover costs each
+ * service a little of them.
+ */
+const BY_SERVICE: readonly Measure[] = ['unconfirmed', 'outage', 'refused', 'duplicates'];
+
+/** Refused or unconfirmed messages count above this share of the work, however few they are. */
+const LARGE_SHARE = 0.1;
+
+export function listDamageLimits(
+  scenario: Scenario,
+  run: CheckedRun,
+  name: SearchGoalName,
+): readonly DamageLimit[] {
+  const { result, judgement } = run;
+  const sizes = measureTotals(result);
+  const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
+  const isNarrow = name === 'expectations' && sizes.expectations > 0;
+  const hasFault = listFaults(scenario).length > 0;
+  // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
+  const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
+  // A planned retry delay is no lateness. It is not subtracted from a backlog, which makes first attempts late too.
+  const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
+  const isLate =
+    sizes.latency > 2 * measureDependencyDowntime(scenario) &&
+    // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.
+    (listOpenProblems(result, 'latency').length > 0 ||
+      (sizes.lost === 0 && listOutcomes(result).includes('late')));
+  const isGreedy = hasFault && listGreedyConsumers(scenario, result).length > 0;
+  return goalMeasures.flatMap((measure): DamageLimit | [] => {
+    const hasFailed =
+      measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
+    const size = sizes[measure];
+    const expected = findExpectedLimit(scenario, measure);
+    if (expected !== undefined)
+      return { measure, isTolerated: expected, isPresent: !expected(size), isExpected: true };
+    const isLargeShare =
+      (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
+    // Even a small count is damage if it fails a check, is a large share or a drop, or has no fault.
+    const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
+    const isDamage = (each: number): boolean =>
+      isSubstantialSize(measure, measure === 'latency' ? each - plannedS : each, countsAny);
+    const isUnwanted =
+      (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
+      (measure === 'redelivered' && !isGreedy && (hasFault || sizes.duplicates === 0)) ||
+      (measure === 'unroutable' && !needsFix(result)) ||
+      (measure === 'latency' && (isLargeAndGreen || !isLate));
+    if (isUnwanted) return [];
+    if (measure === 'redelivered' && isGreedy)
+      return { measure, isPresent: true, isTolerated: (each) => each < MANY_REDELIVERIES };
+    const needsProblem = BY_SERVICE.includes(measure) && !countsAny;
+    // Messages that may be gone count by their total, even if each service has only one.
+    const countsTotal = !needsProblem || failureMeasures.includes(measure);
+    const isPresent = isDamage(size) && (countsTotal || listOpenProblems(result, measure).length > 0);
+    if (measure === 'outage' && (!isPresent || !isQuick(size)))
+      return {
+        measure,
+        isPresent,
+        needsProblem,
+        isExpected: hasFailed,
+        isTolerated: (each) => isQuick(each) || isDetected(each, size),
+      };
+    return {
+      measure,
+      isPresent,
+      needsProblem: needsProblem && !(isPresent && failureMeasures.includes(measure)),
+      isExpected: hasFailed,
+      isTolerated: isPresent && failureMeasures.includes(measure) ? isNone : (each) => !isDamage(each),
+    };
+  });
+}
+
+/** Returns the longest outage of a dependency in seconds. No setting gets a message processed during it. */
+function measureDependencyDowntime({ chaos }: Scenario): number {
+  const lengthsUs = chaos.map(({ action, forUs }) => (action.verb === 'dependency_down' ? (forUs ?? 0) : 0));
+  return lengthsUs.reduce((most, each) => Math.max(most, each), 0) / SECOND_US;
+}
+
+function isNone(size: number): boolean {
+  return size === 0;
+}
+
+/** True for a failover that no timeout of a client would make much shorter. */
+function isQuick(seconds: number): boolean {
+  return seconds < LONG_OUTAGE_S;
+}
+
+/** True if the wait has halved, and is as short as heartbeats make it. Shortening it further would take code. */
+function isDetected(seconds: number, writtenSeconds: number): boolean {
+  return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
+}
+
+function isSubstantialSize(measure: Measure, size: number, countsAny: boolean): boolean {
+  if (measure === 'outage' || measure === 'latency') return isSubstantial('outage', size);
+  if (measure === 'redelivered') return isSubstantial(measure, size);
+  const column = toScorecardColumn(measure);
+  return column === undefined ? size > 0 : isSubstantial(column, size, countsAny);
+}
+
+/** Undefined unless `expect` has an upper limit for the measure. */
+function findExpectedLimit({ expect }: Scenario, measure: Measure): DamageLimit['isTolerated'] | undefined {
+  if (expect?.openColumns?.some((column) => column === toScorecardColumn(measure))) return () => true;
+  if (measure === 'latency') {
+    const bounds =
+      expect?.availability.find((each) => each.figure === 'end_to_end_latency_max')?.bounds ?? [];
+    const holds = (size: number): boolean => bounds.every((bound) => satisfies(size, bound));
+    return bounds.length > 0 && holds(0) ? holds : undefined;
+  }
+  const limit = expect?.scorecard?.find(({ column }) => column === measure);
+  if (limit === undefined || limit.column === 'ends' || !isUpperLimit(limit)) return undefined;
+  return (size) => limit.bounds.every((bound) => satisfies(size, bound));
+}
+
+export function isFailure({ measure }: DamageGoal): boolean {
+  return failureMeasures.includes(measure);
+}
+
+/**
+ * Selects the limits for the variations. Any failover costs a wait, a few unsent messages and duplicates, so those only
+ * count if the user's run has them too. Duplicates are also ignored beside a failure.
+ */
+export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly DamageLimit[] {
+  const present = limits.filter(({ isPresent }) => isPresent);
+  return limits.flatMap((limit) => {
+    const { measure, isPresent, isExpected, isTolerated } = limit;
+    if (isFailure(limit)) return limit;
+    const isMinor = measure === 'duplicates' && !isExpected && present.some(isFailure);
+    if (!isPresent || isMinor || measure === 'expectations' || measure === 'redelivered') return [];
+    if (isExpected) return limit;
+    // In another run these measures only count where a service has them as a problem. A few messages can be a large
+    // share of the user's run and negligible there, and a step could show no gain for a few late ones.
+    const isByService = BY_SERVICE.includes(measure) || measure === 'latency';
+    if (measure !== 'outage') return isByService ? { ...limit, needsProblem: true } : limit;
+    return { ...limit, isTolerated: (size: number) => isTolerated(size) || size <= DETECTED_OUTAGE_S };
+  });
+}

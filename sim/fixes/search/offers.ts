@@ -1,0 +1,330 @@
+/** Lists the changes to try against one damage of one run, in their order. Nothing else can be advised. */
+import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
+import { endsInSetting, isDeadline } from '../../catalog/rules/setting-purposes.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { divideStalls } from '../../analysis/result/stall.ts';
+import { listCauses, selectColumn } from '../../analysis/problems/problem.ts';
+import { listFaults } from '../../runs/fault-lengths.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { listCandidates } from '../candidates/candidates.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { listLaterFeatures } from '../candidates/later-features.ts';
+import { limitPrefetch, listGreedyConsumers } from '../candidates/prefetch-limits.ts';
+import { STRATEGY_KEY } from '../candidates/recipes.ts';
+import { listEdits } from '../candidates/setting-edits.ts';
+import { isOfPublisher, staggerMaintenance } from '../candidates/standard-setup.ts';
+import {
+  type Edit,
+  type Edits,
+  findIntent,
+  identifyEdits,
+  isCorrection,
+  isNewLimit,
+  isOfClients,
+  listChanges,
+  mayRepeat,
+  onlyContains,
+  sets,
+} from '../edits/edit.ts';
+import { listSites } from '../edits/sites.ts';
+import { listShortages } from '../trials/affected.ts';
+import type { Trial, TriedRun } from '../trials/trials.ts';
+import type { DamageLimit } from './goals.ts';
+import { listHitServices } from './places.ts';
+import { hasOnlyPlannedWaits } from './problems.ts';
+import type { FixSearcher } from './searcher.ts';
+import { type DamageSigns, readSigns } from './signs.ts';
+import { admitMove } from './vetoes.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { findMainCause } from '../../output/words/main-cause.ts';
+
+export interface FixOffer {
+  readonly move: Edits;
+  /**
+   * `own`: a correction or the cause's own prevention, which has to remove that cause. `standard`: a practice of the
+   * standard setup, which may only gain together with the next one. `fallback`: it only has to lessen the damage.
+   */
+  readonly kind: 'own' | 'standard' | 'fallback';
+}
+
+/** Limits on the offers, because a damage can have many preventions, and a topology dozens of routing keys. */
+const PRACTICES_MAX = 3;
+const CHOICES_MAX = 4;
+
+/** The damages that a consumer which receives nothing can cause. */
+const IDLE_CONSUMER: readonly Measure[] = ['stuck', 'not_recovered', 'outage', 'latency', 'expectations'];
+
+/** `trial` is the run that has the damage, with the steps so far. */
+export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+  // What a fault redelivers only depends on the prefetch.
+  if (limit.measure === 'redelivered' && listFaults(trial.scenario).length > 0) {
+    const move = limitPrefetch(trial.scenario, listGreedyConsumers(trial.scenario, trial.run.result));
+    return move.length === 0 ? [] : [{ kind: 'fallback', move }];
+  }
+  const damage = { ...limit, measure: findBrokenMeasure(limit.measure, trial.run) };
+  const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.measure);
+  const changes = called.filter((move) => findIntent(move) === undefined);
+  const own = sortOwn(
+    limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
+    scenario,
+  );
+  // Practices that can repeat messages are not offered against duplicates, even if one run would have fewer.
+  const standard = listStandardMoves(
+    searcher,
+    trial,
+    readSigns(focusOnLimit(trial, limit), damage),
+    changes,
+  ).filter((move) => damage.measure !== 'duplicates' || !mayRepeat(move));
+  // Later releases free disk space sooner, while a larger disk may only fill later.
+  const fillsDisk = listShortages(trial.run.result).includes('disk');
+  const isRedesign = (move: Edits): boolean =>
+    move.some(
+      (edit) =>
+        (edit.target === 'rabbitmq' && !fillsDisk) || (scenario.nodes.length === 1 && needsCluster(edit)),
+    );
+  const postponed = standard.flat().flatMap(({ practice }) => practices[practice!].precedes ?? []);
+  const isFallback = ({ practice, isStopgap }: Edit): boolean =>
+    isStopgap === true ||
+    (practice !== undefined && (practices[practice].isFallback || postponed.includes(practice)));
+  const comesLast = (move: Edits): boolean =>
+    isRedesign(move) || move.some((edit) => onlyContains(edit) || isFallback(edit));
+  // An upgrade or a new cluster is only advised against loss or a broken cluster. A wait does not justify that work.
+  const allowsRedesign = failureMeasures.includes(damage.measure) && damage.measure !== 'split';
+  // A second instance is only advised against a wait in the user's run. Some fault elsewhere hits every consumer.
+  const isCalledFor = ([edit]: Edits): boolean =>
+    edit!.practice !== 'second_instance' || (damage.measure === 'outage' && trial.variation.length === 0);
+  const fallbacks = [
+    ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap && isCalledFor(move)),
+    // pause_minority is a fallback against loss. The standard setup keeps autoheal, which loses a side's declarations.
+    ...(damage.measure === 'lost'
+      ? admit(changes.filter(([edit]) => edit!.practice === 'pause_minority'))
+      : []),
+    ...(allowsRedesign
+      ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
+      : []),
+    ...(trial.edits.length === 0 ? own.filter(([edit]) => edit!.isStopgap) : []),
+    ...(limit.isExpected && IDLE_CONSUMER.includes(damage.measure)
+      ? [listConsumerWatchdogs(scenario, trial, damage)]
+      : []),
+  ];
+  const offer = (kind: FixOffer['kind'], moves: Plan): readonly FixOffer[] =>
+    moves.filter(({ length }) => length > 0).map((move) => ({ kind, move }));
+  // If clients only wait for planned downtime, nothing but a rolling deployment is offered.
+  if (damage.measure === 'outage' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
+    return offer(
+      'own',
+      own.filter(([edit]) => edit!.practice === 'rolling_deployment'),
+    );
+  return [
+    ...offer('own', [...searcher.proposed, ...own.filter((move) => !comesLast(move))]),
+    ...offer(
+      'standard',
+      admit(standard).filter((move) => !isRedesign(move)),
+    ),
+    ...offer('fallback', [...searcher.proposed, ...admit(fallbacks)]),
+  ];
+}
+
+function needsCluster({ target, practice }: Edit): boolean {
+  const signs = practice === undefined ? [] : (practices[practice].signs ?? []);
+  return /^nodes\b(?:$|\.replicas)/.test(target) || signs.includes('queue_failed');
+}
+
+/** Other values of a delay, a TTL, routing or a limit. They are the user's to choose, so no patch has them. */
+export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
+  const { called, admit } = listCalledMoves(searcher, trial, findBrokenMeasure(limit.measure, trial.run));
+  const choices = admit(called.filter((move) => findIntent(move) !== undefined));
+  const moves = [...groupBy(choices, ([edit]) => edit!.key || edit).values()].flatMap((alike) =>
+    alike.slice(0, CHOICES_MAX),
+  );
+  return (['own', 'fallback'] as const).flatMap((kind) => moves.map((move) => ({ kind, move })));
+}
+
+/** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
+function findBrokenMeasure(measure: Measure, { problems }: TriedRun): Measure {
+  if (measure !== 'expectations') return measure;
+  const broken = problems.find(({ evidence }) => evidence.failsWorkload);
+  const column = broken && findProblemColumn(broken.kind);
+  return measures.find((each) => each === column) ?? measure;
+}
+
+/** The practices that the recorded causes call for, and the corrections of the settings that they cite. */
+function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: Measure) {
+  const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
+  const own = listCandidates(scenario, focusOnDamage(run, measure));
+  // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
+  const others =
+    failureMeasures.includes(measure) && measure !== 'split'
+      ? Object.values({ ...listCandidates(scenario, run) }).flat()
+      : [];
+  const all = [
+    [staggerMaintenance(scenario) ?? []].flat(),
+    ...own.preventions.filter(([edit]) => edit!.isCited === true || isCorrection(edit!)),
+    ...own.cited.filter(([edit]) => edit!.isWritten),
+    ...own.preventions,
+    ...own.cited,
+    ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
+  ].filter((move) => move.length > 0 && isAdvisable(move[0]!));
+  const called = [...groupBy(all, identifyEdits).values()].map(([first]) => first!);
+  // A delivery limit does not count as a choice here, because it only ends the attempts of a failing handler.
+  const hasChoice = called.some(
+    (move) => findIntent(move) !== undefined && !endsInSetting(move[0]!.target, 'delivery-limit'),
+  );
+  const context = { scenario, asWritten: trials.scenario, taken, run, measure, hasChoice };
+  const admit = (moves: Plan): Plan =>
+    moves.map((move) => admitMove(move, context)).filter(({ length }) => length > 0);
+  return { scenario, called, admit };
+}
+
+/** True for a practice, for the usual value of a written mistake, and for a size that a run can measure. */
+export function isAdvisable(edit: Edit): boolean {
+  if (sets(edit, 'watchdog') && !isOfPublisher(edit)) return false;
+  const isSize =
+    edit.purpose !== undefined || isDeadline([edit.target, ...(edit.standsFor ?? [])]) || edit.isStopgap;
+  if (edit.isScaled && !edit.entersRange) return isSize === true || edit.practice !== undefined;
+  return (
+    edit.practice !== undefined || isCorrection(edit) || isSize === true || edit.frameworkKey !== undefined
+  );
+}
+
+/** For failed expectations, keeps only the problems that broke a workload's limit, if there are any. */
+function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
+  const problems = trial.run.problems.filter(({ evidence }) => evidence.failsWorkload);
+  return measure === 'expectations' && problems.length > 0
+    ? { ...trial, run: { ...trial.run, problems } }
+    : trial;
+}
+
+/** The run with only the causes of this damage. */
+function focusOnDamage(run: TriedRun, measure: Measure): TriedRun {
+  const column = toScorecardColumn(measure);
+  if (column === undefined) return run;
+  const { result } = run;
+  const { chain: _chain, lead: _lead, ...unexplained } = result.answer;
+  const problems = selectColumn(run.problems, column);
+  const main = findMainCause(result.answer, column);
+  const own = (result.answer.problems ?? []).filter(({ kind }) => findProblemColumn(kind) === column);
+  const answer = {
+    ...(result.answer.lead?.column === column ? result.answer : { ...unexplained, hazard: '' }),
+    // A wait that the chain explains has no cause of its own.
+    problems: own.map((problem) =>
+      main && problem.causes.length === 0 ? { ...problem, causes: [main] } : problem,
+    ),
+  };
+  return {
+    ...run,
+    problems,
+    causes: [...listCauses(problems), ...run.causes.filter(({ outcome }) => outcome === column)],
+    result: { ...result, answer, ...divideStalls(problems.flatMap(({ evidence }) => evidence.stalls)) },
+  };
+}
+
+/** Finds the practice of the standard setup that changes the same setting as this edit. */
+function findStandard({ parts }: FixSearcher, { target, practice }: Edit): StandardPractice | undefined {
+  const makes = (matches: (edit: Edit) => boolean) => {
+    const names = standardPractices.filter((name) => parts[name].some(matches));
+    // The edit's own practice is preferred. Mirroring also sets a partition strategy, which alone would gain nothing.
+    return names.find((name) => name === practice) ?? names[0];
+  };
+  return (
+    makes((edit) => edit.target === target) ??
+    (target.endsWith('.confirms')
+      ? makes(({ changes }) => changes.some(({ path }) => path === target))
+      : undefined)
+  );
+}
+
+/** True if the standard setup covers all edits of the move. A recipe that needs only some stays a separate offer. */
+function isStandard(searcher: FixSearcher, move: Edits): boolean {
+  return move.every((edit) => edit.key === STRATEGY_KEY || findStandard(searcher, edit) !== undefined);
+}
+
+/** Lists the practices that the damage calls for. Settings go to every client, code only to the affected ones. */
+function listStandardMoves(
+  searcher: FixSearcher,
+  { edits: taken }: Trial,
+  signs: DamageSigns,
+  called: Plan,
+): Plan {
+  const named = groupBy(called.filter((move) => isStandard(searcher, move)).flat(), (edit) =>
+    findStandard(searcher, edit),
+  );
+  return standardPractices.map((name) => {
+    const shown = (practices[name].signs ?? []).map((sign) => signs[sign]);
+    const missing = searcher.parts[name].filter(
+      ({ target }) => !taken.some((edit) => edit.target === target),
+    );
+    const select = (entries: readonly string[]): Edits =>
+      missing.filter(({ entryName }) => entries.includes(entryName));
+    const showing = shown.flatMap((sign) => (typeof sign === 'boolean' ? [] : sign));
+    const needy = select(
+      showing.length > 0 ? showing : (named.get(name) ?? []).map(({ entryName }) => entryName),
+    );
+    if (shown.includes(true)) return missing;
+    return needy.length === 0 ? [] : missing.filter((edit) => !edit.isCode || needy.includes(edit));
+  });
+}
+
+/** Keeps one value for each setting, all corrections and sizes, and at most `PRACTICES_MAX` other practices. */
+function limitAlternatives(moves: Plan): Plan {
+  const isSized = ([edit]: Edits): boolean => edit!.isScaled === true && edit!.direction === 'higher';
+  const single = [
+    ...groupBy(moves, (move) =>
+      move[0]!.key
+        ? `${move.map(({ target }) => target).join()} ${isSized(move)} ${move[0]!.direction}`
+        : move,
+    ).values(),
+  ].map(([first]) => first!);
+  const isFree = ([edit]: Edits): boolean =>
+    isCorrection(edit!) || edit!.isCited === true || !edit!.practice || edit!.practice === 'second_instance';
+  const names = [...new Set(single.flatMap((move) => (isFree(move) ? [] : move[0]!.practice)))];
+  return single.filter((move) => isFree(move) || names.indexOf(move[0]!.practice) < PRACTICES_MAX);
+}
+
+/** Sorts corrections first, then cheap changes. More capacity is last, because it would hide any backlog. */
+function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
+  const rank = (move: Edits): number => {
+    const first = move[0]!;
+    // A patch release and faster links come first, because a failover would only work around the cause.
+    if (first.practice === 'patch_release' || first.practice === 'faster_links') return -2;
+    return [
+      !isCorrection(first) && !first.isCited,
+      move.some(({ isCode }) => isCode) && !isCorrection(first),
+      move.some(({ drawback }) => drawback !== undefined) && !isCorrection(first),
+      isDeadline([first.target]),
+      // Without a fault, restarting a client ranks low, because whatever stopped it will do so again.
+      chaos.length === 0 && move.every(onlyRecovers),
+      move.some((edit) => edit.cost === 'high' || addsCapacity(edit)),
+      move.some((edit) => (edit.purpose === 'room' && edit.cost === 'high') || isNewLimit(edit)),
+    ].lastIndexOf(true);
+  };
+  // Among equal ranks, a move with a drawback comes last, unless it is a practice, which the catalog recommends despite
+  // its drawback.
+  const hasDrawback = (move: Edits): number =>
+    Number(move.some(({ drawback, practice }) => drawback !== undefined && practice === undefined));
+  return moves.toSorted((a, b) => rank(a) - rank(b) || hasDrawback(a) - hasDrawback(b));
+}
+
+function addsCapacity(edit: Edit): boolean {
+  return edit.practice === 'keep_up' && !edit.isWritten && !sets(edit, 'prefetch');
+}
+
+function onlyRecovers(edit: Edit): boolean {
+  return (
+    sets(edit, 'reconnect', 'reopen_channels', 'supervisor', 'exit_on_channel_error') ||
+    edit.target.includes('.supervisor.')
+  );
+}
+
+/** Offers watchdogs for the hit consumers. Only `expect` justifies them, since they also reconnect when idle. */
+function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, damage: DamageLimit): Edits {
+  const goal =
+    damage.measure === 'expectations' ? ({ measure: 'outage', isTolerated: () => false } as const) : damage;
+  const hit = listHitServices(run.result, goal).flatMap(({ workloads }) => workloads);
+  return listSites(scenario, [])
+    .filter(({ context, entryName }) => context.key === 'watchdog' && hit.includes(entryName))
+    .flatMap((site) => listEdits(site).edits.slice(0, 1))
+    .filter((edit) => isOfClients(edit) && !isOfPublisher(edit) && !edit.isWritten);
+}

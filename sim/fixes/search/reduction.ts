@@ -1,0 +1,209 @@
+/**
+ * Makes a run smaller for the search: fewer queues, only the time around the faults, and lower rates. A
+ * reduced scenario stands for the whole while it shows the same kinds of damage, with the same causes.
+ */
+import { SECOND_US } from '../../time.ts';
+import { isUnfinished } from '../../analysis/result/ordering.ts';
+import { type Measure, failureMeasures } from '../../analysis/result/problem-order.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import { countColumns } from '../../analysis/result/scorecard-columns.ts';
+import { selectAdverse } from '../../analysis/problems/problem.ts';
+import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
+import { listTotalRates, lowerRates, slowDown } from '../../runs/lower-rates.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { type Change, toRereadOptions, tryIfValid } from '../edits/change.ts';
+import { listNamedQueues } from '../edits/declarations.ts';
+import { isLargeRun } from '../measures/needs-fix.ts';
+import { needsRecovery } from '../recovery/end-state.ts';
+import { findWindow, limitToWindow } from '../trials/outage-alone.ts';
+import { type Pausing, performBatch } from '../trials/perform-steps.ts';
+import type { ScenarioRunner, TriedRun } from '../trials/trials.ts';
+import { findCauseKind, measureTotals } from './sizes.ts';
+import type { DamageLimit } from './goals.ts';
+
+export interface ScenarioReduction {
+  readonly scenario: Scenario;
+  readonly run: TriedRun;
+  readonly runner: ScenarioRunner;
+  /** The overrides that lead to it; null if it has fewer queues, which none express. */
+  readonly changes: readonly Change[] | null;
+  /** Completes "tested …": `at 4 messages/s`. */
+  readonly words: string;
+}
+
+export interface ReductionTools {
+  readonly createRunner: (scenario: Scenario) => ScenarioRunner;
+  /** Keeps one queue of each class. It reads files, so a page has none. */
+  readonly keepQueues?: (scenario: Scenario, damaged: ReadonlySet<string>) => Scenario | null;
+}
+
+/** The publish rates to try, in order. Some damage needs messages in flight, so 4 per second is too low. */
+const LOADS = [
+  { ratePerSecond: 4, lower: limitRates },
+  { ratePerSecond: 25, lower: slowDown },
+  { ratePerSecond: Infinity, lower: limitRates },
+];
+/** Above this many events, a reduction may show only part of the damage, because full runs cost too much. */
+const SEARCHABLE_EVENTS_MAX = 600_000;
+/** The smallest form is tried with this many seeds, because other traffic can decide a race differently. */
+const SEEDS = 4;
+/** A reduced run is stopped at this share of the full run's events, because it would save too little. */
+const EVENTS_SHARE_MAX = 0.5;
+/** Fast-forward is only used from this many messages on. Below, most events belong to faults and timers. */
+const FAST_FORWARD_MESSAGES = 50_000;
+
+/** `measures` are the damages of the run, the most serious first. Null if it is small, or cannot be reduced. */
+export function* reduceScenario(
+  scenario: Scenario,
+  run: TriedRun,
+  measures: readonly Measure[],
+  tools: ReductionTools,
+): Pausing<ScenarioReduction | null> {
+  if (!isLargeRun(run) || measures.length === 0) return null;
+  let partial: ScenarioReduction | null = null;
+  for (const [nth, form] of listForms(scenario, run, tools).entries()) {
+    const { limits } = form.scenario;
+    const events = Math.min(limits.events, Math.ceil(EVENTS_SHARE_MAX * run.events));
+    let found: ScenarioReduction | null = null;
+    for (let more = 0; more < (nth === 0 ? SEEDS : 1); more += 1) {
+      const seed = run.result.seed + more;
+      const scenarios = [{ ...form.scenario, seed, limits: { ...limits, events } }];
+      const [small = null] = yield* performBatch({ scenarios, change: '', events: 0 }, form.runner);
+      // If this form hits its limit of events, the search for a form ends, because the later ones are larger.
+      if (small?.result.verdict === 'unknown') return found ?? partial;
+      if (small === null) break;
+      const command: ScenarioRunner['command'] = (reading, own = seed) =>
+        form.changes === null ? '' : form.runner.command(reading, own);
+      const reduction = { ...form, run: small, runner: { ...form.runner, command } };
+      const shows = (some: readonly Measure[]) => showsSameDamage(run.result, small.result, some);
+      if (run.events > SEARCHABLE_EVENTS_MAX && measures.some((measure) => shows([measure])))
+        partial ??= reduction;
+      if (shows(measures)) {
+        if (!needsRecovery(run.result) || endsAlike(run.result, small.result)) return reduction;
+        found ??= reduction;
+      }
+      if (isLargeRun(small)) break;
+    }
+    if (found !== null) return found;
+  }
+  return partial;
+}
+
+/** The smallest first. */
+function listForms(
+  whole: Scenario,
+  run: TriedRun,
+  { createRunner, keepQueues }: ReductionTools,
+): readonly Omit<ScenarioReduction, 'run'>[] {
+  const { duration, messages, fast_forward: computed } = run.result;
+  const damaged = selectAdverse(run.problems).flatMap(({ evidence }) => evidence.queues);
+  const base =
+    (Object.keys(whole.matrix).length === 0 ? keepQueues?.(whole, new Set(damaged)) : null) ?? whole;
+  const runner = createRunner(base);
+  const window = findWindow(base, duration * SECOND_US);
+  const fastest = Math.max(0, ...listTotalRates(base));
+  const mayCompute =
+    computed === undefined &&
+    messages.published >= FAST_FORWARD_MESSAGES &&
+    findScenarioObstacle(base) === null;
+  return LOADS.filter(
+    ({ ratePerSecond: rate }) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest,
+  ).flatMap(({ ratePerSecond: rate, lower }) => {
+    const computes = rate === Infinity && mayCompute;
+    const changes = [
+      ...(window === null ? [] : limitToWindow(base, window)),
+      ...lower(base, rate),
+      ...(computes ? [{ path: 'fast_forward', value: true }] : []),
+    ];
+    const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
+    if (scenario === null || (base === whole && changes.length === 0)) return [];
+    const words = [
+      base !== whole &&
+        `on ${listNamedQueues(base).length} of ${formatCounted(listNamedQueues(whole).length, 'queue')}`,
+      window !== null && 'on the fault alone',
+      rate < Infinity && describeRate(scenario),
+      changes.some(({ path }) => path.endsWith('.processing_time')) && 'with slower handlers',
+      computes && 'with fast-forward',
+    ];
+    return {
+      scenario,
+      runner,
+      changes: base === whole ? changes : null,
+      words: words.filter(Boolean).join(', '),
+    };
+  });
+}
+
+/** Caps the rate of each publisher. Handlers keep their speed, so consumers are less busy. */
+function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
+  return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
+}
+
+function describeRate(scenario: Scenario): string {
+  const total = listTotalRates(scenario).reduce((sum, rate) => sum + rate, 0);
+  return `at ${formatNumber(Math.round(total))} messages/s`;
+}
+
+/** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
+function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly Measure[]): boolean {
+  const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
+  const share = small.work.total / Math.max(1, whole.work.total);
+  return measures.every((measure, nth) => {
+    const isInFlight = isCount(measure) && all[measure] * share < 1;
+    if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
+    return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
+  });
+}
+
+/** Scales the limits to the reduced run's counts. Expectations are dropped, because they only fit the full run. */
+export function scaleLimits(
+  limits: readonly DamageLimit[],
+  whole: RunResult,
+  small: RunResult,
+): readonly DamageLimit[] {
+  const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
+  return limits
+    .filter(({ measure }) => measure !== 'expectations')
+    .map((limit) => {
+      const { measure, isPresent, isTolerated } = limit;
+      if (!isPresent || !isCount(measure) || part[measure] === 0) return limit;
+      return {
+        ...limit,
+        needsProblem: false,
+        isTolerated: (size) => isTolerated((size * all[measure]) / part[measure]),
+      };
+    });
+}
+
+function isCount(measure: Measure): boolean {
+  return countColumns.some((column) => column === measure);
+}
+
+/** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */
+export function endsAlike(whole: RunResult, small: RunResult): boolean {
+  const describe = ({
+    nodes,
+    members,
+    running,
+    queues,
+    clients,
+    scorecard,
+    work,
+    at_stake: stakes = [],
+  }: RunResult): string =>
+    JSON.stringify(
+      [
+        nodes,
+        members,
+        running,
+        queues,
+        clients,
+        scorecard.ends,
+        stakes,
+        [...new Set(work.groups.filter(isUnfinished).map(({ queue }) => queue))].toSorted(),
+      ],
+      (_, value: unknown) => (typeof value === 'number' ? value > 0 : value),
+    );
+  return describe(whole) === describe(small);
+}

@@ -1,0 +1,174 @@
+/** Chooses the other runs of the user's fault (seeds, lengths and nodes), and the other faults for hardening. */
+import { isSystem } from '../../analysis/result/service-tree.ts';
+import { isQuotable } from '../../analysis/result/skipped-steps.ts';
+import { findWorseKind } from '../../analysis/scorecard/claims.ts';
+import { isSerious } from '../../analysis/scorecard/run-order.ts';
+import { RUN_BUDGET, aimVariations } from '../../runs/aim-variations.ts';
+import { type FaultVariation, markMoreTraffic } from '../../runs/fault-lengths.ts';
+import { selectStepFaults } from '../../faults/selections/fixes.ts';
+import { isAboutFailover } from '../candidates/standard-setup.ts';
+import type { Change } from '../edits/change.ts';
+import { needsLoad } from '../large-clusters/needs-load.ts';
+import { isSmallRun } from '../measures/needs-fix.ts';
+import { chooseNode } from '../trials/affected.ts';
+import { nameVariedFault, nameOwnFault } from '../trials/fault-names.ts';
+import {
+  CASE_SEED,
+  type Steps,
+  type Trial,
+  type TrialCase,
+  type Trials,
+  joinSteps,
+} from '../trials/trials.ts';
+import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
+import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
+import type { DamageLimit } from './goals.ts';
+
+const VARIATIONS = {
+  most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
+  /** The share of the budget for running each variation once. */
+  budgetShare: 0.15,
+  /** This many variations are also run with the fix, besides those that are worse than the user's run. */
+  compared: 7,
+};
+/** Hardening fails at most this many nodes, because further ones mostly repeat the results. */
+const NODES_MAX = 3;
+
+export interface RunCases {
+  readonly own: FixCase;
+  /** The other seeds and lengths that were run as written. */
+  readonly varied: readonly FixCase[];
+  /** The runs that are made as written and with the fix: some of `varied`, `longer`, and the fault on other nodes. */
+  readonly others: readonly FixCase[];
+  readonly longer: readonly FixCase[];
+  /** True if the fault is only serious with another seed or length. */
+  readonly failsElsewhere: boolean;
+}
+
+/** `most` limits the variations. With 0, the caller varies the fault itself. */
+export function* prepareRunCases(
+  trials: Trials,
+  own: FixCase,
+  limits: readonly DamageLimit[],
+  most = Infinity,
+): Steps<RunCases> {
+  const { baseline } = trials;
+  const { result } = baseline.run;
+  const affordable = trials.countRunsLeft(VARIATIONS.budgetShare);
+  let hasLoss = result.scorecard.lost > 0;
+  const aimed = yield* aim(
+    trials,
+    Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
+  );
+  const isLight = yield* showsDamageWhenLight(trials, limits);
+  // Variations keep the full rate until one loses messages. A damaged system of services skips that, as too slow.
+  const seeksLoss = !isSystem(result.services) || !limits.some(({ isPresent }) => isPresent);
+  const varied: FixCase[] = [];
+  const others: FixCase[] = [];
+  let failsElsewhere = false;
+  for (const [nth, variation] of aimed.entries()) {
+    const meetsPublish = variation.delaySeconds !== undefined;
+    const isCompared = nth < VARIATIONS.compared || meetsPublish;
+    // After a loss, variations that are not compared are skipped: they only look for something worse.
+    if (hasLoss && !isCompared) continue;
+    const each = createVariedCase(trials, variation, isLight && !meetsPublish && (hasLoss || !seeksLoss));
+    const run = (yield* each.run([]))?.run;
+    if (run === undefined || run === baseline.run || (isQuotable(result) && !isQuotable(run.result)))
+      continue;
+    const { scorecard } = run.result;
+    hasLoss ||= scorecard.lost > 0;
+    failsElsewhere ||= fails(run);
+    varied.push(each);
+    if (isCompared || findWorseKind(scorecard, result.scorecard) !== undefined) others.push(each);
+  }
+  const longer = affordable === 0 ? [] : listLongerCases(trials, isLight);
+  const isHarmless = !failsElsewhere && !limits.some(({ isPresent }) => isPresent);
+  return {
+    own,
+    varied,
+    others: isHarmless
+      ? []
+      : [...others, ...longer, ...(aimed.length === 0 ? [] : listOtherNodes(trials, isLight))],
+    longer,
+    failsElsewhere: failsElsewhere && !fails(baseline.run),
+  };
+}
+
+function fails({ result: { scorecard } }: Trial['run']): boolean {
+  return isSerious(scorecard) || scorecard.atStake !== undefined;
+}
+
+/** True if light traffic still shows the damage. Duplicates take a trial, since they need messages in flight. */
+function* showsDamageWhenLight(trials: Trials, limits: readonly DamageLimit[]): Steps<boolean> {
+  const { scenario, baseline } = trials;
+  if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
+  if (limits.find(({ isPresent }) => isPresent)?.measure !== 'duplicates') return true;
+  const light = yield* trials.test([], trials.lighten(trials.own));
+  return (light?.run.result.scorecard.duplicates ?? 0) > 0;
+}
+
+function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
+  if (count === 0) return [];
+  const { scenario, baseline } = trials;
+  const aimed = Math.ceil((RUN_BUDGET.aimed * count) / VARIATIONS.most);
+  const rounds = aimVariations(scenario, CASE_SEED, { ...RUN_BUDGET, aimed }, (changes) =>
+    trials.apply(changes),
+  );
+  let round = rounds.next();
+  for (; round.done !== true; round = rounds.next()) {
+    const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, '', null)));
+    for (const [nth, pilot] of pilots.entries()) round.value.onRun(nth, pilot);
+  }
+  const variations = round.value.slice(0, count);
+  if (variations.length === 0) return [];
+  const freeSeed = Math.max(...variations.map(({ seed }) => seed)) + 1;
+  return variations.concat(alignWithPublish(scenario, findBlamedLine(baseline.run), freeSeed) ?? []);
+}
+
+function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {
+  const subject = nameVariedFault(variation, trials.scenario);
+  const each = isLight ? trials.lighten(variation) : variation;
+  const written = markMoreTraffic(variation).hasMoreTraffic ? 'extended' : 'own';
+  const traffic = 'isLight' in each && each.isLight ? 'light' : written;
+  return createCase(trials, { subject, traffic, variation }, () => each);
+}
+
+/** Lists runs with a longer fault, or else longer traffic. They expose a value that only outlasts the user's run. */
+function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
+  const all = listVariations(trials.scenario, findBlamedLine(trials.baseline.run));
+  const ofFaults = all.filter(({ kind }) => kind === 'longer_fault');
+  return (ofFaults.length > 0 ? ofFaults : all).map(({ kind, fault, changes }) =>
+    createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
+      placeVariation(trials, changes, isLight),
+    ),
+  );
+}
+
+function listOtherNodes(trials: Trials, isLight: boolean): readonly FixCase[] {
+  const { scenario, baseline } = trials;
+  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ where, kind, place }) =>
+    createCase(
+      trials,
+      { subject: `${nameOwnFault(scenario)} ${where}`, traffic: isLight ? 'light' : 'own', check: kind },
+      (fixed) => placeVariation(trials, place(fixed), isLight),
+    ),
+  );
+}
+
+function placeVariation(trials: Trials, changes: readonly Change[], isLight: boolean): TrialCase {
+  const each = { seed: trials.own.seed, changes };
+  return isLight ? trials.lighten(each) : each;
+}
+
+/** The usual faults of the affected node and of the clients' nodes, with light traffic. */
+export function listOtherFaults(trials: Trials): readonly FixCase[] {
+  const { scenario, baseline } = trials;
+  if (!isAboutFailover(scenario)) return [];
+  const names = scenario.nodes.map(({ name }) => name);
+  // For a client behind a proxy, all nodes count, because it may be on any.
+  const ofClients = scenario.workloads.flatMap(
+    ({ via }) => names.find((name) => name === via[0]?.name) ?? names,
+  );
+  const nodes = [...new Set([chooseNode(scenario, baseline.run), ...ofClients])].slice(0, NODES_MAX);
+  return selectStepFaults(scenario, nodes).map((failure) => createFailureCase(trials, failure));
+}

@@ -1,0 +1,104 @@
+/** Reads from a run the signs that call for the standard setup, and the clients that show each. */
+import type { DamageSign } from '../../catalog/rules/practice-row.ts';
+import type { Measure } from '../../analysis/result/problem-order.ts';
+import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
+import type { JobGroup } from '../../analysis/result/work.ts';
+import type { ChaosAction } from '../../scenario/chaos/actions.ts';
+import { isSilentFault } from '../../scenario/chaos/traits.ts';
+import { getVerb } from '../../scenario/chaos/verbs.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { isAboutFailover } from '../candidates/standard-setup.ts';
+import type { Trial } from '../trials/trials.ts';
+import type { DamageGoal } from './goals.ts';
+import { listHitServices } from './places.ts';
+import { findCauseKind } from './sizes.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+
+/** The damages of a client that cannot work. */
+const STALLS: readonly Measure[] = ['stuck', 'down', 'not_recovered', 'unconfirmed', 'outage', 'refused'];
+
+/** For each sign: the workloads that show it, or `true` if it concerns no particular ones. */
+export type DamageSigns = Readonly<Record<DamageSign, boolean | readonly string[]>>;
+
+export function readSigns(
+  { scenario, run }: Pick<Trial, 'scenario' | 'run'>,
+  damage: DamageGoal,
+): DamageSigns {
+  const { result, problems } = run;
+  const { measure } = damage;
+  // `expectations` matches every sign, because a guarantee can fail on any of them.
+  const is = (...measures: readonly Measure[]): boolean => [...measures, 'expectations'].includes(measure);
+  const groups = problems
+    .filter(
+      ({ kind }) => measure === 'expectations' || findProblemColumn(kind) === toScorecardColumn(measure),
+    )
+    .flatMap(({ evidence }) => evidence.groups);
+  const listPublishers = (test: (group: JobGroup) => boolean): readonly string[] =>
+    groups.filter(test).flatMap(({ publishers }) => publishers);
+  // A client's scripted downtime is not treated as a failover, because no setup shortens it.
+  const isFailover = isAboutFailover(scenario) && findCauseKind(result, measure) !== 'wait_process_restart';
+  const isSilent = scenario.chaos.some(({ action }) => silencesClients(scenario, action));
+  const isStall = (isFailover || isSilent) && is(...STALLS);
+  const waiting = listHitServices(result, {
+    measure: 'outage',
+    isTolerated: measure === 'outage' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
+  }).flatMap(({ workloads }) => workloads);
+  const repeating = is('duplicates') ? listRepeating(result, damage) : [];
+  return {
+    volume_lost:
+      scenario.statefulSet?.volumes === 'emptyDir' &&
+      is('lost', ...STALLS) &&
+      result.timeline.some(({ event, state }) => event === 'pod_state' && state === 'gone'),
+    split_brain:
+      is('lost', 'split') &&
+      scenario.chaos.some(maySplit) &&
+      (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
+    queue_failed:
+      isFailover &&
+      (is('stuck', 'down', 'not_recovered', 'outage') ||
+        (is('lost') && groups.some(({ confirmed }) => confirmed))),
+    client_stalled: isStall,
+    silent_peer: isStall && isSilent,
+    publish_failed: is('lost', 'unconfirmed', 'refused')
+      ? listPublishers(
+          ({ confirmed, reason, messages, delivered = 0 }) =>
+            !confirmed && reason !== 'unsent' && delivered < messages,
+        )
+      : false,
+    publisher_stalled: isStall && [...waiting, ...(is('unconfirmed') ? listPublishers(() => true) : [])],
+    never_sent: is('refused') && listPublishers(({ reason }) => reason === 'unsent'),
+    work_interrupted: is('lost', 'stuck') && groups.flatMap(({ consumers, by = consumers }) => by),
+    duplicates: repeating.flatMap(({ workloads }) => workloads),
+    repeated_outputs: repeating.flatMap(({ sources }) => sources.map(({ name }) => name)),
+  };
+}
+
+/** The services at which duplicates began. If several have a few each, all of them count. */
+function listRepeating(result: Trial['run']['result'], { isTolerated }: DamageGoal) {
+  const many = listHitServices(result, { measure: 'duplicates', isTolerated });
+  return many.length > 0
+    ? many
+    : listHitServices(result, { measure: 'duplicates', isTolerated: () => false });
+}
+
+/** A node that has lost its disk can end apart from its cluster too, but no partition strategy prevents that. */
+function maySplit({ action }: Scenario['chaos'][number]): boolean {
+  const verb = getVerb(action);
+  return verb.threat === 'partition' || isSilentFault(verb);
+}
+
+/** True if a client's connection can go silent. A node that is only cut off from its peers still sends heartbeats. */
+function silencesClients({ nodes }: Scenario, action: ChaosAction): boolean {
+  const verb = getVerb(action);
+  if (!isSilentFault(verb)) return action.verb === 'cut_clients';
+  if (verb.actsOn === 'hosts' || 'zone' in action) return true;
+  if ('sides' in action && action.sides?.clients) return true;
+  return listLinkEnds(action).some((end) => !nodes.some(({ name }) => name === end));
+}
+
+function listLinkEnds(action: ChaosAction): readonly string[] {
+  if (action.verb === 'partition') return action.groups.flat();
+  if (action.verb === 'cut_one_way') return [action.from, action.to];
+  return 'between' in action ? action.between : [];
+}

@@ -1,0 +1,110 @@
+/**
+ * Chooses the partition strategy of a fix. A race decides each run, so all runs are ranked together, as in a matrix.
+ */
+import { compareByRisks } from '../../analysis/sweep/risk-order.ts';
+import { compareCells } from '../../analysis/sweep/measures.ts';
+import { computeStatistics } from '../../analysis/sweep/statistics.ts';
+import { rankRun } from '../../analysis/sweep/ranked-run.ts';
+import { readTraits } from '../../runs/read-traits.ts';
+import { MAJORITY_NODES } from '../candidates/cluster-size.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { STRATEGY_KEY, switchStrategy } from '../candidates/recipes.ts';
+import { listMirroredQueues } from '../candidates/upgrade-edits.ts';
+import type { Edits } from '../edits/edit.ts';
+import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
+import { type CureStep, listMoves } from './choose-steps.ts';
+import type { FixCase } from './fix-case.ts';
+import type { FixSearcher } from './searcher.ts';
+
+/** If the steps leave a run partitioned, returns them with the strategy that ranks best. */
+export function* chooseStrategy(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  cases: readonly FixCase[],
+): Steps<readonly CureStep[]> {
+  const needy = steps.length === 0 ? undefined : yield* findSplit(searcher, listMoves(steps), cases);
+  if (needy === undefined) return steps;
+  const { scenario: fixed } = (yield* searcher.run(listMoves(steps), needy))!;
+  const others = steps
+    .map((step) => ({
+      ...step,
+      moves: step.moves.filter((move) => !move.every(({ key }) => key === STRATEGY_KEY)),
+    }))
+    .filter(({ moves }) => moves.length > 0);
+  // If the run as written also ends partitioned under pause_minority, that strategy is kept. One lost race does not
+  // justify autoheal, which discards a side's declarations.
+  const keepsPausing =
+    searcher.trials.scenario.partitionHandling.kind === 'pause_minority' &&
+    endsPartitioned(yield* searcher.run([], needy));
+  if (keepsPausing) return steps;
+  let best = steps;
+  for (const practice of ['pause_minority', 'autoheal'] as const) {
+    // A strategy is skipped where it does damage: two nodes would both pause, and autoheal would discard one side of a
+    // mirrored queue.
+    const isUnfit =
+      practice === 'autoheal' ? listMirroredQueues(fixed).length > 0 : fixed.nodes.length < MAJORITY_NODES;
+    if (isUnfit || fixed.partitionHandling.kind === practice) continue;
+    const move = switchStrategy(searcher.trials.scenario, practice).map((edit) => ({ ...edit, practice }));
+    const rival = move.length === 0 ? others : yield* joinCause(searcher, others, move, needy);
+    if ((yield* searcher.isSafe(listMoves(rival))) && (yield* ranksAbove(searcher, rival, best, cases)))
+      best = rival;
+  }
+  return best;
+}
+
+function endsPartitioned(trial: Trial | null): boolean {
+  return trial?.run.result.scorecard.ends.includes('partitioned') === true;
+}
+
+/**
+ * The first run that the plan leaves partitioned. Unless the user's run is one of them, they only count if the plan has
+ * more such runs than the scenario as written, because every strategy loses some races.
+ */
+function* findSplit(
+  searcher: FixSearcher,
+  plan: Plan,
+  cases: readonly FixCase[],
+): Steps<FixCase | undefined> {
+  const fixed = yield* joinSteps(cases.map((each) => searcher.run(plan, each)));
+  const splits = cases.filter((_, nth) => endsPartitioned(fixed[nth]!));
+  if (splits.length === 0 || splits.includes(searcher.own)) return splits[0];
+  const written = yield* joinSteps(cases.map((each) => searcher.run([], each)));
+  return splits.length > written.filter(endsPartitioned).length ? splits[0] : undefined;
+}
+
+/**
+ * Adds the move to the first step after which the run ends partitioned, so that nobody applies that step without it.
+ */
+function* joinCause(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  move: Edits,
+  needy: FixCase,
+): Steps<readonly CureStep[]> {
+  for (const [nth, step] of steps.entries()) {
+    const trial = yield* searcher.run(listMoves(steps.slice(0, nth + 1)), needy);
+    if (endsPartitioned(trial)) return steps.with(nth, { ...step, moves: [...step.moves, move] });
+  }
+  return [...steps, { moves: [move], need: { measure: 'split', each: needy } }];
+}
+
+function* ranksAbove(
+  searcher: FixSearcher,
+  rival: readonly CureStep[],
+  steps: readonly CureStep[],
+  cases: readonly FixCase[],
+): Steps<boolean> {
+  const runAll = (some: readonly CureStep[]) =>
+    joinSteps(cases.map((each) => searcher.run(listMoves(some), each)));
+  const [ofRival, ofSteps] = [yield* runAll(rival), yield* runAll(steps)];
+  const isPaired = (trial: Trial | null, nth: number): trial is Trial =>
+    Boolean(trial && ofRival[nth] && ofSteps[nth]);
+  const [a, b] = [ofRival.filter(isPaired), ofSteps.filter(isPaired)];
+  if (a.length < 2) return false;
+  const [first, second] = [a, b].map((trials) => ({
+    ...computeStatistics(trials.map(({ run }) => rankRun(run.result))),
+    ...readTraits(trials[0]!.scenario, undefined),
+    name: '',
+  }));
+  return (compareCells(first!, second!) || compareByRisks(first!, second!)) < 0;
+}

@@ -1,0 +1,181 @@
+/** Weighs what a fix costs each service against what it gains, over the user's run and the other runs. */
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { listGraver, failureMeasures, findProblemMeasure } from '../../analysis/result/problem-order.ts';
+import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
+import type { Plan } from '../candidates/complete.ts';
+import { type Steps, joinSteps } from '../trials/trials.ts';
+import { type CureStep, type StepChooser, listMoves } from './choose-steps.ts';
+import { isRelief } from './compare.ts';
+import type { FixCase } from './fix-case.ts';
+import type { DamageLimit } from './goals.ts';
+import type { FixSearcher } from './searcher.ts';
+import { measureSize } from './sizes.ts';
+import { chooseStrategy } from './strategies.ts';
+
+interface RunChange extends ProblemChange {
+  readonly each: FixCase;
+}
+
+function measureGrowth({ before, after }: ProblemChange): number {
+  return measureSize(after) - measureSize(before);
+}
+
+/** True if a problem has grown by as much as it would have to shrink to justify a step. */
+function isClearCost({ kind, before, after }: ProblemChange): boolean {
+  const [from, to] = [measureSize(before), measureSize(after)];
+  return to > from && isRelief(findProblemMeasure(kind) ?? 'refused', to, from);
+}
+
+/**
+ * Lists the substantial problems that the plan causes or enlarges. One that it shrinks as much in other runs is left
+ * out, because any change shifts the timing, and with it which runs have the problem. For the same reason,
+ * one more run that ends partitioned is taken for a lost race.
+ */
+function* listCosts(
+  searcher: FixSearcher,
+  plan: Plan,
+  cases: readonly FixCase[],
+): Steps<readonly RunChange[]> {
+  if (plan.length === 0) return [];
+  const comparisons = yield* joinSteps(cases.map((each) => searcher.compare([], plan, each)));
+  const changes = comparisons.flatMap((comparison, nth) =>
+    [...(comparison?.gains ?? []), ...(comparison?.costs ?? [])].map((change) => ({
+      ...change,
+      each: cases[nth]!,
+    })),
+  );
+  return [...groupBy(changes, ({ key }) => key).values()]
+    .filter(
+      (alike) =>
+        alike.reduce((sum, change) => sum + measureGrowth(change), 0) >
+        (alike[0]!.kind === 'partitioned' ? 1 : 0),
+    )
+    .flatMap((alike) => alike.filter(isClearCost));
+}
+
+/** Adds the steps against the problems that the fix itself causes in the other runs. */
+export function* cureCosts(
+  searcher: FixSearcher,
+  chooser: StepChooser,
+  limits: readonly DamageLimit[],
+  others: readonly FixCase[],
+): Steps<void> {
+  const costs = yield* listCosts(searcher, chooser.plan, others);
+  // Only a cost that occurs in several runs gets a step. Anything as serious as a loss has had its step already.
+  const recurring = costs.filter((cost) => costs.some((other) => other !== cost && other.key === cost.key));
+  for (const { kind, each } of recurring) {
+    // A bad ending is skipped, because one run cannot judge a race.
+    const limit = limits.find(({ measure }) => measure === findProblemMeasure(kind) && measure !== 'split');
+    if (limit !== undefined) yield* chooser.cure([limit], each);
+  }
+}
+
+/** Settles the partition strategy, and drops the steps that cost more than they gain. */
+export function* weighSteps(
+  searcher: FixSearcher,
+  found: readonly CureStep[],
+  limits: readonly DamageLimit[],
+  others: readonly FixCase[],
+): Steps<readonly CureStep[]> {
+  const cases = [searcher.own, ...others];
+  let steps = yield* chooseStrategy(searcher, found, cases);
+  // Each problem is traced to a step in one run: where it grows most.
+  const costs = groupBy(yield* listCosts(searcher, listMoves(steps), cases), ({ key }) => key).values();
+  for (const cost of [...costs].map(findLargest))
+    for (const step of steps.toReversed()) {
+      if (!(yield* isTooCostly(searcher, steps, step, cost, limits))) continue;
+      steps = omit(steps, step);
+      searcher.refused.push({
+        edits: step.moves.flat(),
+        objection: 'helps, but causes a more serious problem',
+        helps: true,
+      });
+    }
+  return steps;
+}
+
+/**
+ * Drops the steps that gain nothing. `chosen` are the steps as they were found, each with a gain. A step is only
+ * checked again if another was removed or changed, or if it is for another run and a later step may have replaced it.
+ */
+export function* omitIdle(
+  searcher: FixSearcher,
+  kept: readonly CureStep[],
+  chosen: readonly CureStep[],
+  limits: readonly DamageLimit[],
+  others: readonly FixCase[],
+): Steps<readonly CureStep[]> {
+  const isIntact = kept.length === chosen.length && kept.every((step, nth) => step === chosen[nth]);
+  let steps = kept;
+  for (const step of kept) {
+    if (step.need === undefined) continue;
+    const isDoubtful =
+      !isIntact || steps !== kept || (step !== kept.at(-1) && others.includes(step.need.each));
+    if (isDoubtful && (yield* isIdle(searcher, steps, step, limits, [searcher.own, ...others])))
+      steps = omit(steps, step);
+  }
+  return steps;
+}
+
+function findLargest(costs: readonly RunChange[]): RunChange {
+  return costs.reduce((most, each) => (measureGrowth(each) > measureGrowth(most) ? each : most));
+}
+
+function omit(steps: readonly CureStep[], step: CureStep): readonly CureStep[] {
+  return steps.filter((each) => each !== step);
+}
+
+/** False if any run shows a gain of the step, or cannot be made. The run that called for it comes first. */
+function* isIdle(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  step: CureStep,
+  limits: readonly DamageLimit[],
+  cases: readonly FixCase[],
+): Steps<boolean> {
+  const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
+  const { measure, each: needy } = step.need!;
+  const limit = limits.find((one) => one.measure === measure);
+  // The step is kept if it is against a partitioned ending, which a race decides, or if its measure shrinks. The
+  // problems compared below do not cover messages at risk or a full node.
+  if (measure === 'split' || limit === undefined || (yield* searcher.gains(without, whole, limit, needy)))
+    return false;
+  for (const each of new Set([needy, ...cases]))
+    if ((yield* searcher.compare(without, whole, each))?.gains.length !== 0) return false;
+  return yield* searcher.isSafe(without);
+}
+
+/** True if the step causes this cost, and gains nothing that is more serious. */
+function* isTooCostly(
+  searcher: FixSearcher,
+  steps: readonly CureStep[],
+  step: CureStep,
+  cost: RunChange,
+  limits: readonly DamageLimit[],
+): Steps<boolean> {
+  const measure = findProblemMeasure(cost.kind);
+  if (step.need === undefined || measure === undefined) return false;
+  const { measure: needed, each: needy } = step.need;
+  // A step is kept without a further run if it is for a more serious damage, or for one of the user's expectations.
+  const isExpected = limits.some((limit) => limit.measure === needed && limit.isExpected);
+  if (isExpected || needed === 'split' || listGraver(measure).includes(needed)) return false;
+  if (needed === measure && failureMeasures.includes(needed)) return false;
+  // A step against refused messages is not blamed for a longer wait. Nobody waits for a message that was never sent, so
+  // saving it adds waiting time.
+  if (needed === 'refused' && isDuration(cost.kind)) return false;
+  const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
+  const inRun = yield* searcher.compare(without, whole, cost.each);
+  const caused = inRun?.costs.find(({ key }) => key === cost.key);
+  if (caused === undefined) return false;
+  const ofNeed = yield* searcher.compare(without, whole, needy);
+  if (ofNeed === null || [...inRun!.gains, ...ofNeed.gains].some((gain) => outweighs(gain, caused)))
+    return false;
+  return yield* searcher.isSafe(without);
+}
+
+/** True for a gain of a more serious kind, or a larger one of the same kind. */
+function outweighs(gain: ProblemChange, cost: ProblemChange): boolean {
+  const order =
+    rankProblem({ kind: gain.kind, ...gain.before }) - rankProblem({ kind: cost.kind, ...cost.after });
+  return order < 0 || (order === 0 && -measureGrowth(gain) >= measureGrowth(cost));
+}

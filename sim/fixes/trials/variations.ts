@@ -1,0 +1,182 @@
+/**
+ * Lists the variations against which a fix is tested: the same fault for longer, on another node and at another moment,
+ * and longer traffic. Each is a list of `--set` overrides, so anybody can repeat it.
+ */
+import { groupBy } from '../../kernel/get-or-insert.ts';
+import { listStalls } from '../../analysis/result/stall.ts';
+import {
+  describeOwnRun,
+  type FaultVariation,
+  type FaultWithLength,
+  lengthenFault,
+  listFaults,
+  measureFault,
+  type TimeChange,
+} from '../../runs/fault-lengths.ts';
+import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
+import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
+import { formatTime } from '../../scenario/units.ts';
+import { isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import type { Change } from '../edits/change.ts';
+import { nameOneFault } from '../../output/words/fault-nouns.ts';
+import { formatSeconds } from '../../output/words/phrases.ts';
+import type { TriedRun } from './trials.ts';
+import { listHitNodes, listPlacements, type FaultPlacement } from './placements.ts';
+
+export type VariationKind = 'longer_fault' | 'other_node' | 'other_moment' | 'longer_run';
+
+export interface Variation {
+  readonly kind: VariationKind;
+  /** The fault as a noun phrase: `a partition of 80 s`. */
+  readonly fault: string;
+  readonly changes: readonly Change[];
+}
+
+/** Up to two kinds of fault are prolonged. Damage can need both, and a fix may merely outlast either. */
+const LONGER_FAULTS_MAX = 2;
+
+/** The variations that apply to this scenario. The step on `blamedLine` is varied, if it can be. */
+export function listVariations(scenario: Scenario, blamedLine: number | undefined): readonly Variation[] {
+  const faults = listFaults(scenario);
+  const blamedFirst = sortBlamedFirst(faults, blamedLine);
+  const spans = blamedFirst.flatMap((row) => measureFault(scenario, row) ?? []);
+  const kinds = [...groupBy(spans, ({ row }) => row.action.verb).values()].slice(0, LONGER_FAULTS_MAX);
+  return [
+    ...kinds.map(([fault]) => prolongFault(scenario, fault!)),
+    ...(faults.length === 0 ? [] : shiftFaults(scenario, faults)),
+    ...prolongTraffic(scenario),
+  ];
+}
+
+/** The line of the step that a run's impact comes from. */
+export function findBlamedLine({ result, causes }: TriedRun): number | undefined {
+  const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
+  return (onChain ?? causes[0]?.fault ?? listStalls(result)[0]?.fault)?.line;
+}
+
+function sortBlamedFirst(faults: readonly ChaosRow[], blamedLine: number | undefined): readonly ChaosRow[] {
+  return faults.toSorted((a, b) => Number(b.line === blamedLine) - Number(a.line === blamedLine));
+}
+
+/**
+ * Delays the steps until a fault falls on a publish. Seeds do not move a fault against a publisher's fixed rhythm, so
+ * one that falls between two messages would do so in every run. Null if there is nothing to move.
+ */
+export function alignWithPublish(
+  scenario: Scenario,
+  blamedLine: number | undefined,
+  seed: number,
+): FaultVariation | null {
+  const [fault] = sortBlamedFirst(listFaults(scenario), blamedLine);
+  if (fault?.when.kind !== 'at') return null;
+  const { atUs } = fault.when;
+  const hit = 'workloads' in fault.action ? fault.action.workloads : listHitNodes(fault.action);
+  const turns = scenario.workloads.filter(isOriginator).flatMap((client) => {
+    const { name, startUs, ratePerSecond: rate, via } = client;
+    if (rate === null || startUs > atUs) return [];
+    const turnUs =
+      startUs + Math.round((Math.ceil(((atUs - startUs) * rate) / 1_000_000) * 1_000_000) / rate);
+    if (turnUs >= (findTrafficEndUs(client) || Infinity)) return [];
+    return {
+      delayUs: turnUs - atUs,
+      isProtected: isPublisher(client) && client.republishUnconfirmed,
+      isHit: hit.some((each) => each === name || each === via[0]?.name),
+    };
+  });
+  const [turn] = turns.toSorted(
+    (a, b) => Number(a.isProtected) - Number(b.isProtected) || Number(b.isHit) - Number(a.isHit),
+  );
+  const delayUs = turn?.delayUs ?? 0;
+  if (delayUs === 0) return null;
+  const changes = moveSteps(scenario.chaos, atUs, delayUs);
+  return { ...describeOwnRun(scenario, seed), delaySeconds: delayUs / 1_000_000, changes };
+}
+
+function moveSteps(chaos: readonly ChaosRow[], fromUs: number, shiftUs: number): readonly TimeChange[] {
+  return listWrittenRows(chaos).flatMap(({ when, index }) =>
+    when.kind === 'at' && when.atUs >= fromUs
+      ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) }
+      : [],
+  );
+}
+
+/** No multiple of a usual period, so that the fault meets timers and messages in another phase. */
+const SHIFT_US = 1_370_000;
+const SUBSCRIBED_US = 100_000;
+
+/** Shifts the faults. If all work is a backlog, they move to the start, or a fix could just finish before them. */
+function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]): readonly Variation[] {
+  const getTimeUs = ({ when }: ChaosRow): number => (when.kind === 'at' ? when.atUs : Infinity);
+  const firstUs = Math.min(...faults.map(getTimeUs));
+  const onlyDrains = workloads.length > 0 && workloads.every(isSubscriber);
+  // The first fault stays after the steps that precede it, because they set up the scenario.
+  const setUpUs = chaos.map(getTimeUs).filter((atUs) => atUs < firstUs);
+  const earliestUs = Math.max(0, ...setUpUs, ...workloads.map(({ startUs }) => startUs)) + SUBSCRIBED_US;
+  const comesEarlier = onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US;
+  const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
+  const changes = moveSteps(chaos, comesEarlier ? firstUs : 0, shiftUs);
+  const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
+  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes }];
+}
+
+/** Doubles the time of the traffic. A backlog that keeps growing then uses up a larger limit, too. */
+function prolongTraffic({ workloads }: Scenario): readonly Variation[] {
+  const endUs = Math.max(0, ...workloads.map(findTrafficEndUs));
+  const changes = workloads.flatMap((workload): readonly Change[] => {
+    const { name, kind, stopUs } = workload;
+    const messages = findTrafficEndUs(workload) > 0 && 'messages' in workload ? workload.messages : null;
+    return [
+      ...(stopUs !== null && stopUs >= endUs
+        ? [{ path: `workloads.${name}.${kind}.stop`, value: formatTime(stopUs + endUs) }]
+        : []),
+      ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: 2 * messages }]),
+    ];
+  });
+  return endUs === 0 ? [] : [{ kind: 'longer_run', fault: 'a run of twice the length', changes }];
+}
+
+/** 0 for a client without a steady rate, and for one that goes on until the run ends. */
+function findTrafficEndUs(workload: Workload): number {
+  if (!('ratePerSecond' in workload) || workload.ratePerSecond === null) return 0;
+  const messages = ('messages' in workload ? workload.messages : null) ?? Infinity;
+  const endUs = Math.min(
+    workload.stopUs ?? Infinity,
+    workload.startUs + Math.ceil((messages / workload.ratePerSecond) * 1_000_000),
+  );
+  return Number.isFinite(endUs) ? endUs : 0;
+}
+
+// --- a longer fault ------------------------------------------------------------------------------------------
+
+/** A prolonged silent fault lasts at least this many times net_ticktime, so that the other nodes detect it. */
+const TICK_FACTOR = 1.5;
+
+function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
+  const { lastsUs, isSilent, noun } = fault;
+  const longerUs = Math.ceil(Math.max(2 * lastsUs, isSilent ? TICK_FACTOR * scenario.netTicktimeUs : 0));
+  return {
+    kind: 'longer_fault',
+    fault: `${nameOneFault(noun)} of ${formatSeconds(longerUs / 1_000_000)}`,
+    ...lengthenFault(scenario, fault, longerUs),
+  };
+}
+
+// --- the same fault elsewhere --------------------------------------------------------------------------------
+
+/** Up to three other placements of the fault and the clients, the most telling first. */
+export function moveToOtherNodes(
+  scenario: Scenario,
+  blamedLine?: number,
+): readonly (Variation & FaultPlacement)[] {
+  for (const row of sortBlamedFirst(listFaults(scenario), blamedLine)) {
+    const placements = listPlacements(scenario, row.action);
+    if (placements === null) continue;
+    return placements.map((each) => ({
+      ...each,
+      kind: 'other_node',
+      fault: `the same fault ${each.where}`,
+      changes: each.place(scenario),
+    }));
+  }
+  return [];
+}

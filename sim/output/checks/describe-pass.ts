@@ -1,0 +1,56 @@
+/**
+ * What a check that has passed says besides: what it allowed by default, what the scenario accepts, and what it
+ * ignored.
+ */
+import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
+import {
+  hasImpact,
+  mergeScorecards,
+  type Scorecard,
+  type ScorecardColumn,
+} from '../../analysis/scorecard/scorecard.ts';
+import { formatScorecardCell } from '../scorecard/scorecard-table.ts';
+import { formatColumn } from '../scorecard/scorecard-words.ts';
+import { formatShortList } from '../words/phrases.ts';
+import { toPrintable } from '../words/printable.ts';
+
+/** What a sound failover costs. */
+const COST_COLUMNS: readonly ScorecardColumn[] = ['outage', 'duplicates', 'refused'];
+const IGNORED_MAX = 6;
+
+export interface PassedRuns {
+  readonly scorecards: readonly Scorecard[];
+  /** The names of `accept` that the runs needed. */
+  readonly hazards?: readonly string[];
+  /** What `--allow-unmodelled` let through. */
+  readonly ignored?: readonly string[] | undefined;
+}
+
+/** The columns with damage in these runs. If the runs have passed, the scenario accepts it. */
+export function listDamageColumns(scorecards: readonly Scorecard[]): readonly ScorecardColumn[] {
+  return rankedColumns.filter(
+    (column) => !COST_COLUMNS.includes(column) && scorecards.some((run) => hasImpact(run, column)),
+  );
+}
+
+/** The parts of the line, each with the worst of all runs: `longest outage 12 s, 3 duplicates`, `accepts: 10 lost`. */
+export function describePass({ scorecards, hazards = [], ignored = [] }: PassedRuns): readonly string[] {
+  const worst = scorecards.length === 0 ? [] : [mergeScorecards(scorecards)];
+  const costs = worst.flatMap((run) =>
+    COST_COLUMNS.filter((column) => hasImpact(run, column)).map((column) => formatCost(run, column)),
+  );
+  const damage = listDamageColumns(worst).map((column) => formatColumn(worst, column));
+  const accepted = [...new Set(hazards), ...damage];
+  return [
+    costs.join(', '),
+    accepted.length === 0 ? '' : `accepts: ${accepted.join(', ')}`,
+    ignored.length === 0 ? '' : `not modelled: ${toPrintable(formatShortList(ignored, IGNORED_MAX))}`,
+  ].filter((part) => part !== '');
+}
+
+function formatCost(run: Scorecard, column: ScorecardColumn): string {
+  if (column !== 'outage') return formatColumn([run], column);
+  return run.outage.end === 'never'
+    ? 'an outage does not end'
+    : `longest outage ${formatScorecardCell([run], column).text}`;
+}

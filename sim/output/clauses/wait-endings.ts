@@ -1,0 +1,151 @@
+/** The words for the end of each part of a wait. They follow its length: `69 s until rabbit3 declared rabbit1 down`. */
+import { nameLink, nameQueue } from '../words/names.ts';
+import { formatMoment, formatTimes } from '../words/phrases.ts';
+import type {
+  ClientEndingKind,
+  EndingSubjects,
+  QueueWithType,
+  UnreadyPodState,
+  WaitEnding,
+} from '../../analysis/causes/evidence/wait-ending.ts';
+import { SECOND_US } from '../../time.ts';
+import type { SystemGroup } from '../../world/records/measured-waits.ts';
+import { nameHost } from './client-words.ts';
+import { describeWithoutLead } from './describe-reason.ts';
+import type { TracedDivision } from '../../analysis/causes/chain/divided-waits.ts';
+import type { WaitDivision } from '../../analysis/result/wait-parts.ts';
+
+const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = {
+  terminating: (pod) => `until Kubernetes had removed the old pod ${pod}`,
+  gone: (pod) => `until the StatefulSet created pod ${pod} again`,
+  waiting: (pod) => `until pod ${pod} had a worker node`,
+  volume: (pod) => `until pod ${pod} could use its volume`,
+  starting: (pod) => `until the container of ${pod} had started`,
+  restarting: (pod) => `until Kubernetes restarted the container of ${pod}`,
+  unready: (pod) => `until pod ${pod} passed its readiness probe`,
+};
+
+const GROUP_NAMES: Readonly<Record<SystemGroup, string>> = {
+  metadata: 'the metadata store',
+  stream_coordinator: 'the stream coordinator',
+};
+
+function nameGroup(group: QueueWithType | SystemGroup): string {
+  return typeof group === 'string' ? GROUP_NAMES[group] : nameQueue(group.name, group.type);
+}
+
+const TEXTS: { readonly [Kind in keyof EndingSubjects]: (...subjects: EndingSubjects[Kind]) => string } = {
+  // Silent peers.
+  net_tick_timeout: (node, peer) => `until ${node} declared ${peer} down`,
+  net_setup_timeout: (node, peer) => `until ${node} gave up trying to reconnect to ${peer}`,
+  broker_timeout: (node, host) => `until ${node} gave up the silent connection of ${nameHost(host)}`,
+  no_heartbeat: () => 'until the run ended, with heartbeats disabled',
+  tcp_timeout: () => 'until TCP gave up retransmitting',
+  retransmission: () => 'until the next TCP retransmission got through',
+  connection_reset: (peer) => `until ${peer} answered the next TCP retransmission with a reset`,
+  nodes_reconnected: (node, peer) => `until ${node} and ${peer} had reconnected`,
+  data_arrived: (from, to) => `until the data from ${nameHost(from)} had reached ${nameHost(to)}`,
+
+  // Faults.
+  partition_ended: (node?: string, peer?: string) =>
+    node === undefined
+      ? 'until the network partition ended'
+      : `until the link between ${node} and ${peer} was back`,
+  fault_ended: (beganUs) => `until the fault that began at ${formatMoment(beganUs / SECOND_US)} ended`,
+
+  // Nodes.
+  node_started: (node) => `until ${node} was started again`,
+  node_thawed: (node) => `until the freeze of ${node} ended`,
+  node_resumed: (node) => `until ${node} saw enough of its peers again and resumed`,
+  node_booted: (node) => `until ${node} had booted`,
+  node_paused: (node) => `until ${node} had given up on its peers and paused`,
+  autoheal_restart: (node) => `until autoheal restarted ${node}`,
+  alarm_cleared: (node, resource) => `until ${node} cleared its ${resource} alarm`,
+  alarm_ended_with_node: (node, resource) => `until ${node} went down with its ${resource} alarm`,
+  fsync_done: (node) => `until the disk of ${node} completed an fsync`,
+  pod_state: (pod, state) => POD_ENDINGS[state](pod),
+
+  // Queues.
+  leader_suspected: (node, leader) => `until the failure detector on ${node} suspected ${leader}`,
+  election_timeout: (node) => `until the election timeout on ${node} expired`,
+  leader_elected: (node, group) => `until ${node} became the leader of ${nameGroup(group)}`,
+  election_ended: (group) => `until ${nameGroup(group)} had elected a leader`,
+  quorum_back: (group) => `until ${nameGroup(group)} had a quorum again`,
+  queue_back: (group) => `until ${nameGroup(group)} was available again`,
+  split_brain_ended: () => 'until the split-brain ended',
+  sync_ended: (group) => `until ${nameGroup(group)} had stopped synchronising its mirrors`,
+  refusals_ended: (group) => `until ${nameGroup(group)} accepted messages again`,
+  consumer_released: (group) => `until ${nameGroup(group)} gave up its single active consumer`,
+  transfer_ended: (group) => `until the leadership transfer of ${nameGroup(group)} ended`,
+  snapshot_sent: (node) => `until the leader sent ${node} its snapshot again`,
+  letters_released: (group) => `until ${nameGroup(group)} could pass on its dead letters`,
+  channel_answered: (node) => `until the channel on ${node} got its answer`,
+  channel_gave_up: (node) => `until the channel on ${node} learnt that no answer would come`,
+  call_timeout: (node) => `until the call that blocked the channel on ${node} timed out`,
+
+  // Proxies, links and handovers.
+  successor_started: (client) => `until "${client}" started`,
+  proxy_shutdown: (proxy, server) =>
+    `until the health checks of proxy ${proxy} marked ${server} down, which closed the session`,
+  proxy_idle_timeout: (proxy) => `until proxy ${proxy} closed the idle session`,
+  proxy_server_up: (proxy, server) => `until proxy ${proxy} marked ${server} up`,
+  link_restarted: (link) => `until ${nameLink(link)} ran again`,
+
+  obstacle: () => 'for this reason',
+
+  // The wait was not over.
+  run_ended: () => 'until the run ended',
+  traffic_ended: () => 'until no more messages were due',
+  unknown: () => 'for which no record shows a reason',
+};
+
+/** `of` names the client, as in ` of "shop"`, or is empty. */
+const CLIENT_TEXTS: Readonly<
+  Record<ClientEndingKind, (of: string, other: string, ending: WaitEnding) => string>
+> = {
+  heartbeat_timeout: (of) => `until the heartbeat timeout${of} expired`,
+  session_kept: (of, proxy) =>
+    `until the heartbeat timeout${of} expired, as proxy ${proxy} kept the dead session`,
+  watchdog: (of) => `until the watchdog${of} dropped the connection`,
+  connection_closed: (of, node) => `until ${node} closed the connection${of}`,
+  connection_lost: (of, node) => `until the connection${of} to ${node} broke`,
+  reconnect_delay: (of) => `until the reconnect delay${of} was over`,
+  connect_timeout: (of, host) => `until an attempt${of} to connect to ${host} timed out`,
+  connect_answered: (of, host) => `until ${host} answered a pending attempt${of} to connect`,
+  connect_failed: (of, host) => `until an attempt${of} to connect to ${host} failed`,
+  client_accepted: (of) => `until the broker stopped refusing the requests${of}`,
+  client_started: (of, _, { isPlanned }) =>
+    isPlanned ? `until the planned downtime${of} was over` : `until the process${of} was started again`,
+  client_frozen: (of) => `until the freeze${of} began`,
+  client_gave_up: (of) => `until the client library${of} gave up`,
+  client_thawed: (of) => `until the freeze${of} ended`,
+  dependency_back: (of) => `until the handlers${of} stopped failing`,
+  retry_delay: (of) => `until the retry delay${of} was over`,
+  batch_timeout: (of) => `until the incomplete batch${of} timed out`,
+  prefetch_freed: (of) => `until the unacknowledged messages${of} were requeued`,
+  shared_connection: (of, alarm) =>
+    `${alarm}, which had blocked the one connection${of} for publishes and acknowledgements`,
+};
+
+/** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */
+function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
+  const { kind, subjects, client, alarm, rounds, before } = ending;
+  const text =
+    client === undefined
+      ? (TEXTS[kind as keyof EndingSubjects] as (...all: readonly unknown[]) => string)(...subjects)
+      : CLIENT_TEXTS[kind as ClientEndingKind](
+          named?.has(client) === true ? '' : ` of "${client}"`,
+          alarm ? describeWaitEnding(alarm) : (subjects[0] as string),
+          ending,
+        );
+  if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
+  if (before === undefined) return text;
+  return `${text}${kind === 'obstacle' ? ':' : '. Before that:'} ${describeWithoutLead(before)}`;
+}
+
+export function describeDivision({ parts, clients, ...division }: TracedDivision): WaitDivision {
+  return {
+    ...division,
+    parts: parts.map(({ ending, ...part }) => ({ ...part, text: describeWaitEnding(ending, clients) })),
+  };
+}

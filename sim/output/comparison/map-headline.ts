@@ -1,0 +1,187 @@
+/** The sentences with which a map answers a matrix. Whatever they compare has met the same faults. */
+import type { LengthMap, LengthRow } from '../../analysis/result/length-map.ts';
+import type { SweepCell, SweepReport, Recommendation } from '../../analysis/sweep/sweep.ts';
+import {
+  compareCells,
+  findExposureGap,
+  findMovedRace,
+  countUnfinishedRuns,
+  selectEligible,
+} from '../../analysis/sweep/measures.ts';
+import { describeLead, listNames } from '../sweep/recommendation-words.ts';
+import { hasWinner } from '../sweep/map-rows.ts';
+import {
+  classifyMapCell,
+  dependsOnLength,
+  type MapOutcome,
+  describeMapRisk,
+  describeMapRow,
+  rankMapOutcome,
+  describeMapLengths,
+  listMapOutcomes,
+  selectRanked,
+  isCleanRow,
+  isWorseRow,
+  findOwnOutcome,
+  findWorstMap,
+} from '../sweep/map-outcomes.ts';
+import { describeFaultLengths } from '../scorecard/scorecard-words.ts';
+import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
+import { list, listFew } from '../words/phrases.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
+
+export interface MappedFacts {
+  readonly map: LengthMap;
+  /** The configurations with the figures by which they were ranked. */
+  readonly contenders: readonly SweepCell[];
+  readonly ranksByLightTraffic?: boolean;
+  /** True if each contender has its worst figures of the placements that overturned a choice. */
+  readonly ranksByPlacement?: boolean;
+}
+
+/** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
+export function describeMapLead(
+  { map, contenders, ranksByLightTraffic = false, ranksByPlacement = false }: MappedFacts,
+  cells: readonly SweepCell[],
+  winner: number,
+  loser: number,
+  preposition: 'In' | 'in' = 'In',
+): string {
+  const [own, rival] = [contenders[winner]!, contenders[loser]!];
+  const isUnfinished = countUnfinishedRuns(rival) > 0;
+  // If the length does not matter, the answer has no map, so the sentence quotes the table's figures.
+  if (!ranksByPlacement && !dependsOnLength(map) && compareCells(cells[winner]!, cells[loser]!) < 0)
+    return describeLead(cells[winner]!, cells[loser]!, isUnfinished);
+  const [ours, theirs] = [winner, loser].map((nth) => {
+    const worst = ranksByPlacement ? findWorstMap(map, nth) : map;
+    return describeMapRow(worst, worst.rows[nth]!);
+  });
+  if (findExposureGap(own, rival) !== null && ours !== theirs)
+    return `${preposition} ${describeMapLengths(map)}, ${own.name} (${ours}) beats ${rival.name} (${theirs}).`;
+  const where = ranksByPlacement ? ', in the placements that decide' : '';
+  return `${preposition} ${describeLongest(map, ranksByLightTraffic)}${where}, ${describeLead(own, rival, isUnfinished)}${describeRisks(map, winner)}`;
+}
+
+/** Why the map leads to another recommendation than the runs as written. Empty if it does not. */
+export function explainChangedChoice(report: SweepReport): string {
+  const { written, cells, contenders = cells, answer, isOverruled } = report;
+  const { length_map: map } = answer;
+  if (written === undefined || map === undefined || isOverruled) return '';
+  const [before, after] = [written, report].map((each) => each.answer.do_this && each.recommendations[0]!);
+  if (before?.cell === after?.cell) return '';
+  const mapped = { ...report, map, contenders };
+  const intro = `The other ${nameFaultKind(map.fault)}s`;
+  // The written runs had the same winner, but did not recommend it, because the cluster never noticed the fault.
+  if (after && written.recommendations[0]!.cell === after.cell && hasWinner(written.recommendations[0]!))
+    return `${intro} confirm its lead: the cluster notices the longer ones.`;
+  if (after && (!before || after.losers.includes(before.cell))) {
+    const lead = describeMapLead(mapped, cells, after.cell, before?.cell ?? after.losers[0]!, 'in');
+    return `${intro} ${before ? 'change the choice' : 'decide'}: ${lead}`;
+  }
+  const worst = findWorstMap(map, before!.cell);
+  const row = worst.rows[before!.cell]!;
+  return isCleanRow(row)
+    ? `${intro} do not confirm the lead of ${row.name}.`
+    : `${intro} undo the lead of ${row.name}: ${describeMapRow(worst, row)}.`;
+}
+
+/** The one sentence that sums up a map. */
+export function describeMapChoice(map: LengthMap, choice: Recommendation): string {
+  const worst = findWorstMap(map, choice.cell);
+  const best = worst.rows[choice.cell]!;
+  const loss = describeCommonLoss(map, choice);
+  if (choice.losers.length === 0)
+    return `No configuration is clearly better${loss ? `, and each can ${loss}` : ` in ${describeMapLengths(selectRanked(map))}`}.`;
+  const traffic = map.columns[0]!.hasLightTraffic ? ', with light traffic' : '';
+  if (isCleanRow(best))
+    return `Use ${best.name}: nothing was lost or stuck in ${describeMapLengths(map)}${traffic}.`;
+  return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(worst, best)}.`;
+}
+
+/** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
+export function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
+  const findWorst = (nth: number) => listMapOutcomes([findWorstMap(map, nth).rows[nth]!])[0]!;
+  const lossless = compared.filter((nth) => rankMapOutcome(findWorst(nth)) > rankMapOutcome('lost'));
+  if (lossless.includes(cell) || lossless.some((nth) => findWorst(nth) !== 'partitioned')) return null;
+  return lossless.length > 0 ? 'lose messages or stay partitioned' : 'lose messages';
+}
+
+const OBJECTIONS = {
+  lower: 'a lower net_ticktime only moves the race to briefer, more common faults',
+  higher: 'a higher net_ticktime only moves the race to longer faults',
+  partitioned: 'ending a split can discard messages',
+  unfinished: 'some runs did not finish',
+} as const;
+
+/** The rows that look better than the chosen one, grouped by the sentence that says why they are not. */
+export function explainPassedOver(
+  { map, contenders }: MappedFacts,
+  choice: Recommendation,
+): readonly { readonly rows: readonly number[]; readonly sentence: string }[] {
+  const { cell, compared } = choice;
+  const eligible = selectEligible(compared.map((nth) => contenders[nth]!));
+  const findObjection = (rival: SweepCell): keyof typeof OBJECTIONS | null => {
+    if (eligible.includes(rival)) return findMovedRace(rival, contenders[cell]!);
+    if (countUnfinishedRuns(rival) > 0) return 'unfinished';
+    // No objection is made if the headline already says that every configuration risks a loss.
+    return describeCommonLoss(map, choice) === null ? 'partitioned' : null;
+  };
+  const own = selectRanked(map).rows[cell]!;
+  // A row that avoids a lesser outcome does not look better if it has a worse one at more lengths.
+  const looksBetter = (rival: LengthRow, avoided: MapOutcome): boolean => {
+    const countWorse = ({ cells }: LengthRow): number =>
+      cells.filter((each) => rankMapOutcome(classifyMapCell(each)) < rankMapOutcome(avoided)).length;
+    return countWorse(rival) <= countWorse(map.rows[cell]!);
+  };
+  const rivals = compared.flatMap((row) => {
+    const [outcome, objection] = [findOwnOutcome(own, map.rows[row]!), findObjection(contenders[row]!)];
+    return outcome && objection && looksBetter(map.rows[row]!, outcome)
+      ? { row, text: OBJECTIONS[objection] }
+      : [];
+  });
+  return [...groupBy(rivals, ({ text }) => text)].map(([text, group]) => {
+    const rows = group.map(({ row }) => row);
+    const names = listNames(rows.map((row) => ({ name: map.rows[row]!.label })));
+    return {
+      rows,
+      sentence: `${rows.length > 1 ? `Rows ${names} look` : `Row ${names} looks`} better, but ${text}.`,
+    };
+  });
+}
+
+export function listPlacementCaveats({ placements = [] }: LengthMap): readonly string[] {
+  const findings = placements.map(
+    ({ fault, rows, weakRow, where }) =>
+      `${rows[weakRow]!.name} does worse in ${nameOneFault(fault)} ${where}`,
+  );
+  return findings.length === 0
+    ? []
+    : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];
+}
+
+/** Warns if a rival did better in the written fault, which is not ranked but may alone reach a TTL. */
+export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommendation): readonly string[] {
+  const written = map.columns.findIndex(({ isWritten }) => isWritten);
+  const own = { ...map.rows[cell]!, cells: [map.rows[cell]!.cells[written] ?? null] };
+  const better = compared.map((nth) => map.rows[nth]!).filter((row) => isWorseRow(own, row));
+  if (better.length === 0 || !isWorseRow(own, selectRanked(map).rows[cell]!)) return [];
+  const names = listFew(
+    better.map(({ name }) => name),
+    'configurations',
+  );
+  return [
+    `In the written ${nameFaultKind(map.fault)}, which does not rank, ${names} did better than ${own.name}. To rank by that length, use --no-remedies.`,
+  ];
+}
+
+function describeLongest({ fault, columns }: LengthMap, hasLightTraffic: boolean): string {
+  const { seconds } = columns.findLast(({ isRanked }) => isRanked)!;
+  return (
+    describeFaultLengths(fault, [seconds!]) + (hasLightTraffic ? ' with light traffic' : ' with your traffic')
+  );
+}
+
+function describeRisks(map: LengthMap, nth: number): string {
+  const row = map.rows[nth]!;
+  return listMapOutcomes([row]).length > 1 ? ` Its risks: ${describeMapRow(map, row)}.` : '';
+}

@@ -1,0 +1,36 @@
+/** The scorecards of many runs as tables. */
+import { countUnfinishedRuns } from '../../analysis/sweep/measures.ts';
+import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
+import { buildScorecardTable } from '../scorecard/scorecard-table.ts';
+import type { SweepCell } from '../../analysis/sweep/sweep.ts';
+import { formatCounted } from '../words/phrases.ts';
+import type { AnswerTable } from '../../analysis/result/answer.ts';
+
+/** A row for each configuration, with the worst that any of its seeds showed. */
+export function tabulateCells(cells: readonly SweepCell[], taken: number | null): AnswerTable {
+  return buildScorecardTable(
+    cells.map((cell, nth) => {
+      const unfinished = countUnfinishedRuns(cell);
+      const remark = unfinished === 0 ? '' : `${formatCounted(unfinished, 'run')} did not finish`;
+      return { name: cell.name, runs: cell.scorecards, role: nth === taken ? 'advice' : 'other', remark };
+    }),
+  );
+}
+
+/** The seeds of one configuration. */
+export function tabulateSpread({ scorecards }: Pick<SweepCell, 'scorecards'>): AnswerTable {
+  const sorted = scorecards.toSorted(compareSeverity);
+  const middle = Math.floor(sorted.length / 2);
+  const hasRecovered = sorted
+    .slice(0, 1)
+    .every(
+      ({ outage, ends, not_recovered: clients }) =>
+        outage.end !== 'never' && ends.length === 0 && clients === 0,
+    );
+  const rows = [
+    { name: hasRecovered ? 'best run' : 'least damage', runs: sorted.slice(0, 1) },
+    { name: 'median run', runs: sorted.slice(middle, middle + 1) },
+    { name: 'worst of all', runs: sorted },
+  ];
+  return buildScorecardTable(rows, formatCounted(sorted.length, 'run'));
+}

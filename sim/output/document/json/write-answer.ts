@@ -1,0 +1,181 @@
+/** Writes the public form of an answer, for a run's result, `--answer json` and the reports of commands. */
+import type { AdviceStep, StepEffect } from '../../../analysis/result/advice-steps.ts';
+import type { Advice, Answer } from '../../../analysis/result/answer.ts';
+import type {
+  JsonAdvice,
+  JsonAnswer,
+  JsonCause,
+  JsonHeadline,
+  JsonProblem,
+  JsonStep,
+} from '../../../analysis/result/json-result.ts';
+import type { ProblemCause } from '../../../analysis/result/problems.ts';
+import { formatAssumed } from '../../words/assumed.ts';
+import { wordAdvice } from '../../fix-text/worded-advice.ts';
+import { omitRecovery } from '../advice-steps.ts';
+import { listAdviceCaveats } from '../advice.ts';
+import { listRemains } from '../comparison.ts';
+
+/** The result of a command, with the public form of its answer, and of that in its `data`. */
+export type Published<Result> = Result extends { readonly headline: unknown }
+  ? Result
+  : Result extends { readonly answer: infer Given }
+    ? Omit<Result, 'answer' | 'data'> & {
+        readonly headline: JsonHeadline | Extract<Given, null>;
+        readonly answer: JsonAnswer | Extract<Given, null>;
+      } & (Result extends { readonly data: infer Data } ? { readonly data: Published<Data> } : unknown)
+    : Result;
+
+/** Leaves alone what has no answer, or has a `headline` already. */
+export function publishAnswers<Result extends object>(result: Result): Published<Result> {
+  const { answer, data, headline } = result as { answer?: Answer | null; data?: object; headline?: unknown };
+  if (answer === undefined || headline !== undefined) return result as Published<Result>;
+  return {
+    ...result,
+    headline: answer && writeHeadline(answer),
+    answer: answer && writeAnswer(answer),
+    ...(data && { data: publishAnswers(data) }),
+  } as Published<Result>;
+}
+
+export function writeHeadline({ label, sentence, statements, gravity, kind }: Answer): JsonHeadline {
+  return { label, sentence: statements?.[0]?.text ?? sentence, ...(kind && { kind }), gravity };
+}
+
+/** `notes` are further caveats. */
+export function writeAnswer(answer: Answer, notes: readonly string[] = []): JsonAnswer {
+  const { problems, why, do_this: advice, table, remarks = [], length_map: map, hit_services: hits } = answer;
+  const assumed = formatAssumed(answer);
+  const worse = answer.claims?.find(({ kind }) => kind === 'worse');
+  const caveats = [
+    assumed && `Assumed: ${assumed}`,
+    ...answer.caveats,
+    ...notes,
+    worse?.text,
+    ...listAdviceCaveats(advice),
+    answer.not_covered,
+  ];
+  return {
+    ...(problems === undefined ? { why } : { problems: writeProblems(answer) }),
+    do_this: advice && writeAdvice(advice),
+    caveats: [...new Set(caveats.flatMap((text) => text || []))],
+    ...(table && { table }),
+    ...(remarks.length > 0 && { remarks }),
+    ...(map && { length_map: map }),
+    ...(hits && { hit_services: hits }),
+  };
+}
+
+export function writeProblems({
+  problems = [],
+  chain,
+  lead,
+}: Pick<Answer, 'problems' | 'chain' | 'lead'>): readonly JsonProblem[] {
+  const explained = problems.findIndex(({ key, in_chain: inChain }) =>
+    lead ? key === lead.problem : inChain,
+  );
+  const links = chain?.links.flatMap(({ key, time, kind, text, settings }) =>
+    key ? { time, kind, text, settings } : [],
+  );
+  return problems.map(
+    ({ in_chain: _inChain, headline: _headline, recorded_seconds: _recorded, causes, ...problem }, nth) => ({
+      ...problem,
+      causes: causes.map(writeCause),
+      ...(nth === explained && links && { chain: links }),
+    }),
+  );
+}
+
+function writeCause({
+  kind,
+  text,
+  decided_by: before,
+  count,
+  settings,
+  faults,
+  hazard,
+  rule,
+}: ProblemCause): JsonCause {
+  return {
+    kind,
+    text: before === undefined ? text : `${before.text} ${text}`,
+    ...(count !== undefined && { count }),
+    settings: [...(before?.settings ?? []), ...settings],
+    faults,
+    ...(hazard && hazard !== 'unexplained' && { hazard }),
+    ...(rule && { rule }),
+  };
+}
+
+function writeAdvice(advice: Advice): JsonAdvice {
+  const { kind = 'untested', sentence, first_step: recovery, step_table: table, other_runs: others } = advice;
+  const { set = [], command, lines, diff, migrations, choice } = advice;
+  const worded = table && wordAdvice(advice, table);
+  return {
+    kind,
+    sentence,
+    ...(recovery && { recovery }),
+    steps: table ? table.rows.map(writeStep) : listPlainSteps(advice),
+    remarks: worded ? [...worded.opening, ...worded.remarks] : [],
+    still_open: worded?.open ?? listRemains(advice),
+    ...(others && {
+      other_runs: {
+        title: others.title,
+        rows: others.rows.map(({ label, before, after }) => ({
+          label,
+          before: before.value,
+          after: after.value,
+        })),
+      },
+    }),
+    set,
+    command,
+    lines,
+    ...(diff && { diff }),
+    ...(migrations && { migrations }),
+    ...(choice && { choice }),
+  };
+}
+
+function writeStep({
+  instruction,
+  needs_code: needsCode,
+  role,
+  note,
+  changes,
+  effects,
+}: AdviceStep): JsonStep {
+  const listChanges = (side: 'gains' | 'costs') =>
+    effects.flatMap((effect) => effect[side].map((change) => ({ ...change, ...nameRun(effect) })));
+  return {
+    instruction,
+    needs_code: needsCode === true,
+    is_optional: role === 'optional',
+    note,
+    changes,
+    gains: listChanges('gains'),
+    costs: listChanges('costs'),
+  };
+}
+
+function nameRun({ fault, is_light: isLight }: StepEffect): Pick<StepEffect, 'fault' | 'is_light'> {
+  return { ...(fault !== undefined && { fault }), ...(isLight && { is_light: isLight }) };
+}
+
+/** Advice that no search has divided into steps is a single one. */
+function listPlainSteps(advice: Advice): readonly JsonStep[] {
+  const { sentence, gain, price, coverage = '', set = [], kind } = omitRecovery(advice);
+  if (sentence === '' || kind === 'no_change') return [];
+  const note = [gain, price, coverage].filter((text) => text !== '').join(' ');
+  return [
+    {
+      instruction: sentence,
+      needs_code: false,
+      is_optional: false,
+      note,
+      changes: set,
+      gains: [],
+      costs: [],
+    },
+  ];
+}

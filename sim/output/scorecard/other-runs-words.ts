@@ -1,0 +1,66 @@
+/** Sums up the other runs of a fix: what it cures there, what it leaves, and what it makes worse. */
+import type { OtherRun, OtherRuns, OtherRunsRow } from '../../analysis/result/other-runs.ts';
+import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { readMeasure } from '../../analysis/scorecard/claims.ts';
+import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
+import { hasImpact, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { capitalise, formatCounted, formatInSeconds, formatNumber, list } from '../words/phrases.ts';
+import { formatScorecardCell } from './scorecard-table.ts';
+
+/** What runs with the damage did, and what the fix brings if it adds to it. The worst damage is first. */
+const WORDS = {
+  lost: ['lost messages', 'more lost messages'],
+  dropped: ['dropped messages', 'more dropped messages'],
+  ends: ['ended partitioned or down', 'a worse ending'],
+  stuck: ['left messages stuck', 'more stuck messages'],
+  not_recovered: ['left a client stalled', 'more stalled clients'],
+  unconfirmed: ['left messages unconfirmed or stuck', 'more unconfirmed messages'],
+  parked: ['parked messages', 'more parked messages'],
+  outage: ['had an outage', 'a longer outage'],
+  refused: ['left messages unsent', 'more unsent messages'],
+  duplicates: ['repeated messages', 'more duplicates'],
+} as const satisfies Partial<Record<ScorecardColumn, readonly [string, string]>>;
+
+type WordedColumn = keyof typeof WORDS;
+
+const COLUMNS = Object.keys(WORDS) as readonly WordedColumn[];
+
+/**
+ * States how the worst damage of the runs as written changes, then the columns in `left`, which the fix does not cure,
+ * and then the costs of the fix.
+ */
+export function summariseOtherRuns(others: OtherRuns, left: readonly string[] = []): string {
+  const { runs } = others;
+  const rows = COLUMNS.flatMap((column) => others.rows.filter(({ columns }) => columns[0] === column));
+  const [lead, ...rest] = rows.filter(({ before }) => before.value !== 0);
+  const isLeft = ({ columns, after }: OtherRunsRow): boolean =>
+    after.value !== 0 && left.includes(columns[0]!);
+  const first = lead === undefined ? 'none lost messages as written' : describeRow(lead);
+  const costs = COLUMNS.flatMap((column) => describeCost(others, column));
+  return [
+    `Of ${formatCounted(runs.length, 'other run')}, ${first}.`,
+    ...rest.filter(isLeft).map((row) => `${capitalise(describeRow(row))}.`),
+    ...(costs.length === 0 ? [] : [`The fix brings ${list(costs)}.`]),
+  ].join(' ');
+}
+
+function describeRow({ columns: [column], before, after }: OtherRunsRow): string {
+  if (column === 'outage') return `the longest outage was ${before.text}, and is now ${after.text}`;
+  const now = ['none does', '1 does'][after.value!] ?? `${after.text} do`;
+  return `${before.text} ${WORDS[column as WordedColumn][0]}, and now ${now}`;
+}
+
+/** Counts the runs in which the fix adds substantial damage, or adds any to more runs than it cures. */
+function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly string[] {
+  const row = rows.find(({ columns }) => columns.includes(column));
+  if (column === 'parked' && row === undefined) return [];
+  const spreads = column !== 'outage' && row !== undefined && row.after.value! > row.before.value!;
+  const isWorse = ({ before: { scorecard: before }, after: { scorecard: after } }: OtherRun): boolean =>
+    (spreads && hasImpact(after, column) && !hasImpact(before, column)) ||
+    (isSubstantial(column, readMeasure(after, column)) &&
+      compareScorecards([before], [after]).worse.includes(column));
+  const worse = runs.filter(isWorse).map(({ after }) => after.scorecard);
+  if (worse.length === 0) return [];
+  const size = column === 'outage' ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})` : '';
+  return [`${WORDS[column][1]} in ${formatNumber(worse.length)}${size}`];
+}

@@ -1,0 +1,40 @@
+/** Completes "Why" with the settings that decided the damage. */
+import { listStalledWorkloads } from '../../analysis/result/stall.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
+import { isSubscriber } from '../../scenario/workload-roles.ts';
+import type { Chain } from '../../analysis/result/chain.ts';
+import type { DamageFacts } from '../../analysis/causes/chain/damage-parts.ts';
+import { listFactors } from '../../analysis/causes/factors/list-factors.ts';
+import type { StatedProblem } from './problem-sentences.ts';
+import type { TracedDamage } from './trace-damage.ts';
+import { describeFactor } from '../clauses/factor-texts.ts';
+
+export function addFactors(
+  chain: Chain,
+  lead: StatedProblem | undefined,
+  scenario: Scenario,
+  facts: DamageFacts,
+  damages: readonly TracedDamage[],
+): Chain {
+  const { groups: all = [], stall, row } = lead ?? {};
+  // Only the queues that the chain explains count. The headline may be about further ones.
+  const explained = damages
+    .flatMap(({ part, inChain }) => (inChain ? part.queues : []))
+    .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
+  const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
+  const consumed = scenario.workloads
+    .filter(({ name }) => stall !== undefined && listStalledWorkloads(stall).includes(name))
+    .filter(isSubscriber)
+    .flatMap(getWorkloadQueues);
+  const queues = [...(stall?.queues ?? []), ...consumed, ...explained];
+  const factors = listFactors({
+    scenario,
+    history: facts.explainer.history,
+    links: chain.links,
+    groups,
+    queues,
+    isLoop: stall?.isLoop === true,
+  });
+  return factors.length === 0 ? chain : { ...chain, factors: factors.map(describeFactor) };
+}

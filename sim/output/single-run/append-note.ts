@@ -1,0 +1,54 @@
+/** Completes a causal chain with the note that explains the run. */
+import type { Chain } from '../../analysis/result/chain.ts';
+import { findImpactLink, shortenChain } from '../../analysis/causes/chain/shorten.ts';
+import type { NoteSummary } from '../../analysis/result/result.ts';
+
+/** Notes that say what the chain says already if it is complete. */
+const RESTATING_NOTES: ReadonlySet<string> = new Set([
+  'consumer_away',
+  'silence_unnoticed',
+  'calls_time_out',
+]);
+
+/** Notes on what became of messages after they had left their queue, which is where a chain ends. */
+const CONTINUING_NOTES: ReadonlySet<string> = new Set(['over_limit', 'dead_letters_lead_nowhere']);
+
+/** Notes that predict from the file that a setting will strike. Something else can strike first. */
+const PREDICTED_SETTINGS: Readonly<Record<string, string>> = { work_exceeds_timeout: 'consumer_timeout' };
+
+function isRecorded({ complete, links }: Chain): boolean {
+  return complete && links.some(({ kind }) => !kind.startsWith('found_'));
+}
+
+/** True if the records show another cause than the one that the note predicts. */
+export function isDisproved({ kind }: NoteSummary, chain: Chain | undefined): boolean {
+  const predicted = PREDICTED_SETTINGS[kind];
+  if (predicted === undefined || chain === undefined || !isRecorded(chain)) return false;
+  return !chain.links.some(({ settings }) => settings.some(({ key }) => key === predicted));
+}
+
+/** Ends a chain with the note that explains the run. A note is no event, so "Why" shows it without a time. */
+export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain {
+  const { links } = chain;
+  const hasFault = links.some(({ fault }) => fault !== undefined);
+  if ((hasFault || isRecorded(chain)) && RESTATING_NOTES.has(kind)) return chain;
+  const last = findImpactLink(links);
+  const isTraced = last?.kind === 'copy_ended' && last.because.length > 0;
+  if (isTraced && !CONTINUING_NOTES.has(kind)) return chain;
+  // A note on slow consumers adds nothing to a chain, because the headline has the backlog's size.
+  const isNews = kind !== 'slow_consumers' || last === undefined;
+  const note = {
+    time: links.at(-1)?.time ?? 0,
+    kind: `note_${kind}`,
+    role: 'impact' as const,
+    basis: 'inferred' as const,
+    actor: '',
+    text: sentence,
+    rule: '',
+    settings: [],
+    because: last === undefined ? [] : [links.indexOf(last)],
+    key: isNews,
+  };
+
+  return { ...chain, links: shortenChain([...links, note]), complete: true };
+}

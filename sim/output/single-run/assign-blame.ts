@@ -1,0 +1,127 @@
+/** Corrects what a result blames on faults, by what reruns have shown. */
+import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
+import type { ProblemCause } from '../../analysis/result/problems.ts';
+import type { CauseSummary, RunResult } from '../../analysis/result/result.ts';
+import type { WaitCause } from '../../analysis/result/stall.ts';
+import { formatWhy } from '../words/why-lines.ts';
+import { attribute } from './attribution.ts';
+import { findImpactLink, listCauseLinks } from '../../analysis/causes/chain/shorten.ts';
+import type { RerunFinding, BlameClaim } from '../../analysis/causes/chain/blame.ts';
+
+export interface RerunEvidence {
+  /** False if the budget ended before every fault was tested. */
+  readonly confirmed: boolean;
+  /** Whether the headline's impact goes away without any faults. Only known if none on its chain was needed. */
+  readonly needsFault?: boolean | undefined;
+  /** What the headline's impact is due to, and the lines of the steps in question. Present in the same case. */
+  readonly finding?: RerunFinding | undefined;
+  readonly findChainWithout: (line: number) => Chain | undefined;
+  /** The lines of the steps that the main causes of other problems need. */
+  readonly otherCauses?: ReadonlyMap<ProblemCause, readonly number[]>;
+}
+
+/** The result in which each claim names the lines that it `needed`. `faults` are the links of all steps. */
+export function assignBlame(
+  result: RunResult,
+  faults: readonly ChainLink[],
+  needed: ReadonlyMap<BlameClaim, readonly number[]>,
+  { confirmed, needsFault, finding, findChainWithout, otherCauses }: RerunEvidence,
+): RunResult {
+  const blame = <Entry extends CauseSummary | WaitCause>(entry: Entry): Entry => {
+    const lines = [...needed].find(([claim]) => claim.entry === entry)?.[1];
+    if (lines === undefined || lines.includes(entry.fault?.line ?? 0)) return entry;
+    const { fault: _cleared, ...rest } = entry;
+    const fault = faults.findLast((link) => lines.includes(link.fault!.line))?.fault;
+    return { ...rest, ...(fault && { fault }) } as Entry;
+  };
+  const lines = [...needed].find(([claim]) => claim.isOfHeadline)?.[1];
+  const { answer } = result;
+  const cleared = answer.chain &&
+    lines && {
+      ...moveImpact(clearFaults(omitSideEffects(answer.chain, lines, findChainWithout), lines, needsFault)),
+      confirmed,
+    };
+  const inQuestion = faults.filter(({ fault }) => finding?.lines.includes(fault!.line));
+  const chain = cleared && finding ? attribute(cleared, finding.cause, inQuestion) : cleared;
+  const problems = answer.problems?.map((problem) => ({
+    ...problem,
+    causes: problem.causes.map((cause) => attributeCause(cause, otherCauses?.get(cause), faults)),
+  }));
+  return {
+    ...result,
+    answer: { ...answer, ...(problems && { problems }), ...(chain && { why: formatWhy(chain), chain }) },
+    causes: result.causes.map(blame),
+    standstills: result.standstills.map(blame),
+    wait_causes: result.wait_causes.map(blame),
+  };
+}
+
+/** The cause with the steps of these lines. */
+function attributeCause(
+  cause: ProblemCause,
+  lines: readonly number[] | undefined,
+  steps: readonly ChainLink[],
+): ProblemCause {
+  if (lines === undefined) return cause;
+  const kept = cause.faults.filter(({ line }) => lines.includes(line));
+  const added = lines
+    .filter((line) => kept.every((each) => each.line !== line))
+    .map((line) => steps.find(({ fault }) => fault!.line === line)!)
+    .map(({ fault, text }) => ({ ...fault!, text }));
+  return { ...cause, faults: [...kept, ...added].toSorted((a, b) => a.time - b.time) };
+}
+
+/** If the impact precedes all remaining faults, their first effect becomes the chain's impact instead. */
+function moveImpact(chain: Chain): Chain {
+  const { links } = chain;
+  const impact = findImpactLink(links);
+  const faults = links.filter(({ key, fault }) => key && fault);
+  if (impact === undefined || faults.some(({ time }) => time <= impact.time)) return chain;
+  const effects = links.filter(
+    (link) => link.key && !link.fault && listCauseLinks(link, links).some((cause) => faults.includes(cause)),
+  );
+  const next = effects.find(({ role }) => role === undefined) ?? effects[0];
+  if (next === undefined) return chain;
+  const { role: _impact, ...former } = impact;
+  const move = (link: ChainLink): ChainLink => {
+    if (link === impact) return { ...former, key: false };
+    return link === next ? { ...link, role: 'impact' } : link;
+  };
+  const { share: _share, ...rest } = chain;
+  return { ...rest, links: links.map(move) };
+}
+
+/** What followed from a cleared fault stays in "Why" only if it also leads to the impact without that fault. */
+function omitSideEffects(
+  chain: Chain,
+  needed: readonly number[],
+  findChainWithout: RerunEvidence['findChainWithout'],
+): Chain {
+  const { links } = chain;
+  const recurs = (link: ChainLink, line: number): boolean =>
+    findChainWithout(line)?.links.some(({ kind }) => kind === link.kind) === true;
+  const isSideEffect = (link: ChainLink): boolean => {
+    const lines = listCauseLinks(link, links).flatMap(({ fault }) => fault?.line ?? []);
+    const isRuledOut = (line: number): boolean =>
+      !needed.includes(line) && recurs(findImpactLink(links)!, line) && !recurs(link, line);
+    return link.fault === undefined && lines.length > 0 && lines.every(isRuledOut);
+  };
+  return { ...chain, links: links.map((link) => (isSideEffect(link) ? { ...link, key: false } : link)) };
+}
+
+/** The chain in which only the steps of these lines are still faults. */
+function clearFaults(chain: Chain, lines: readonly number[], needsFault: boolean | undefined): Chain {
+  const links = chain.links.map((link): ChainLink => {
+    const { fault, ...event } = link;
+    if (fault === undefined || !link.key) return link;
+    if ((link.repeated_at ?? [fault.line]).some((line) => lines.includes(line))) return link;
+    return {
+      ...event,
+      text: `${link.text} The impact also occurs without it, at least in part.`,
+      key: false,
+    };
+  });
+  const isDecided =
+    needsFault !== undefined && links.length > 0 && !links.some(({ key, fault }) => key && fault);
+  return { ...chain, links, complete: isDecided ? !needsFault : chain.complete };
+}

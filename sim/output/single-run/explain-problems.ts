@@ -1,0 +1,216 @@
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import type { Chain } from '../../analysis/result/chain.ts';
+import { type ProblemCause, type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
+import { type ServiceNode, listSourceQueues } from '../../analysis/result/services.ts';
+import { listStalledWorkloads, lastsToEnd } from '../../analysis/result/stall.ts';
+import { findProblemColumn, findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
+import type { FoundProblem } from '../../analysis/problems/problem.ts';
+import type { DamageFacts, DamagePart } from '../../analysis/causes/chain/damage-parts.ts';
+import { traceImpact } from '../../analysis/causes/chain/impact-tracer.ts';
+import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import { summariseChain } from '../words/main-cause.ts';
+import { type StatedProblem, isBacklog } from './problem-sentences.ts';
+import type { TracedDamage } from './trace-damage.ts';
+import type { TracedDelay } from './trace-delays.ts';
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
+import { type DescribedImpact, describeTracedImpact } from '../clauses/describe-chain.ts';
+import { describeStallReason } from '../clauses/describe-found-stall.ts';
+
+/** Gives the problems of a run their causes, and marks those that the chain of "Why" explains. */
+
+export interface TracedCauses {
+  readonly lead: StatedProblem | undefined;
+  readonly chain: Chain | undefined;
+  readonly damages: readonly TracedDamage[];
+  readonly delays: readonly TracedDelay[];
+  readonly traceOutage: () => DescribedImpact | undefined;
+}
+
+type ProblemExplanation = Pick<RunProblem, 'in_chain' | 'causes'>;
+
+/** Only this many problems keep their causes, because thousands of queues can have one each. */
+const EXPLAINED_MAX = 100;
+
+export function explainProblemsOfRun(
+  problems: readonly FoundProblem[],
+  traced: TracedCauses,
+  facts: DamageFacts,
+): ReadonlyMap<FoundProblem, ProblemExplanation> {
+  const explainer = new ProblemExplainer(problems, traced, facts);
+  return new Map(problems.slice(0, EXPLAINED_MAX).map((problem) => [problem, explainer.explain(problem)]));
+}
+
+class ProblemExplainer {
+  private readonly nodes: ReadonlyMap<string, ServiceNode>;
+  private readonly longest: FoundProblem | undefined;
+  private readonly known = new Map<FoundProblem, ProblemExplanation>();
+
+  constructor(
+    private readonly problems: readonly FoundProblem[],
+    private readonly traced: TracedCauses,
+    private readonly facts: DamageFacts,
+  ) {
+    this.nodes = new Map(facts.services.nodes.map((node) => [node.name, node]));
+    this.longest = findLongestWaitProblem(problems);
+  }
+
+  explain(problem: FoundProblem): ProblemExplanation {
+    return getOrInsert(this.known, problem, () => {
+      const explained = this.trace(problem);
+      if (problem !== this.traced.lead?.problem || explained.in_chain) return explained;
+      // The chain was traced for this problem, even if it ends with a note instead of the recorded cause.
+      const causes = explained.causes.map((cause, nth) =>
+        nth === 0 ? { ...cause, in_chain: true as const } : cause,
+      );
+      return { in_chain: true, causes };
+    });
+  }
+
+  private trace(problem: FoundProblem): ProblemExplanation {
+    const { kind, end } = problem;
+    if (isBadEnding(kind)) return this.explainEnding(problem);
+    if (kind === 'late') return this.explainLateness(problem);
+    if (kind === 'not_recovered') return this.explainWait(problem, ['not_recovered']);
+    if (kind === 'wait')
+      return this.explainWait(problem, end === 'never' ? ['not_recovered', 'waited'] : ['waited']);
+    return this.explainMessages(problem);
+  }
+
+  private explainMessages(problem: FoundProblem): ProblemExplanation {
+    const shares = this.traced.damages
+      .flatMap((damage) => findShare(problem, damage.part).map((share) => ({ ...damage, ...share })))
+      .toSorted((a, b) => b.count - a.count);
+    return {
+      ...(shares.some(({ inChain }) => inChain !== undefined) && { in_chain: true }),
+      causes: shares.map(({ cause, count, isExact }) => ({ ...cause, ...(isExact && { count }) })),
+    };
+  }
+
+  private explainEnding({ evidence: { stalls } }: FoundProblem): ProblemExplanation {
+    const { lead, chain } = this.traced;
+    const stall = stalls.find((each) => each === lead?.stall) ?? stalls[0]!;
+    const traced =
+      stall === lead?.stall
+        ? { chain, cause: undefined }
+        : describeTracedImpact(traceImpact(this.facts, { stall }));
+    const cause = (traced.chain && summariseChain(traced.chain)) ?? toPlainCause(stall);
+    const hazard = traced.cause?.hazard ?? stall.hazard;
+    const isInChain = stall === lead?.stall || this.isShown(cause);
+    return {
+      ...(isInChain && { in_chain: true }),
+      causes: [{ ...cause, hazard, ...(isInChain && { in_chain: true }) }],
+    };
+  }
+
+  /** True if the chain has the same act, and all steps that led to it. */
+  private isShown({ kind, actor, faults }: ProblemCause): boolean {
+    const links = this.traced.chain?.links ?? [];
+    return (
+      links.some((link) => link.key && link.kind === kind && link.actor === actor) &&
+      faults.every(({ line }) => links.some(({ fault }) => fault?.line === line))
+    );
+  }
+
+  private explainLateness(problem: FoundProblem): ProblemExplanation {
+    const { lead, chain } = this.traced;
+    const ofChain = problem === lead?.problem && chain && summariseChain(chain);
+    if (ofChain) return adopt({ ...ofChain, in_chain: true });
+    const delay = this.findDelay(problem, ['late']);
+    const isInChain =
+      delay?.cause.in_chain === true ||
+      (lead !== undefined && isBacklog(lead) && problem.evidence.weight !== 'slight');
+    return { ...(isInChain && { in_chain: true }), causes: delay === undefined ? [] : [delay.cause] };
+  }
+
+  private explainWait(
+    problem: FoundProblem,
+    outcomes: readonly TracedDelay['outcome'][],
+  ): ProblemExplanation {
+    const { lead, chain } = this.traced;
+    const delay = this.findDelay(problem, outcomes);
+    if (delay !== undefined && problem !== lead?.problem) return adopt(delay.cause);
+    const stall = lead?.stall;
+    const isEndless = outcomes.includes('not_recovered');
+    const workloads = this.listWorkloads(problem);
+    const stalled = stall === undefined ? [] : listStalledWorkloads(stall);
+    const isLasting = stall !== undefined && lastsToEnd(stall);
+    const isOfClient = stalled.some((client) => workloads.includes(findWorkloadName(client)));
+    // One instance can give up for good while another one's wait ends.
+    const isOtherWait = !isEndless && isLasting && !problem.evidence.stalls.every(lastsToEnd);
+    // An endless stall without clients, such as a cluster that is down, explains every wait that has no end.
+    const isOfLead =
+      problem === lead?.problem ||
+      (isOfClient && !isOtherWait) ||
+      (isEndless && isLasting && stalled.length === 0) ||
+      (problem === this.longest && chain?.column === 'outage');
+    if (isOfLead) return { in_chain: true, causes: [] };
+    const [own] = problem.evidence.stalls;
+    const cause =
+      (isEndless ? this.findStrandingCause(problem) : undefined) ??
+      (problem === this.longest ? this.traceOutage() : undefined) ??
+      (own?.reason && !this.nodes.has(problem.service) ? toPlainCause(own) : undefined);
+    return cause === undefined ? { causes: [] } : adopt(cause);
+  }
+
+  /** An endless wait takes its cause from the service's stuck messages, or else from its unavailable queue. */
+  private findStrandingCause({ service }: FoundProblem): ProblemCause | undefined {
+    const node = this.nodes.get(service);
+    if (node === undefined) return undefined;
+    const queues = listSourceQueues(node);
+    const stranded =
+      this.problems.findLast(
+        (each) => each.service === service && findProblemColumn(each.kind) === 'stuck',
+      ) ??
+      this.problems.find(
+        ({ kind, subjects }) => kind === 'queue_down' && subjects!.some((name) => queues.includes(name)),
+      );
+    const [cause] = stranded ? this.explain(stranded).causes : [];
+    return cause && { ...cause, count: undefined };
+  }
+
+  private traceOutage(): ProblemCause | undefined {
+    const { chain, cause } = this.traced.traceOutage() ?? {};
+    const summary = chain && summariseChain(chain);
+    return summary && { ...summary, hazard: cause?.hazard ?? '' };
+  }
+
+  private listWorkloads({ service }: FoundProblem): readonly string[] {
+    return this.nodes.get(service)?.workloads ?? [service];
+  }
+
+  private findDelay(
+    problem: FoundProblem,
+    outcomes: readonly TracedDelay['outcome'][],
+  ): TracedDelay | undefined {
+    const workloads = this.listWorkloads(problem);
+    return this.traced.delays.find(
+      ({ outcome, clients }) =>
+        outcomes.includes(outcome) && clients.some((client) => workloads.includes(findWorkloadName(client))),
+    );
+  }
+}
+
+function adopt(cause: ProblemCause): ProblemExplanation {
+  return { ...(cause.in_chain && { in_chain: true }), causes: [cause] };
+}
+
+function toPlainCause(stall: FoundStall): ProblemCause {
+  const cause = describeStallReason(stall);
+  return { kind: '', text: cause && `${cause}.`, settings: [], faults: [] };
+}
+
+/** How many of the part's messages belong to the problem; empty if none does. */
+function findShare(
+  { kind, service, queue, evidence }: FoundProblem,
+  part: DamagePart,
+): readonly { readonly count: number; readonly isExact: boolean }[] {
+  // Redeliveries that led to a duplicate share its part.
+  if (kind === 'redelivered' && part.redeliveries) return [{ count: part.redeliveries, isExact: true }];
+  if (part.outcome !== kind) return [];
+  if (service !== '')
+    return (part.services ?? []).flatMap(({ name, count, is_estimate: isEstimate }) =>
+      name === service ? { count, isExact: !isEstimate } : [],
+    );
+  const isOwn = queue === undefined || part.groups.some((group) => evidence.groups.includes(group));
+  return isOwn ? [{ count: part.count, isExact: queue === undefined || part.queues.length <= 1 }] : [];
+}

@@ -1,0 +1,91 @@
+import { findWorkloadName } from '../../analysis/result/client-names.ts';
+import { OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
+import type { RunResult } from '../../analysis/result/result.ts';
+import {
+  type StallPeriod,
+  listStalledWorkloads,
+  getPeriod,
+  isEndlessOutage,
+  isOutlived,
+} from '../../analysis/result/stall.ts';
+import {
+  type WaitedResult,
+  findLongestWait,
+  measureLongestWait,
+  toLaneWait,
+} from '../../analysis/result/waits.ts';
+import {
+  type TracedImpact,
+  type TracingFacts,
+  traceImpact,
+} from '../../analysis/causes/chain/impact-tracer.ts';
+import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
+import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import { isNoticeable } from '../../analysis/result/key-metrics.ts';
+import type { StatedCause } from './state-part.ts';
+import { describeReason } from '../clauses/describe-reason.ts';
+import { describeLink } from '../clauses/describe-chain.ts';
+
+/** Traces the two kinds of damage that belong to no service: unroutable messages, and the run's longest outage. */
+
+type RunWideFacts = TracingFacts & Pick<LedgerMetrics, 'queuesByPublisher' | 'unroutableCauses'>;
+
+/** `unbound` says which key of the scenario has no binding, if it shows one. */
+export function explainUnroutable(
+  { unroutableCauses, explainer }: RunWideFacts,
+  unbound: string | undefined,
+): StatedCause {
+  const [group] = unroutableCauses.sorted();
+  const steps = unbound === undefined ? (explainer?.listFaults() ?? []) : [];
+  const step = steps.find(({ fault }) => fault!.line === group?.cause.fault?.line);
+  return {
+    kind: 'unroutable',
+    actor: '',
+    text: unbound ?? (group ? `${describeReason(group.cause)}.` : 'These messages reached no queue.'),
+    faults: step === undefined ? [] : [{ ...step.fault!, text: describeLink(step).text }],
+    settings: [],
+    hazard: group?.cause.hazard ?? '',
+    rule: group?.cause.rule ?? '',
+  };
+}
+
+/** The stall behind the longest outage, or else the wait that was too short for one. */
+export function traceOutage(
+  result: WaitedResult & Pick<RunResult, 'scorecard' | 'duration'>,
+  facts: RunWideFacts,
+): TracedImpact | undefined {
+  if (!isNoticeable(result.scorecard.outage)) return undefined;
+  const { seconds, end } = result.scorecard.outage;
+  const { stalls, explainer, queuesByPublisher } = facts;
+  const isLongest = ({ from, until }: StallPeriod): boolean =>
+    until !== null && until - from > seconds - OUTAGE_MIN_SECONDS;
+  const isWait = ({ kind }: FoundStall): boolean => kind === 'long_wait' || kind === 'not_published';
+  // The wait of publishers that outlived its reason ends when they stop.
+  const closePeriod = (each: FoundStall): StallPeriod => {
+    const { from, until } = getPeriod(each);
+    if (!isOutlived(each)) return { from, until: until ?? from };
+    const workloads = listStalledWorkloads(each);
+    const waits = result.waits.filter(
+      (wait) =>
+        wait.end === 'cut_short' && wait.clients.some((name) => workloads.includes(findWorkloadName(name))),
+    );
+    return { from, until: from + measureLongestWait({ waits }) };
+  };
+  const [stall] =
+    end === 'never'
+      ? stalls.filter(isEndlessOutage).toSorted((a, b) => getPeriod(a).from - getPeriod(b).from)
+      : stalls.filter((each) => isWait(each) && isLongest(closePeriod(each)));
+  const reasonAt = (stall?.reason?.timeUs ?? 0) / 1_000_000;
+  const isOfNodes = stalls.some(({ kind, reason }) => kind === 'cluster_down' && reason === stall?.reason);
+  if (stall && isOfNodes && reasonAt - getPeriod(stall).from > result.duration - reasonAt) return undefined;
+  if (stall !== undefined) return traceImpact(facts, { stall });
+  const wait = (['confirm', 'unblock', 'delivery'] as const)
+    .map((awaited) => findLongestWait(result, awaited))
+    .find((each) => each && isLongest(toLaneWait(each)));
+  if (!wait) return undefined;
+  const queue = wait.awaited === 'delivery' ? null : (queuesByPublisher.get(wait.clients[0]!)?.[0] ?? '');
+  const chain = explainer?.explainWait(wait, queue);
+  const { until } = toLaneWait(wait);
+  const hasEnded = end === 'recovered' && wait.end === 'recovered' && until < result.duration;
+  return { cause: undefined, chain: chain && { ...chain, ...(hasEnded && { wait_ended: until }) } };
+}

@@ -1,0 +1,383 @@
+/** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
+import { compareLevels } from '../../analysis/result/damage-levels.ts';
+import { listStalledWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
+import type { ChaosRow } from '../../scenario/model.ts';
+import { isCrash } from '../../analysis/causes/messages/causes-of-shortages.ts';
+import type { AvailabilityMetrics, Headline } from '../../analysis/result/result.ts';
+import type { Reason } from '../../analysis/causes/evidence/explanation.ts';
+import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import {
+  capitalise,
+  formatCounted,
+  formatMoment,
+  formatNumber,
+  formatSeconds,
+  formatSubject,
+  chooseVerb,
+  joinClauses,
+  list,
+} from '../words/phrases.ts';
+import { findPublisherWords } from '../words/vocabulary.ts';
+import type { LongestOutage } from '../../analysis/result/measured-run.ts';
+import { describeUnroutable } from '../words/unroutable.ts';
+import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
+import type { JobGroup, JobReason, Work } from '../../analysis/result/work.ts';
+import type { Answer, ServiceEffect, AnswerStatement } from '../../analysis/result/answer.ts';
+import { outlastsClients } from '../../analysis/causes/waits/client-endings.ts';
+import { stateAll } from '../words/headline.ts';
+import { hasFanOut } from '../words/job-table.ts';
+import { describeWholeLoss } from './message-sentences.ts';
+import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
+import { type SentenceFacts, type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
+import { listImpactRows, listSharingRows } from './sentence-rows.ts';
+import { listDoubts } from '../../analysis/result/services.ts';
+import { isSameWorkDoubt } from '../../analysis/checks/doubts.ts';
+import { describeDoubts, describeReach } from './reach.ts';
+import { FEW_SHARE } from '../../analysis/result/substantial.ts';
+import { describeReason, describeWithoutLead } from '../clauses/describe-reason.ts';
+import { describeRecord } from '../clauses/record-clauses.ts';
+import { describeStall } from '../clauses/stall-texts.ts';
+import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
+import type { WordedResult } from '../../analysis/result/dialects.ts';
+import { describeSameWorkDoubt } from '../checks/describe-doubt.ts';
+
+export interface SummaryFacts extends SentenceFacts {
+  /** When the last publisher stops, or else the end of the run. */
+  readonly publishingUs: number;
+  readonly headline: Headline;
+  readonly sentences: readonly StatedProblem[];
+  readonly outage: LongestOutage;
+
+  readonly availability: AvailabilityMetrics;
+  readonly chaos: readonly ChaosRow[];
+  readonly serviceEffects?: readonly ServiceEffect[];
+}
+
+type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
+  /** Absent if it is that of the headline's kind. */
+  readonly label?: string;
+  /** Present if it differs from that of the headline's kind. */
+  readonly gravity?: Answer['gravity'];
+  /** True if the sentence says that a node ran out of memory or disk space. */
+  readonly statesCrash?: boolean;
+  /** The impacts that the sentence leaves out. */
+  readonly minor?: readonly StatedProblem[];
+};
+
+/** More impacts than this beside the headline would bury "Why". */
+const SERIOUS_MAX = 2;
+
+/** `explained` is the impact that "Why" is about, which is the headline however small it is. */
+export function summarise(facts: SummaryFacts, explained?: StatedProblem): AnswerSummary {
+  const lead = explained ?? facts.sentences[0];
+  if (lead === undefined) return summariseSuccess(facts);
+  const wholeLoss = findWholeLoss(lead, facts.sentences);
+  const others = facts.sentences.filter(
+    (impact) => impact !== lead && !(wholeLoss && impact.column === 'lost'),
+  );
+  const needed = new Set([facts.sentences[0], findLargerEffect(facts.sentences)]);
+  const serious = others
+    .filter((impact) => needed.has(impact) || isSerious(impact, lead))
+    .filter((impact, _, all) => needed.has(impact) || all.find(({ kind }) => kind === impact.kind) === impact)
+    .filter((impact, index) => needed.has(impact) || index < SERIOUS_MAX);
+  const minor = others.filter((impact) => !serious.includes(impact));
+  const ownReason = findOwnReason(serious[0]?.stall, lead);
+  const state = (impact: StatedProblem, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
+    texts.flatMap((text) => (text ? { text, problem: impact.problem.key } : []));
+  const more = serious.flatMap((impact, index) => {
+    const consequence = describeAsConsequence(impact.stall, lead);
+    if (consequence !== undefined) return state(impact, [consequence]);
+    const cause = index === 0 && ownReason !== null ? [stateReason(ownReason, impact.problem.key)] : [];
+    return [...state(impact, [impact.sentence, impact.detail]), ...cause];
+  });
+  const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
+  const [label, first, ...details] = (lead === facts.sentences[0] && doubt === undefined
+    ? describeCoping(lead, facts)
+    : undefined) ?? [
+    chooseLabel(lead, facts),
+    ...(wholeLoss ? [describeWholeLoss(wholeLoss, facts)] : describeWorst(lead, facts)),
+  ];
+  const stated = wholeLoss ? widenToLoss(lead, wholeLoss, facts) : lead;
+  const { total = [], others: hit = [] } =
+    label === SPECIFIC_LABELS.recovered ? {} : describeReach(stated, facts.services, facts.work.groups);
+  const ofDoubt = doubt ? [describeSameWorkDoubt(doubt)] : [];
+  const [headline, ...opening] = state(lead, [[first, ...total, ...hit, ...ofDoubt].join(' '), ...details]);
+  const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total, ...ofDoubt].join(' ') };
+  const { level, column, count = 0 } = facts.sentences[0]!;
+  return {
+    label,
+    ...stateAll([
+      { ...headline!, ...besideLanes },
+      ...opening,
+      ...more,
+      ...describeUnrecovered([lead, ...serious], facts),
+    ]),
+    statesCrash:
+      [lead, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
+      (ownReason !== null && isCrash(ownReason.kind)),
+    minor,
+    ...(count > 0 && level === 'gone' && column !== 'unroutable' && { tone: 'lost' }),
+    ...(count > 0 && level === 'repeated' && { tone: 'duplicated' }),
+  };
+}
+
+/** The groups of all lost messages, if `lead` has only some of them. */
+export function findWholeLoss(
+  lead: StatedProblem,
+  sentences: readonly StatedProblem[],
+): readonly JobGroup[] | undefined {
+  const losses = sentences.filter(({ column }) => column === 'lost');
+  if (losses.some(({ failsWorkload }) => failsWorkload !== lead.failsWorkload)) return undefined;
+  return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
+}
+
+export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
+
+/** Widens the impact to all these groups of lost messages, for a headline that counts them together. */
+export function widenToLoss(
+  lead: StatedProblem,
+  groups: readonly JobGroup[],
+  facts: JobRowFacts,
+): StatedProblem {
+  const { row: _, ...impact } = lead;
+  const rows = listImpactRows(groups, facts, false);
+  const count = facts.countMessages(groups);
+  return {
+    ...impact,
+    groups,
+    count,
+    ...(rows[0] && { row: rows[0] }),
+    sharingRows: listSharingRows(rows, count),
+  };
+}
+
+function stateReason(reason: Reason, problem: string): AnswerStatement {
+  const { lead } = reason;
+  return {
+    text: `${describeReason(reason)}.`,
+    problem,
+    ...(lead && { cause_sentences: [`${describeRecord(lead)}.`, `${describeWithoutLead(reason)}.`] }),
+  };
+}
+
+/** The clients that have not recovered, unless the sentence of an impact that is stated anyway names them. */
+function describeUnrecovered(
+  stated: readonly StatedProblem[],
+  { stalls }: SummaryFacts,
+): readonly AnswerStatement[] {
+  const named = new Set(
+    stated.flatMap(({ stall }) =>
+      stall && outlastsClients(stall) ? [...listStalledWorkloads(stall), ...(stall.withoutBroker ?? [])] : [],
+    ),
+  );
+  const all = new Set(stalls.filter(outlastsClients).flatMap(listStalledWorkloads));
+  const others = [...all].filter((name) => !named.has(name));
+  return others.length === 0 ? [] : [{ text: `${formatSubject('client', others)} did not recover.` }];
+}
+
+/** The label and the opening if even the worst impact shows a setup that works: parked poison, or a quick failover. */
+function describeCoping(
+  worst: StatedProblem,
+  facts: SummaryFacts,
+): readonly [string, ...string[]] | undefined {
+  const { sentences, work, outage, chaos, explainer, durationUs, publishingUs } = facts;
+  if (
+    worst.level === 'contained' &&
+    work.groups.every(({ poison }) => poison) &&
+    work.intended === 0 &&
+    work.processed_once > 0
+  )
+    return [SPECIFIC_LABELS.contained, joinClauses('Every healthy message was processed.', worst.sentence)];
+  const isGap =
+    worst.problem.kind === 'never sent' &&
+    worst.stall === undefined &&
+    sentences.every((each) => each === worst || each.kind === 'duplicated');
+  if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
+  const { clients } = explainer.history;
+  const gaps = clients.connected().flatMap((name) => clients.get(name).troubles.all);
+  const gapUs = gaps.reduce(
+    (most, { fromUs, untilUs }) => Math.max(most, fromUs < durationUs ? untilUs - fromUs : 0),
+    0,
+  );
+  const share = worst.count! / worst.of!;
+  if (gapUs === 0 || share > FEW_SHARE || Math.max(gapUs, share * publishingUs) >= LONG_DELAY_US)
+    return undefined;
+  const longest = formatSeconds(Math.max(outage.seconds, gapUs / 1_000_000));
+  return [SPECIFIC_LABELS.recovered, `Clients were back at work within ${longest}.`, joinSentence(worst)];
+}
+
+/** Consumers that wait for the very messages of the worst impact need neither a count nor a cause of their own. */
+function describeAsConsequence(stall: FoundStall | undefined, worst: StatedProblem): string | undefined {
+  if (stall === undefined) return undefined;
+  const areStranded =
+    worst.kind === 'confirmed_unreachable' &&
+    worst.groups?.some(({ queue }) => stall.queues.includes(queue)) === true;
+  const areOnOneSide = worst.kind === 'cluster_split' && stall.messages === worst.stall?.messages;
+  return areStranded || areOnOneSide ? describeStall(stall.statement).withoutCount : undefined;
+}
+
+/** A client that never recovers needs its cause even beside a worse impact, since "Why" is about that one. */
+function findOwnReason(stall: FoundStall | undefined, worst: StatedProblem): Reason | null {
+  const isStuckClient =
+    stall !== undefined &&
+    lastsToEnd(stall) &&
+    listStalledWorkloads(stall).length > 0 &&
+    !stall.withoutBroker;
+  if (!isStuckClient || stall.reason === null || stall.reason.key === worst.stall?.reason?.key) return null;
+  if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
+    return null;
+  return stall.hazard !== '' && stall.hazard === worst.stall?.hazard ? null : stall.reason;
+}
+
+function summariseSuccess(facts: SummaryFacts): AnswerSummary {
+  const { outage, unroutable, messages } = facts;
+  if (messages.published === 0) return stateAll([{ text: 'No messages were published.' }]);
+  const { intended, total, end_to_end: stages } = facts.work;
+  // With slow confirms, the longest wait is not stated: the pauses between them would understate it.
+  const areConfirmsSlow =
+    facts.serviceEffects?.some(({ kind }) => kind === 'slow_confirms' || kind === 'outbox') === true;
+  const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
+  const sentences = [
+    doubt ? describeSameWorkDoubt(doubt) : describeSuccess(facts),
+    intended > 0 && (total === 0 || stages)
+      ? `${formatCounted(intended, 'message')} went unprocessed, as intended.`
+      : '',
+    outage.seconds < OUTAGE_MIN_SECONDS || areConfirmsSlow
+      ? ''
+      : `A client's longest wait was ${formatSeconds(outage.seconds)}.`,
+    describeUnroutable(unroutable),
+  ];
+  const [first = 'No message was meant for a consumer.', ...rest] = sentences.filter((text) => text !== '');
+  const statements = [[first, ...describeDoubts(facts.services)].join(' '), ...rest].map((text) => ({
+    text,
+  }));
+  const summary = stateAll(statements);
+  return doubt ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' } : summary;
+}
+
+/** What became of the messages of a run without any adverse impact. */
+function describeSuccess({ work, messages }: SummaryFacts): string {
+  const { total, processed_once: processed, waiting, parked, intended } = work;
+  if (total === 0) return '';
+  const noun = work.unroutable === undefined ? 'message' : 'routed message';
+  if (work.end_to_end) return describeChainSuccess(work, work.end_to_end.entered, noun);
+  // With fan-out, a count of jobs would not be one of messages.
+  const isFanOut = hasFanOut({ work, messages });
+  if (intended === 0) {
+    const all = total === 1 ? `The only ${noun}` : `All ${formatCounted(total, noun)}`;
+    if (processed === total)
+      return isFanOut
+        ? describeFanOutSuccess(work, noun)
+        : `${all} ${total === 1 ? 'was' : 'were'} processed once.`;
+    if (parked === total)
+      return `${isFanOut ? `All ${noun}s` : all} ${total === 1 ? 'is' : 'are'} still queued.`;
+  }
+  const notDue = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'not_due' ? jobs : 0), 0);
+  const queued = waiting + parked - notDue;
+  const parts = [
+    processed > 0 && `${formatNumber(processed)} ${processed === 1 ? 'was' : 'were'} processed once`,
+    queued > 0 && `${formatNumber(queued)} ${queued === 1 ? 'is' : 'are'} still queued`,
+    notDue > 0 && `${formatNumber(notDue)} ${notDue === 1 ? 'is' : 'are'} not due yet`,
+    intended > 0 && `${formatNumber(intended)} went unprocessed, as intended`,
+  ].filter((part) => part !== false);
+  return `Of ${formatCounted(total + intended, noun)}${isFanOut ? ' across all subscribers' : ''}, ${list(parts)}.`;
+}
+
+/** A subscriber that binds late, or to fewer keys, gets fewer messages than the others. */
+function describeFanOutSuccess({ by_consumer: byConsumer }: Work, noun: string): string {
+  const sizes = Object.entries(byConsumer).toSorted(([, a], [, b]) => a.total - b.total);
+  const [fewest, most] = [sizes[0], sizes.at(-1)];
+  if (!fewest || !most || fewest[1].total === most[1].total)
+    return `Every ${noun} was processed once by each of its subscribers.`;
+  const count = ([name, { total }]: typeof most): string => `${formatNumber(total)} for "${name}"`;
+  const range =
+    sizes.length > 2 ? `from ${count(fewest)} to ${count(most)}` : `${count(most)} and ${count(fewest)}`;
+  return `The messages that were routed to each subscriber were processed once: ${range}.`;
+}
+
+function describeChainSuccess(work: Work, entered: number, noun: string): string {
+  const queued = work.groups.reduce((sum, { messages }) => sum + messages, 0);
+  const counted = formatCounted(entered, noun);
+  if (queued > 0)
+    return `Of ${counted}, ${formatNumber(queued)} ${queued === 1 ? 'is' : 'are'} still queued at some stage.`;
+  if (work.intended > 0 || work.unroutable !== undefined)
+    return `Of ${counted}, none was lost or processed twice.`;
+  return `${entered === 1 ? `The only ${noun} was` : `All ${counted} were`} processed once at each stage.`;
+}
+
+/** A publisher handles each of these differently, and only a nack or a return is the broker's refusal. */
+const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
+  unsent: SPECIFIC_LABELS.neverSent,
+  returned: SPECIFIC_LABELS.returned,
+  unconfirmed: SPECIFIC_LABELS.unconfirmed,
+  timed_out: SPECIFIC_LABELS.timedOut,
+  call_failed: SPECIFIC_LABELS.callsFailed,
+};
+
+/** True if the impact is that an alarm blocked publishers. */
+export function isBlocked({ kind, stall, groups: [group] = [] }: StatedProblem): boolean {
+  return group?.reason === 'blocked' || (stall?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
+}
+
+function chooseLabel(impact: StatedProblem, facts: WordedResult): string {
+  if (isBlocked(impact)) return SPECIFIC_LABELS.blocked;
+  if (impact.stall?.withoutBroker) return SPECIFIC_LABELS.outage;
+  if (isBacklog(impact)) return SPECIFIC_LABELS.backlog;
+  if (impact.groups?.every((group) => group.cut_off)) return SPECIFIC_LABELS.unfinished;
+  if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return SPECIFIC_LABELS.notRecovered;
+  if (impact.column === 'unroutable') return SPECIFIC_LABELS.unroutable;
+  const { kind, level, groups: [group] = [] } = impact;
+  if (group?.reason === 'nacked') return capitalise(findPublisherWords(facts, group.publishers).nacked);
+  const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';
+  return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineLabel(isStranded ? 'queue_down' : kind);
+}
+
+/** False for what merely follows from the worst impact, and for a handful of messages that no promise covered. */
+function isSerious({ level, stall, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
+  if (level === 'contained') return false;
+  if (stall === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
+  const clients = listStalledWorkloads(stall);
+  if (worst.kind === 'cluster_down' && clients.length > 0 && stall.messages === 0) return false;
+  const isNamed = clients.length > 0 && clients.every((name) => worst.stall?.withoutBroker?.includes(name));
+  if (isNamed && stall.messages === 0) return false;
+  if (stall.kind === 'queue_down')
+    return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
+  if (stall.kind === 'not_consumed' && worst.kind === 'held_back') return false;
+  return clients.length === 0 || stall.reason === null || stall.reason.key !== worst.stall?.reason?.key;
+}
+
+/** In the headline, the sentence of a stall includes the messages that it leaves waiting. */
+function describeWorst(
+  { stall, sentence, detail = '' }: StatedProblem,
+  { work, countMessages }: SummaryFacts,
+): readonly string[] {
+  if (stall === undefined) return [sentence, detail];
+  const { kind, queues, nodes } = stall;
+  const { from } = getPeriod(stall);
+  const isUncounted = kind === 'not_consumed' && stall.messages === 0;
+  const stuck = work.groups.filter(
+    ({ reason, queue }) => (reason === 'stalled' || reason === 'circling') && queues.includes(queue),
+  );
+  // A stall does not count the messages that its consumers hold without processing them, or have failed to process.
+  const messages = Math.max(stall.messages, kind === 'not_consumed' ? countMessages(stuck) : 0);
+  // With nodes, the queue is unavailable only to the clients of those nodes.
+  const opening =
+    kind === 'queue_down' && nodes.length === 0
+      ? `${formatSubject('queue', queues)} ${chooseVerb(queues, 'has', 'have')} been unavailable since ${from < 1 ? 'the start of the run' : formatMoment(from)}.`
+      : describeStall(stall.statement).withoutCount;
+  if (messages === 0 || (opening === undefined && !isUncounted))
+    return opening === undefined ? [sentence, detail] : [opening];
+  const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting there.`;
+  return [joinClauses(opening ?? sentence, waiting)];
+}
+
+/** A sentence dwarfs another if it concerns more than this many times the messages. */
+const MANY_MORE = 10;
+
+/** Finds what ranks below the first, although it keeps many more messages from being processed. */
+function findLargerEffect([worst, ...others]: readonly StatedProblem[]): StatedProblem | undefined {
+  return others.find(
+    ({ level, count = 0 }) =>
+      ['gone', 'unfinished', 'unprocessed'].includes(level) && count > (worst!.count ?? Infinity) * MANY_MORE,
+  );
+}

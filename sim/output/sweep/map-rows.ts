@@ -1,0 +1,138 @@
+/** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
+import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analysis/result/length-map.ts';
+import type { Recommendation, SweepCell, SweepReport, Exposure } from '../../analysis/sweep/sweep.ts';
+import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
+import { compareSeverity, seriousColumns } from '../../analysis/scorecard/run-order.ts';
+import { describePreference } from './recommendation-words.ts';
+import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
+import { computeStatistics } from '../../analysis/sweep/statistics.ts';
+import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
+import { mergeScorecards, hasImpact } from '../../analysis/scorecard/scorecard.ts';
+
+/** The seeds of one configuration with one length. */
+export interface LengthSample {
+  /** Without those that could not be made. */
+  readonly runs: readonly RankedRun[];
+  readonly worst: Omit<LengthCell, 'scorecard'> | null;
+}
+
+interface ScoredSample extends Pick<LengthSample, 'worst'> {
+  readonly runs: readonly Pick<RankedRun, 'scorecard'>[];
+}
+
+export function buildMapRow(
+  names: Pick<LengthRow, 'name' | 'label' | 'isFix'>,
+  columns: readonly LengthColumn[],
+  samples: readonly ScoredSample[],
+): LengthRow {
+  const cells = samples.map(({ runs, worst }, nth) => {
+    if (worst === null) return null;
+    const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
+    const isIncomplete = merged.isIncomplete || runs.length < columns[nth]!.seeds;
+    return { scorecard: { ...merged, isIncomplete }, ...worst };
+  });
+  // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
+  const canRecover =
+    columns.length > 1 && samples.at(-1)!.runs.some(({ scorecard }) => scorecard.outage.end !== 'never');
+  const outage = samples
+    .flatMap(({ runs }) => runs.map(({ scorecard }) => scorecard.outage))
+    .filter(({ end }) => end !== 'never' || !canRecover)
+    .reduce(pickLongerOutage, { seconds: 0, end: 'recovered' });
+  return { ...names, outage, cells };
+}
+
+export function describeWrittenWorst({
+  worstSeed: seed,
+  worstCommand,
+  worstAnswer,
+}: SweepCell): LengthSample['worst'] {
+  return seed === null ? null : { seed, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
+}
+
+/** A map with one column. */
+export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
+  const seeds = Math.max(...cells.map(({ runs }) => runs));
+  const columns = [{ seconds: null, seeds, isWritten: true, isRanked: true, hasLightTraffic: false }];
+  const rows = cells.map((cell) =>
+    buildMapRow({ name: cell.name, label: cell.name, isFix: false }, columns, [
+      { runs: cell.scorecards.map((scorecard) => ({ scorecard })), worst: describeWrittenWorst(cell) },
+    ]),
+  );
+  return { fault: '', columns, rows };
+}
+
+/**
+ * Sums up a configuration for ranking. Amounts come from the longest fault, which all configurations notice.
+ * Other lengths only add the kinds of impact, since their amounts mostly reflect the length or luck.
+ */
+export function toMapContender(
+  cell: SweepCell,
+  columns: readonly LengthColumn[],
+  samples: readonly LengthSample[],
+): SweepCell {
+  const ranked = samples.filter((_, nth) => columns[nth]!.isRanked);
+  const all = ranked.flatMap(({ runs }) => runs);
+  const longest = ranked.at(-1)!.runs;
+  const exposure = seriousColumns.map((column): Exposure => {
+    const shows = ({ scorecard }: RankedRun): boolean => hasImpact(weighStake(scorecard), column);
+    if (!all.some(shows)) return 'never';
+    return longest.every(shows) ? 'always' : 'sometimes';
+  });
+  const planned = columns.reduce((sum, { seeds, isRanked }) => sum + (isRanked ? seeds : 0), 0);
+  const refused = planned - all.filter(({ scorecard }) => !scorecard.isIncomplete).length;
+  return { ...cell, ...computeStatistics(longest), exposure, refused, defects: 0 };
+}
+
+/** One configuration in two placements: the amounts of the worse one, and each exposure that either has. */
+export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
+  const [ofA, ofB] = [a, b].map(
+    ({ runs, scorecards }) => runs > 0 && mergeScorecards(scorecards.map(weighStake)),
+  );
+  const worse = ofB && (!ofA || compareSeverity(ofB, ofA) > 0) ? b : a;
+  const exposure = a.exposure!.map((own, nth) =>
+    EXPOSURES.findLast((each) => each === own || each === b.exposure![nth])!,
+  );
+  return { ...worse, exposure, refused: a.refused + b.refused };
+}
+
+/** For each row of a map, the word before its name. */
+export type RowMarks = readonly ('best' | 'prefer' | 'tied' | undefined)[];
+
+/** One configuration ranks above another. The answer may still be inconclusive. */
+export function hasWinner({ losers, evaders }: Recommendation): boolean {
+  return losers.length > 0 && evaders.length === 0;
+}
+
+/** True if the runs are too few for any choice, or do not show that their winner is better. */
+export function isInconclusive(sweep: SweepReport): boolean {
+  const {
+    recommendations: [choice],
+    answer,
+    isOverruled,
+    isWithheld,
+  } = sweep;
+  return (
+    isWithheld === true ||
+    (choice !== undefined && hasWinner(choice) && answer.do_this === null && !isOverruled)
+  );
+}
+
+/** A draw has no best row, but may have one to prefer. */
+export function markRows(sweep: SweepReport): RowMarks {
+  const { recommendations, cells, isOverruled } = sweep;
+  if (isInconclusive(sweep)) return cells.map(() => undefined);
+  return cells.map((_, nth) => {
+    const choice = recommendations.find(({ cell, equals }) => cell === nth || equals.includes(nth));
+    if (choice === undefined || isOverruled || choice.evaders.length > 0) return undefined;
+    const { cell, equals, losers } = choice;
+    if (losers.length > 0) return cell === nth ? 'best' : undefined;
+    if (
+      describePreference(
+        cells[cell]!,
+        equals.map((other) => cells[other]!),
+      ) === ''
+    )
+      return 'tied';
+    return cell === nth ? 'prefer' : undefined;
+  });
+}

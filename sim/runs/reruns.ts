@@ -1,0 +1,145 @@
+/** Runs of a scenario without some of its steps. Each is made once, within a budget. */
+import type { RunResult } from '../analysis/result/result.ts';
+import { type BlameClaim, countMessages, type ImpactMeasure } from '../analysis/causes/chain/blame.ts';
+import { findImpactLink } from '../analysis/causes/chain/shorten.ts';
+import { fixEnd } from '../engine/run/schedule.ts';
+import { isStaging } from '../scenario/chaos/clients.ts';
+import type { Scenario } from '../scenario/model.ts';
+import type { ScenarioRun } from './engine-types.ts';
+import type { Rounds } from './rounds.ts';
+
+/** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
+const EVENTS_MAX = 6_000_000;
+const RERUNS_MAX = 40;
+const OTHER_SEEDS = 2;
+/** The share of an impact that must go with a fault. Around one half, chance would decide. */
+const CLEAR_SHARE = 0.6;
+/** The share of an impact that may remain without a fault and those that masked it. */
+const UNMASKED_SHARE_MAX = 0.25;
+
+/** A run with the steps of these lines left out. */
+interface Variant {
+  readonly without: readonly number[];
+  readonly seed: number;
+}
+
+/** Two runs that differ in one fault. */
+export type VariantPair = readonly [withFault: Variant, withoutFault: Variant];
+
+export class Reruns {
+  readonly otherSeeds: readonly number[];
+  /** True once the budget has refused a run. */
+  isExhausted = false;
+  /** Null for a run that could not be made, or that hit a limit. */
+  private readonly results = new Map<string, RunResult | null>();
+  private runsLeft: number;
+
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly original: ScenarioRun,
+  ) {
+    this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
+    this.otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => original.result.seed + 1 + nth);
+    this.runsLeft = countAffordableReruns(original);
+  }
+
+  getResult(variant: Variant): RunResult | null {
+    return this.results.get(formatVariant(variant)) ?? null;
+  }
+
+  /** Null if the run cannot be made, or hits a limit. */
+  *run(variant: Variant): Rounds<RunResult | null> {
+    yield* this.make([[variant]]);
+    return this.getResult(variant);
+  }
+
+  /** Makes the runs of these trials that are still missing. Returns false, and makes none, if they are too many. */
+  *make(trials: readonly (readonly Variant[])[]): Rounds<boolean> {
+    const variants = new Map(trials.flat().map((variant) => [formatVariant(variant), variant]));
+    const missing = [...variants].filter(([key]) => !this.results.has(key));
+    if (missing.length > this.runsLeft) {
+      this.isExhausted = true;
+      return false;
+    }
+    this.runsLeft -= missing.length;
+    if (missing.length > 0)
+      yield {
+        scenarios: missing.map(([, variant]) => this.vary(variant)),
+        onRun: (nth, run) =>
+          void this.results.set(
+            missing[nth]![0],
+            run === null || run.result.verdict === 'unknown' ? null : run.result,
+          ),
+      };
+    return true;
+  }
+
+  /**
+   * True if the fault causes the impact in any of these trials, which lack other faults; null if the budget ends first.
+   * Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at work.
+   */
+  *unmask(trials: readonly VariantPair[], claim: BlameClaim): Rounds<boolean | null> {
+    const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
+    for (const trial of trials) {
+      if (!(yield* this.make([trial]))) return null;
+      const withoutFault = this.getResult(trial[1]);
+      if (withoutFault && this.matters(trial, claim, 0.5) && claim.measure(withoutFault) <= restMax)
+        return true;
+    }
+    return false;
+  }
+
+  /** True if the fault accounts for the impact. Messages that are lost anyway, in another manner, do not count. */
+  matters(trial: VariantPair, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
+    const size = share * measure(this.original.result);
+    const isOfMessages = entry !== null && 'outcome' in entry;
+    return this.reduces(trial, measure, size) && (!isOfMessages || this.reduces(trial, measureAlike, size));
+  }
+
+  /** True if the messages have another outcome without the fault, such as stuck instead of lost. */
+  changesOutcome(trial: VariantPair, { entry, measure }: BlameClaim): boolean {
+    if (entry === null || !('outcome' in entry)) return false;
+    const measureOutcome: ImpactMeasure = (result) =>
+      countMessages(result, entry, ({ outcome }) => outcome === entry.outcome);
+    const size = CLEAR_SHARE * measure(this.original.result);
+    return this.reduces(trial, measure, size) && this.reduces(trial, measureOutcome, size);
+  }
+
+  /** True if the variant has most of the impact, and for the same reason. Leaving out steps can cause a new one. */
+  recurs(variant: Variant, { measure }: BlameClaim): boolean {
+    const [rerun, { result }] = [this.getResult(variant), this.original];
+    const findKind = ({ answer }: RunResult): string | undefined =>
+      findImpactLink(answer.chain?.links ?? [])?.kind;
+    const size = measure(result);
+    return (
+      rerun !== null &&
+      size > 0 &&
+      measure(rerun) >= CLEAR_SHARE * size &&
+      findKind(rerun) === findKind(result)
+    );
+  }
+
+  /** True if leaving out the fault reduces the measure by at least `size`. */
+  private reduces(trial: VariantPair, measure: ImpactMeasure, size: number): boolean {
+    const [withFault, withoutFault] = trial.map((variant) => this.getResult(variant));
+    if (!withFault || !withoutFault) return false;
+    return size > 0 && measure(withFault) - measure(withoutFault) >= size;
+  }
+
+  /** The scenario without some steps. It ends when the original run did, so that their impacts can be compared. */
+  private vary({ without, seed }: Variant): Scenario {
+    const chaos = this.scenario.chaos.filter(
+      ({ line, action }) => isStaging(action) || !without.includes(line),
+    );
+    const varied: Scenario = { ...this.scenario, chaos, seed, expect: null, stopsAt: 'causes' };
+    return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
+  }
+}
+
+function countAffordableReruns({ events }: ScenarioRun): number {
+  return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
+}
+
+function formatVariant({ without, seed }: Variant): string {
+  return `${seed} ${[...new Set(without)].toSorted((a, b) => a - b).join()}`;
+}

@@ -1,0 +1,233 @@
+/**
+ * Replaces the secrets in a scenario's text by `REDACTED-1`, `REDACTED-2` and so on. The result runs as the original
+ * does: equal secrets get equal placeholders, and every line keeps its number.
+ */
+import { type Alias, isAlias, isCollection, isMap, isScalar, isSeq, type Scalar } from 'yaml';
+import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import { hashKey } from '../../rabbitmq/broker/routing/jump-hash.ts';
+import type { CellSource, Scenario } from '../model.ts';
+import { ScenarioError } from '../problem.ts';
+import {
+  type DataMap,
+  isMergePair,
+  readDocument,
+  readKeyText,
+  readYaml,
+  type SourceDocument,
+  toData,
+} from '../text/document.ts';
+import {
+  isErlangCookie,
+  isSecretPath,
+  locateItem,
+  maskYamlFragment,
+  mayHavePasswords,
+  replacePasswords,
+  type SecretTest,
+} from './passwords.ts';
+import { UNSET } from '../settings/setting.ts';
+import { ANCHOR_HOLDER } from '../values/spellings.ts';
+import { concealCellCookies, isSecretCookie } from './cookies.ts';
+import { maskHeaderBlocks } from './header-blocks.ts';
+import { type HeaderSource, ReadHeaders } from './read-headers.ts';
+import { findArgumentName, findHeaderName, isSecretEntry } from './table-entries.ts';
+import { WITHHELD } from './values.ts';
+
+interface ScenarioTexts extends HeaderSource {
+  /** Earlier versions of the text, which the playground compares with it. */
+  readonly written?: string;
+  readonly stored?: string;
+  readonly matrix?: object;
+}
+
+/** What a scalar shows. Only a placeholder is a number. */
+type ShownScalar = string | number;
+
+export function redactSource<Source extends ScenarioTexts>(source: Source): Source {
+  const headers = new ReadHeaders(source);
+  const redactor = new Redactor(headers.isSecret, headers.hashed);
+  const redact = (text: string, path = ''): string => redactor.redactYaml(text, path);
+  const { text, written, stored, matrix, overrides, files } = source;
+  // Imported definitions have no passwords, but their bindings may have to match a secret header.
+  const bindsSecret = [...headers.matched].some((name) => isSecretEntry(`arguments.${name}`));
+  return {
+    ...source,
+    text: redact(text),
+    ...(files &&
+      bindsSecret && {
+        files: Object.fromEntries(Object.entries(files).map(([name, json]) => [name, redact(json)])),
+      }),
+    ...(written !== undefined && { written: redact(written) }),
+    ...(stored !== undefined && { stored: redact(stored) }),
+    ...(overrides && { overrides: overrides.map(([path, value]) => [path, redact(value, path)]) }),
+    ...(matrix && {
+      matrix: readYaml('', redact(JSON.stringify(concealCellCookies(matrix as DataMap, source)), 'matrix')),
+    }),
+  };
+}
+
+/** The source of a scenario with its cell of the matrix, from which a page runs it again. */
+export function redactCell({ source, matrix }: Scenario): CellSource {
+  return redactSource({ ...source, matrix });
+}
+
+export function redactScenarioText(text: string): string {
+  return redactSource({ text }).text;
+}
+
+/**
+ * Redacts the values of `--set` and its variants among the words of a command line. Without the `source` to which they
+ * apply, any header may be read.
+ */
+export function redactSetOptions(words: readonly string[], source?: HeaderSource): readonly string[] {
+  const overrides = words.map((word, at) => {
+    const [, path, value = ''] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
+    return path !== undefined && /^--set\b/.test(words[at - 1] ?? '') ? ([path, value] as const) : null;
+  });
+  const given = overrides.filter((each) => each !== null);
+  const hasHeaders = source !== undefined && given.flat().some((each) => each.includes('headers'));
+  const isSecret = hasHeaders ? new ReadHeaders({ ...source, overrides: given }).isSecret : isSecretPath;
+  // The file may be a redacted one, whose placeholders the options have to match.
+  const redactor = new Redactor((path, value) => isSecret(path, value) && !PLACEHOLDER.test(String(value)));
+  return overrides.map((each, at) =>
+    each ? `${each[0]}=${redactor.redactYaml(each[1], each[0])}` : words[at]!,
+  );
+}
+
+const PLACEHOLDER = /^REDACTED-\d+$/;
+
+/** Matches the texts that may have a secret without a telling word in its own key. */
+const SECRET_SECTION = /headers|arg(?:ument)?s|ssl|tls|options|signing/i;
+
+/** Redacts the texts of one scenario, which share their placeholders. */
+class Redactor {
+  private readonly placeholders = new Map<string, string>();
+
+  /** `hashed` names the headers by which a consistent hash exchange routes. */
+  constructor(
+    private readonly isSecret: SecretTest,
+    private readonly hashed: ReadonlySet<string> = new Set(),
+  ) {}
+
+  /** `root` is the path of the text within a scenario. */
+  redactYaml(given: string, root: string): string {
+    if (given === UNSET || !(mayHavePasswords(root + given) || SECRET_SECTION.test(root + given)))
+      return given;
+    const text = maskHeaderBlocks(given, 'comments');
+    const document = tryParse(text);
+    if (document === undefined)
+      return isSecretPath(root)
+        ? this.substitute(text)
+        : maskYamlFragment(maskHeaderBlocks(text), this.substitute);
+    const anchors = new Map<string, { readonly scalar: Scalar; readonly shown: ShownScalar }>();
+    const parts: string[] = [];
+    let copied = 0;
+    for (const [node, path] of this.locateLeaves(document, root)) {
+      const anchor = isAlias(node) ? anchors.get(node.source) : undefined;
+      const scalar = isAlias(node) ? anchor?.scalar : node;
+      if (scalar === undefined || !node.range || node.range[0] < copied) continue;
+      const shown = this.redactScalar(scalar, path);
+      if (isScalar(node) && node.anchor !== undefined) anchors.set(node.anchor, { scalar, shown });
+      const [from, to] = node.range;
+      const written = text.slice(from, to);
+      // An alias is written out if only one of it and its anchor is a secret.
+      const value = anchor?.shown ?? String(scalar.value);
+      parts.push(
+        maskComments(text.slice(copied, from)),
+        shown === value ? written : rewriteScalar(written, isAlias(node) ? null : String(value), shown),
+      );
+      copied = to;
+    }
+    return parts.join('') + maskComments(text.slice(copied));
+  }
+
+  /** The scalars and their aliases in the order of the text. One that has several paths gets a secret one, if any. */
+  private locateLeaves(document: SourceDocument, root: string): ReadonlyMap<Scalar | Alias, string> {
+    const paths = new Map<Scalar | Alias, string>();
+    const anchored = new Map<string, Scalar>();
+    for (const [node, path] of listLeaves(document, document.yaml.contents, root)) {
+      if (isScalar(node) && node.anchor !== undefined) anchored.set(node.anchor, node);
+      const scalar = isAlias(node) ? anchored.get(node.source) : node;
+      const isSecret = isErlangCookie(path) || this.isSecret(path, toTested(scalar?.value));
+      if (isSecret || !paths.has(node)) paths.set(node, path);
+      // A value that is only there for its anchor is a secret if it is used as one.
+      if (isSecret && scalar && ANCHOR_HOLDER.test(paths.get(scalar)!.slice(1))) paths.set(scalar, path);
+    }
+    return paths;
+  }
+
+  private redactScalar({ value }: Scalar, path: string): ShownScalar {
+    const text = String(value);
+    if (value === null || typeof value === 'boolean' || text === WITHHELD) return text;
+    if (isErlangCookie(path)) return isSecretCookie(text) ? this.substitute(text) : text;
+    if (!this.isSecret(path, toTested(value)))
+      // A URI that is invalid because of its password must stay invalid.
+      return replacePasswords(text, this.substitute, (password) =>
+        /[@/?]/.test(password)
+          ? `${this.substitute(password.replace(/@$/, ''))}@`
+          : this.substitute(password),
+      );
+    const entry = findHeaderName(path) ?? findArgumentName(path);
+    if (entry === undefined) return this.substitute(text);
+    // The exchange takes a number as the hash itself, so the message keeps its queue however the ring changes.
+    if (this.hashed.has(entry)) return typeof value === 'number' ? text : hashKey(text);
+    // A number in a binding does not match the same digits in quotes.
+    return this.substitute(typeof value === 'number' ? `the number ${text}` : text);
+  }
+
+  /** A placeholder counts as a secret like any other, so that it never collides with a new one. */
+  private readonly substitute = (written: string): string => {
+    const secret = written.replace(/^(["'])(.*)\1$/s, '$2');
+    if (secret === '') return written;
+    return getOrInsert(this.placeholders, secret, () => `REDACTED-${this.placeholders.size + 1}`);
+  };
+}
+
+function toTested(value: unknown): string | number {
+  return typeof value === 'number' ? value : String(value);
+}
+
+/** Undefined if the text is not valid YAML. */
+function tryParse(text: string): SourceDocument | undefined {
+  try {
+    const document = readDocument('', text);
+    // This refuses aliases that contain themselves, or that multiply without bounds.
+    if (text.includes('&')) toData(document);
+    return document;
+  } catch (error) {
+    if (error instanceof ScenarioError) return undefined;
+    throw error;
+  }
+}
+
+/** Follows the aliases of maps and lists, so a leaf comes once for each place where it is used. */
+function* listLeaves(
+  document: SourceDocument,
+  written: unknown,
+  path: string,
+): Generator<readonly [Scalar | Alias, string]> {
+  const target = isAlias(written) ? written.resolve(document.yaml) : undefined;
+  const node = isCollection(target) ? target : written;
+  if (isScalar(node) || isAlias(node)) yield [node, path];
+  else if (isSeq(node))
+    for (const [at, item] of node.items.entries())
+      yield* listLeaves(document, item, locateItem(path, node.items, at));
+  else if (isMap(node))
+    for (const pair of node.items)
+      yield* listLeaves(
+        document,
+        pair.value,
+        isMergePair(pair) ? path : `${path}.${readKeyText(pair) ?? ''}`,
+      );
+}
+
+/** Keeps the style of a scalar if its value is written literally, and otherwise its number of lines. */
+function rewriteScalar(written: string, value: string | null, shown: ShownScalar): string {
+  if (typeof shown === 'string' && value !== null && written.includes(value))
+    return written.replace(value, () => shown);
+  return JSON.stringify(shown) + (written.match(/\r?\n */g) ?? []).join('');
+}
+
+function maskComments(text: string): string {
+  return text.replaceAll(/(?<!\S)#.*/g, (comment) => maskYamlFragment(comment));
+}

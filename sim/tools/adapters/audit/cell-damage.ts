@@ -1,0 +1,135 @@
+/** Puts the columns in which a cell failed under the names that `audit` reports. */
+import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
+import {
+  type WaitCause,
+  listStalls,
+  listStalledWorkloads,
+  lastsToEnd,
+  isOutlived,
+} from '../../../analysis/result/stall.ts';
+import { listLongestWaits, pickLongest } from '../../../analysis/result/waits.ts';
+import { findEnding, type Scorecard, type ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
+import { listCauses, selectColumn } from '../../../analysis/problems/problem.ts';
+import type { ScenarioRun } from '../../../runs/engine-types.ts';
+import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
+import type { JudgedCellRun } from '../../../commands/survival/index.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import type { UnavoidableHazardName } from '../../../scenario/results.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { isOriginator } from '../../../scenario/workload-roles.ts';
+
+export interface AuditedRun {
+  /** Why the run shows nothing; null if it does. */
+  readonly doubt: string | null;
+  /** Those that fail `survives`. `outage` is among them if clients did not fail over. */
+  readonly columns: readonly ScorecardColumn[];
+  readonly outage: Scorecard['outage'];
+  readonly damage: readonly CellDamage[];
+}
+
+export interface CellDamage {
+  readonly kind:
+    | 'confirmed_lost'
+    | 'lost_unnoticed'
+    | 'queue_down'
+    | 'cluster_split'
+    | 'consumer_starved'
+    | 'publisher_stuck'
+    | 'outage';
+  readonly column: ScorecardColumn;
+  readonly hazard: CitedHazard;
+  /** Empty if the setup may be at fault. */
+  readonly unavoidable: readonly UnavoidableHazardName[];
+  readonly queues: readonly string[];
+  readonly workloads: readonly string[];
+  /** A sentence; empty if no record shows one. */
+  readonly cause: string;
+}
+
+type NamedDamage = Omit<CellDamage, 'unavoidable' | 'workloads'> & { readonly clients: readonly string[] };
+
+export function describeCellRun(
+  { workloads }: Scenario,
+  { fault, purpose }: AuditCell,
+  run: ScenarioRun,
+  { state, failures, scorecard }: JudgedCellRun,
+): AuditedRun {
+  const owners = new Map(
+    workloads.flatMap((each) => getWorkloadClients(each).map(({ name }) => [name, each] as const)),
+  );
+  const isPublishing = (client: string): boolean => owners.has(client) && isOriginator(owners.get(client)!);
+  const isExcused = (column: ScorecardColumn): boolean =>
+    purpose === 'backlog'
+      ? column !== 'lost'
+      : column === 'ends' && fault.gone.length > 0 && scorecard.ends.length === 0;
+  const columns = [...new Set(failures.flatMap(({ column }) => column ?? []))].filter(
+    (each) => !isExcused(each),
+  );
+  const named = [
+    ...nameLosses(run, 'lost'),
+    ...nameLosses(run, 'stuck'),
+    ...listStalls(run.result).flatMap((stall) => nameStall(stall, isPublishing)),
+    ...nameMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
+  ];
+  const damage = named
+    .filter(({ column }) => columns.includes(column))
+    .map(({ clients, ...each }) => ({
+      ...each,
+      // A message that never reached a queue has an empty queue name.
+      queues: each.queues.filter((queue) => queue !== ''),
+      workloads: [...new Set(clients.map((client) => owners.get(client)?.name ?? client))],
+      unavoidable: failures.find(({ column }) => column === each.column)!.hazards,
+      cause: each.cause.replace(/(?<=[^.])$/, '.'),
+    }));
+  const doubt =
+    state === 'not_applied' ? (failures[0]?.cause ?? 'It reached a limit of the simulator.') : null;
+  return { doubt, columns, outage: scorecard.outage, damage };
+}
+
+/** Messages in a queue that stays unavailable count as lost. */
+function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readonly NamedDamage[] {
+  return listCauses(selectColumn(problems, column))
+    .flatMap((cause) => cause.parts ?? cause)
+    .filter(
+      ({ outcome, effect }) => outcome === column && (column === 'lost' || effect !== 'unconfirmed_lost'),
+    )
+    .map(({ effect, hazard, queues, publishers, text }) => ({
+      kind: effect === 'unconfirmed_lost' ? 'lost_unnoticed' : 'confirmed_lost',
+      column,
+      hazard,
+      queues,
+      clients: publishers,
+      cause: text,
+    }));
+}
+
+function nameStall(stall: WaitCause, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
+  if (!lastsToEnd(stall)) return [];
+  const { hazard, queues, cause } = stall;
+  const clients = listStalledWorkloads(stall);
+  const found = { hazard, queues, clients, cause };
+  const ending = findEnding(stall);
+  if (ending !== undefined)
+    return [{ ...found, kind: ending === 'queue_down' ? ending : 'cluster_split', column: 'ends' }];
+  if (isOutlived(stall)) return [];
+  const isOfPublishers =
+    stall.kind === 'not_published' || (stall.kind === 'long_wait' && clients.every(isPublishing));
+  if (isOfPublishers) return [{ ...found, kind: 'publisher_stuck', column: 'not_recovered' }];
+  return [{ ...found, kind: 'consumer_starved', column: stall.messages > 0 ? 'stuck' : 'not_recovered' }];
+}
+
+/** A wait that never ends is named by its stall. */
+function nameMissingFailover({ result }: ScenarioRun, cause = ''): readonly NamedDamage[] {
+  if (result.scorecard.outage.end === 'never') return [];
+  const longest = pickLongest(listLongestWaits(result));
+  return [
+    {
+      kind: 'outage',
+      column: 'outage',
+      hazard: '',
+      queues: [],
+      clients: longest?.clients.slice(0, 1) ?? [],
+      cause,
+    },
+  ];
+}

@@ -1,0 +1,148 @@
+/** A finished run in a playground. It describes itself in plain data, which a worker can send to its page. */
+import { formatVersions, listVersions } from '../../../../reports/data/versions.ts';
+import {
+  drawDetails,
+  drawLive,
+  drawReasons,
+  type LiveDetails,
+  type LiveOutcome,
+} from '../../../../reports/draw-live.ts';
+import { DEFAULT_VERSION, getVersion, versions as allVersions } from '../../../catalog/versions/versions.ts';
+import type { RunReport } from '../../../output/report-data/format/run-report.ts';
+import { toOverrides } from '../../../fixes/edits/change.ts';
+import { cureRun } from '../../../fixes/cure-run.ts';
+import type { ScenarioRunner, TriedRun } from '../../../fixes/trials/trials.ts';
+import { findEndings } from '../../../scenario/chaos/endings.ts';
+import { listWrittenRows } from '../../../scenario/chaos/repeats.ts';
+import { describeStep } from '../../../scenario/chaos/step-text.ts';
+import type { ChaosVerb } from '../../../scenario/chaos/actions.ts';
+import { getVerb } from '../../../scenario/chaos/verbs.ts';
+import type { Scenario } from '../../../scenario/model.ts';
+import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
+import { type PlaySummary, summariseResult } from './summary.ts';
+
+/** A step of `chaos`, with its place in the file and its time. */
+export interface ChaosStep {
+  readonly index: number;
+  readonly line: number;
+  readonly verb: ChaosVerb;
+  /** The time of the step. Null if the step waits for an event. */
+  readonly atUs: number | null;
+  readonly forUs: number | null;
+  readonly takesFor: boolean;
+  /** The indexes of the steps that end this one. */
+  readonly endings: readonly number[];
+  readonly words: string;
+  /** What the step does, as JSON. It stays the same when the step is moved. */
+  readonly action: string;
+}
+
+/** The answer and the charts of a run. They are quick enough to draw while a fault is dragged. */
+export interface PlayedOutcome extends LiveOutcome {
+  readonly seed: number;
+  readonly summary: PlaySummary;
+  readonly steps: readonly ChaosStep[];
+  readonly netTicktimeUs: number;
+}
+
+/** A node of the run, with its versions of RabbitMQ. */
+export interface PlayedNode {
+  readonly name: string;
+  readonly cluster: string;
+  /** The versions that the node runs, in order. Empty if the whole run has one version. */
+  readonly versions: readonly string[];
+  /** The version after the node's last one; null if there is none. */
+  readonly next: string | null;
+}
+
+/** The parts of a run that take longer to draw: its replay, metrics, key events and rules. */
+export interface PlayedDetails extends LiveDetails {
+  /** The version of RabbitMQ: `4.3`, or `3.10 (the default)` where the scenario names none. */
+  readonly rabbitmq: string;
+  readonly nodes: readonly PlayedNode[];
+}
+
+interface PlayedRunData {
+  readonly experiment: PlayExperiment;
+  readonly run: TriedRun;
+  readonly report: RunReport;
+  /** Runs a changed scenario with the seed of this run. */
+  readonly runVariant: ScenarioRunner['run'];
+}
+
+/** A run that `PlayRunner` has finished. */
+export class PlayedRun {
+  constructor(
+    private readonly scenario: Scenario,
+    private readonly kept: PlayedRunData,
+  ) {}
+
+  /** `before` is the run that the charts compare this one with. */
+  describeOutcome(before: PlayedRun | null): PlayedOutcome {
+    const { experiment, run, report } = this.kept;
+    return {
+      ...drawLive(report, before && before.kept.report, isChanged(experiment)),
+      seed: run.result.seed,
+      summary: summariseResult(run.result),
+      steps: listSteps(this.scenario),
+      netTicktimeUs: this.scenario.netTicktimeUs,
+    };
+  }
+
+  describeDetails(): PlayedDetails {
+    const { experiment, report } = this.kept;
+    return {
+      ...drawDetails(report, isChanged(experiment)),
+      rabbitmq: formatVersions(report) ?? this.scenario.rabbitmq ?? `${DEFAULT_VERSION} (the default)`,
+      nodes: listNodes(this.scenario, report),
+    };
+  }
+
+  /**
+   * Starts the search for a fix. Each call of the returned function tries one more change, so that other work can run
+   * in between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
+   */
+  startFixSearch(): () => string | null {
+    const { experiment, run, report, runVariant } = this.kept;
+    const runner: ScenarioRunner = {
+      read: (reading) => loadAllCells(experiment, toOverrides(reading)),
+      run: runVariant,
+      command: () => '',
+    };
+    const search = cureRun(this.scenario, run, { createRunner: () => runner }, { goal: 'damage' });
+    return () => {
+      const step = search.next();
+      if (step.done !== true) return null;
+      return drawReasons(
+        { ...report, result: { ...report.result, answer: step.value } },
+        isChanged(experiment),
+      );
+    };
+  }
+}
+
+export function listSteps({ chaos }: Scenario): readonly ChaosStep[] {
+  return listWrittenRows(chaos).map((row) => ({
+    index: row.index,
+    line: row.line,
+    verb: row.action.verb,
+    forUs: row.forUs,
+    atUs: row.when.kind === 'at' ? row.when.atUs : null,
+    // Without `for`, a kill is over at once, and its outage lasts until another step ends it.
+    takesFor:
+      getVerb(row.action).takesFor && (row.forUs !== null || getVerb(row.action).endWith === undefined),
+    endings: findEndings(row, chaos).map(({ index }) => index),
+    words: describeStep(row.action, row.forUs).shown.began,
+    action: JSON.stringify(row.action),
+  }));
+}
+
+function listNodes({ nodes, rabbitmq }: Scenario, { nodeLanes }: RunReport): readonly PlayedNode[] {
+  return nodes.map(({ name, cluster = '' }) => {
+    const lane = nodeLanes.find(({ node }) => node === name);
+    const versions = lane === undefined ? [] : listVersions(lane).map(({ version }) => version);
+    const last = getVersion(versions.at(-1) ?? rabbitmq);
+    const next = allVersions[allVersions.indexOf(last) + 1]?.name ?? null;
+    return { name, cluster, versions, next };
+  });
+}

@@ -1,0 +1,172 @@
+/** Selects the impacts of a run that should fire an alert, and groups those that an operator sees as one failure. */
+import type { ClosedRun } from '../adapters/measurements/monitored-run.ts';
+import type { HeadlineKind } from '../../analysis/result/result.ts';
+import type { RecordedProblem } from '../../analysis/problems/problem.ts';
+import type { JobReason } from '../../analysis/result/work.ts';
+import { listLongestWaits, toLaneWait } from '../../analysis/result/waits.ts';
+import { type WaitCause, listStalls, getPeriod } from '../../analysis/result/stall.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
+
+export interface AlertableImpact {
+  /** `refused`: consumers rejected messages, and no dead-letter exchange kept them. */
+  readonly kind: HeadlineKind;
+  readonly sentence: string;
+  readonly fromS: number;
+  /** Null if the impact lasts to the end of the run. */
+  readonly untilS: number | null;
+  /** The affected queues; empty if the impact is not specific to queues. */
+  readonly queues: readonly string[];
+}
+
+/** The shortest stall that needs an alert. A stall that never ends always does. */
+export const ALERTABLE_STALL_S = 120;
+/** Impacts this close together are one failure to an operator. */
+const SAME_FAILURE_S = 60;
+
+/** In order of their start. */
+export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
+  const worstFirst = run.problems.flatMap((problem) => {
+    if (problem.kind === 'dropped') return listDrops(problem, run);
+    const { queues, stalls } = problem.evidence;
+    const ofStalls = stalls
+      .filter((stall) => {
+        const { from, until } = getPeriod(stall);
+        return (until ?? Infinity) - from >= ALERTABLE_STALL_S;
+      })
+      .map((stall) => ({
+        kind: stall.kind,
+        sentence: stall.sentence,
+        queues: stall.queues,
+        ...findStallPeriod(stall),
+      }));
+    const { headline } = run.result.answer.problems!.find(({ key }) => key === problem.key)!;
+    const period = headline && stalls.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
+    if (!headline || period === null) return ofStalls;
+    return [{ kind: headline.kind, sentence: headline.sentence, queues, ...period }];
+  });
+  const alertable = [...worstFirst, ...listUnroutable(run)];
+  // A stall that is too short to need an alert may still be how a failure began.
+  const periods = [...alertable, ...listStalls(run.result).map(findStallPeriod)];
+  return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
+}
+
+/** A failure starts with its first impact: a split-brain begins long before autoheal discards the messages. */
+function keepWorstOfEachFailure(
+  worstFirst: readonly AlertableImpact[],
+  periods: readonly Period[],
+): readonly AlertableImpact[] {
+  const latestFirst = periods.toSorted((a, b) => b.fromS - a.fromS);
+  const failures: AlertableImpact[] = [];
+  for (const impact of worstFirst) {
+    if (failures.some((worse) => areClose(worse, impact))) continue;
+    let failure = impact;
+    for (const period of latestFirst)
+      if (period.fromS < failure.fromS && areClose(period, failure))
+        failure = { ...impact, fromS: period.fromS };
+    failures.push(failure);
+  }
+  return failures;
+}
+
+/** A run accepts messages to which nobody subscribes. But a lost binding looks the same, and needs an alert. */
+function listUnroutable({ result, problems, drops }: ClosedRun): readonly AlertableImpact[] {
+  const count = result.unroutable.reduce((sum, each) => sum + (each.exchange === '' ? 0 : each.messages), 0);
+  const span = drops.findSpan('unroutable');
+  if (
+    count === 0 ||
+    span === null ||
+    problems.some(({ kind, evidence }) => kind === 'unroutable' && evidence.weight !== 'slight')
+  )
+    return [];
+  const sentence = `The broker discarded ${formatCounted(count, 'unroutable message')}.`;
+  return [{ kind: 'unroutable', sentence, queues: [], ...toPeriod(span) }];
+}
+
+function toPeriod({ fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number }): Period {
+  return { fromS: fromUs / 1_000_000, untilS: untilUs / 1_000_000 };
+}
+
+function areClose(a: Period, b: Period): boolean {
+  return (
+    a.fromS - SAME_FAILURE_S <= (b.untilS ?? Infinity) && b.fromS - SAME_FAILURE_S <= (a.untilS ?? Infinity)
+  );
+}
+
+type Period = Pick<AlertableImpact, 'fromS' | 'untilS'>;
+
+/** Purges are deliberate, and so need no alert. */
+const DROPS = {
+  expired: 'expired',
+  dropped_by_limit: 'exceeded a length limit',
+  dropped_by_delivery_limit: 'reached the delivery limit',
+  rejected: 'had no dead-letter exchange when rejected',
+  unroutable: 'reached no queue',
+} as const satisfies Partial<Record<JobReason, string>>;
+
+/** Each way in which messages were dropped has its own time, and so needs an alert of its own. */
+function listDrops(
+  { key, evidence }: RecordedProblem,
+  { result, drops }: ClosedRun,
+): readonly AlertableImpact[] {
+  const { headline } = result.answer.problems!.find((each) => each.key === key)!;
+  return (Object.keys(DROPS) as (keyof typeof DROPS)[]).flatMap((reason) => {
+    const groups = evidence.groups.filter((group) => group.reason === reason);
+    const span = groups.length === 0 ? null : drops.findSpan(reason);
+    if (span === null || headline === undefined) return [];
+    const count = groups.reduce((sum, { messages }) => sum + messages, 0);
+    const isWhole = groups.length === evidence.groups.length;
+    return {
+      kind: reason === 'rejected' ? 'refused' : headline.kind,
+      sentence: isWhole ? headline.sentence : `${formatCounted(count, 'message')} ${DROPS[reason]}.`,
+      queues: evidence.queues,
+      ...toPeriod(span),
+    };
+  });
+}
+
+/** Null if the impact needs no alert. A publisher that was refused knows it, and can republish. */
+function findPeriod(
+  problem: RecordedProblem,
+  kind: HeadlineKind,
+  { result, drops }: ClosedRun,
+  { chaos }: Scenario,
+): Period | null {
+  if (problem.kind === 'lost') return findLossPeriod(problem, result) ?? findFaultPeriod(chaos);
+  if (kind === 'held_back' || kind === 'confirmed_unreachable')
+    return { fromS: listLongestWaits(result).map(toLaneWait).at(-1)?.from ?? result.duration, untilS: null };
+  const span = kind === 'unroutable' ? drops.findSpan(kind) : null;
+  return span && toPeriod(span);
+}
+
+/** Null if the timeline lacks the losses: it has events only for the first few thousand messages. */
+function findLossPeriod(
+  { evidence: { causes } }: RecordedProblem,
+  { timeline }: ClosedRun['result'],
+): Period | null {
+  const losses = timeline.filter(
+    (each) => each.event === 'message_lost' && causes.some(({ hazard }) => hazard === each['hazard']),
+  );
+  if (losses.length === 0) return null;
+  return {
+    fromS: losses[0]!.time,
+    untilS: losses.reduce((last, { until }) => Math.max(last, Number(until)), 0),
+  };
+}
+
+/** Stands in for the time of a loss that the timeline does not record. */
+function findFaultPeriod(chaos: Scenario['chaos']): Period {
+  const times = chaos.flatMap(({ when, forUs }) =>
+    when.kind === 'at' ? [when.atUs / 1_000_000, (when.atUs + (forUs ?? 0)) / 1_000_000] : [],
+  );
+  return times.length === 0
+    ? { fromS: 0, untilS: null }
+    : { fromS: Math.min(...times), untilS: Math.max(...times) };
+}
+
+function findStallPeriod(stall: WaitCause): Period {
+  const { from, until } = getPeriod(stall);
+  // The first client notices the fault only with its next message.
+  const faultS = stall.fault?.time ?? from;
+  return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };
+}

@@ -1,0 +1,22 @@
+/** A weakness of a cluster of pods: an event that the cluster does not survive. */
+import type { ManifestRemedy } from '../../../inputs/manifests/remedies.ts';
+import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
+
+export interface PodWeakness {
+  /** Hazard of the weakness, such as `KB-HAZ-1`; empty if it has no number. */
+  readonly hazard: CitedHazard;
+  /** What goes wrong, as a clause that can stand alone. */
+  readonly headline: string;
+  readonly explanation?: string | undefined;
+  readonly consequence?: string;
+  /** Key of `nodes` that has to change. */
+  readonly key: string;
+  readonly remedy: ManifestRemedy;
+  /** True if the remedy has to add a PodDisruptionBudget instead of changing one. */
+  readonly lacksBudget?: boolean;
+}
+
+/** One sentence, without a final full stop. */
+export function formatWeakness({ headline, explanation, consequence }: PodWeakness): string {
+  return headline + (explanation ? `: ${explanation}` : '') + (consequence ? `, so ${consequence}` : '');
+}

@@ -1,0 +1,111 @@
+// Promise: where the records lead to no fault, reruns say which step the impact needs, or that it needs none.
+import { expect, test } from 'vitest';
+import { findMainCause, formatMainCause } from '../../../../sim/output/words/main-cause.ts';
+import type { Chain } from '../../../../sim/analysis/result/chain.ts';
+import type { RunResult } from '../../../../sim/analysis/result/result.ts';
+import { listSuspects } from '../../../../sim/output/single-run/attribution.ts';
+import { formatWhy } from '../../../../sim/output/words/why-lines.ts';
+import { simulate } from '../../../../sim/engine/simulate.ts';
+import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
+import { loadText } from '../../../../sim/scenario/load.ts';
+import { checkBlame } from '../../../../bench/checker/check-blame.ts';
+import { RunRecording } from '../../../../bench/checker/recording.ts';
+
+const load = (text: string) => loadText('shop.yaml', `name: shop\n${text}`)[0]!;
+
+function confirm(text: string, events?: number): RunResult {
+  const scenario = load(text);
+  const run = simulate(scenario);
+  const rounds = confirmBlame(scenario, { ...run, events: events ?? run.events });
+  for (let step = rounds.next(); ; step = rounds.next()) {
+    if (step.done === true) return step.value.result;
+    for (const [nth, rerun] of step.value.scenarios.entries()) step.value.onRun(nth, simulate(rerun));
+  }
+}
+
+const listFaults = ({ links }: Chain) => links.flatMap(({ key, fault }) => (key && fault?.line) || []);
+
+/** The first step is on line 8. */
+const writeScenario = (queueArguments: string, ...steps: readonly string[]) => `nodes: [mq1]
+queues: [{ name: jobs, arguments: { ${queueArguments} } }]
+workloads:
+  - { name: app, publish: { routing_key: jobs, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: worker, consume: { queue: jobs, start: 40s } }
+chaos:
+${steps.map((step) => `  - ${step}\n`).join('')}`;
+const cap = (second: number) =>
+  `{ at: ${second}s, rabbitmqctl: "set_policy --priority ${second} cap${second} jobs '{\\"max-length\\":3}'" }`;
+const BYSTANDER = '{ at: 9s, freeze: mq1, for: 1s }';
+
+test('the step without which the impact disappears joins the chain, and a bystander does not', () => {
+  const { answer } = confirm(writeScenario('', cap(2), BYSTANDER));
+  const { links, attribution } = answer.chain!;
+  expect(attribution).toEqual({ cause: 'step', steps: [{ line: 8, time: 2 }] });
+  expect(links).toMatchObject([
+    { basis: 'rerun', key: true, fault: { line: 8 } },
+    { role: 'impact', because: [0] },
+  ]);
+  expect(findMainCause(answer, 'dropped')!.faults).toMatchObject([{ line: 8 }]);
+  expect(answer.why).toContain(links[0]!.text);
+  expect(formatMainCause(answer, 'dropped')).toContain(links[0]!.text);
+});
+
+test('an impact that stays without any step is due to the setup', () => {
+  const { answer } = confirm(writeScenario('x-max-length: 3', BYSTANDER));
+  expect(answer.chain!.attribution).toEqual({ cause: 'setup', steps: [{ line: 8, time: 9 }] });
+  expect(listFaults(answer.chain!)).toEqual([]);
+});
+
+test('of two steps that each suffice, neither is blamed', () => {
+  const { answer } = confirm(writeScenario('', cap(2), cap(4)));
+  expect(answer.chain!.attribution?.cause).toBe('several_steps');
+  expect(listFaults(answer.chain!)).toEqual([]);
+});
+
+test('one of several sufficient steps is given as an example', () => {
+  const { answer } = confirm(writeScenario('', cap(2), cap(4)));
+  expect(answer.why).toContain('such as: An operator ran rabbitmqctl set_policy');
+});
+
+test('of steps that share a line, none is named', () => {
+  const { answer } = confirm(`${writeScenario('').trimEnd()} [${BYSTANDER}, ${cap(12)}]`);
+  expect(answer.chain!.attribution?.cause).toBe('unknown');
+});
+
+test('no step is named if the budget ends before the other seeds', () => {
+  const { answer } = confirm(writeScenario('', cap(2), BYSTANDER), 2_000_000);
+  expect(answer.chain!.attribution?.cause).toBe('unknown');
+  expect(listFaults(answer.chain!)).toEqual([]);
+});
+
+test('a recorded step that decided how messages ended stays beside the one that doomed them', () => {
+  const { answer } = confirm(`rabbitmq: "4.1"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: mails, declare_on: mq1, backlog: 20 }]
+workloads: [{ name: mailer, consume: { queue: mails, prefetch: 1, processing_time: 1s, via: mq2 } }]
+chaos:
+  - { at: 3s, kill: mq1 }
+  - { at: 10s, rabbitmqctl: forget_cluster_node rabbit@mq1, on: mq2 }
+`);
+  expect(listFaults(answer.chain!)).toEqual([7, 8]);
+});
+
+test('without reruns, a broken chain says only what is known', () => {
+  const broken: Chain = { links: [], complete: false, confirmed: false };
+  const { faults } = simulate(load(writeScenario('', BYSTANDER)));
+  expect(formatWhy(listSuspects(broken, faults!))).toBe('No record shows the cause.');
+  expect(listSuspects(broken, faults!).attribution?.cause).toBe('unknown');
+  expect(listSuspects(broken, []).attribution?.cause).toBe('setup');
+});
+
+test.each([
+  ['setup', writeScenario('', cap(2))],
+  ['several_steps', writeScenario('x-max-length: 3', BYSTANDER)],
+] as const)('the checker refutes a wrong attribution to %s', (cause, text) => {
+  const recording = new RunRecording(load(text), 1);
+  const { result } = recording.run;
+  const chain = { ...result.answer.chain!, attribution: { cause, steps: [] } };
+  expect(checkBlame({ ...result, answer: { ...result.answer, chain } }, recording)).toMatchObject([
+    { kind: expect.stringContaining('wrongly attributed') },
+  ]);
+});

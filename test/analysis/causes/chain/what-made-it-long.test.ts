@@ -1,0 +1,96 @@
+/** Promise: a part of a wait belongs to what made it long, and each substantial wait with another cause is a problem. */
+import { describe, expect, test } from 'vitest';
+import type { RunProblem } from '../../../../sim/analysis/result/problems.ts';
+import type { RunResult } from '../../../../sim/analysis/result/result.ts';
+import { compareProblems } from '../../../../sim/analysis/scorecard/compare-problems.ts';
+import { arrangeWhy } from '../../../../sim/output/words/why-blocks.ts';
+import { simulateResult } from '../../../language/one-run.ts';
+
+const findProblem = ({ answer }: RunResult, key: string): RunProblem =>
+  answer.problems!.find((problem) => problem.key === key)!;
+const listKinds = ({ parts }: RunProblem): readonly string[] => parts!.map(({ kind }) => kind);
+const listTitles = ({ answer }: RunResult): readonly string[] =>
+  arrangeWhy(answer, 5, false).blocks.flatMap(({ titles }) => titles);
+
+test('a consumer whose queue has a new leader waits for the publisher on the isolated node', () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+cluster_partition_handling: pause_minority
+queues: [{ name: orders, type: quorum, declare_on: oak }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: [oak, elm], rate: 2/s, stop: 110s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: elm, prefetch: 10 } }
+chaos: [{ at: 10s, partition: [oak], for: 100s }]`);
+  expect(findProblem(result, 'wait:packer').parts!.at(-1)).toMatchObject({
+    kind: 'node_paused',
+    behind: 'till',
+  });
+});
+
+test('a reconnect delay explains only the time after a long outage', () => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 1/s, stop: 70s, confirms: true, reconnect: 45s } }
+chaos: [{ at: 5s, kill: oak, for: 25s }]`);
+  const { parts } = findProblem(result, 'wait:till');
+  expect(parts![0]).toMatchObject({ kind: 'node_started', until: 30 });
+  expect(parts!.at(-1)).toMatchObject({ kind: 'reconnect_delay', settings: [{ key: 'reconnect' }] });
+});
+
+test('a heartbeat explains only the time after the quorum is back', () => {
+  const result = simulateResult(`rabbitmq: "4.1"
+nodes: { kind: StatefulSet, operator: "2.15", podAntiAffinity: required }
+settle: 20s
+queues: [{ name: orders, type: quorum }]
+workloads:
+  - { name: till, publish: { client: dotnet, routing_key: orders, rate: 1/s, stop: 260s, confirms: true } }
+chaos: [{ at: 20s, kubectl: drain machine-0 }, { at: 60s, power_off: machine-1, for: 90s }]`);
+  const { parts } = findProblem(result, 'wait:till');
+  expect(parts!.find(({ kind }) => kind === 'heartbeat_timeout')!.from).toBeGreaterThan(150);
+});
+
+test('a publisher whose queue stays down waits until that node is declared down', () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+net_ticktime: 20s
+queues: [{ name: orders, durable: false, declare_on: ash }]
+workloads: [{ name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 50s, confirms: true } }]
+chaos: [{ at: 10s, power_off: ash }]`);
+  expect(listKinds(findProblem(result, 'wait:till'))).toEqual(['net_tick_timeout']);
+});
+
+describe('a second wait', () => {
+  const run = (steps: string): RunResult =>
+    simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 1/s, stop: 80s, confirms: true } }
+  - { name: packer, consume: { queue: orders } }
+chaos: [${steps}]`);
+  const [KILL, ALARM] = ['{ at: 5s, kill: oak, for: 25s }', '{ at: 45s, fill_memory: oak, for: 15s }'];
+  const result = run(`${KILL},\n  ${ALARM}`);
+  const listFurther = ({ answer }: RunResult) => answer.problems!.filter((each) => each.is_further);
+
+  test('is a problem if it has another cause, and a consumer inherits it', () => {
+    const [own, inherited] = ['till', 'packer'].map((name) =>
+      listFurther(result).find(({ service }) => service === name),
+    );
+    expect(own).toMatchObject({ substantial: true, parts: [{ kind: 'alarm_cleared', fault: { time: 45 } }] });
+    expect(inherited).toMatchObject({ follows: own!.key });
+    expect(listTitles(result)).toContainEqual(expect.stringMatching(/^"till" waited 1\d s, from 0:4\d$/));
+    expect(arrangeWhy(result.answer, 5, false).otherFaults).toEqual([]);
+  });
+
+  test('is no gain of a fix that only makes it the longest', () => {
+    const { gains } = compareProblems(result.answer.problems!, run(ALARM).answer.problems!);
+    expect(gains.map(({ key }) => key)).toContain('wait:till');
+    expect(gains.map(({ key }) => key)).not.toContain(listFurther(result)[0]!.key);
+  });
+
+  test('is only counted if the same step is repeated', () => {
+    const repeated = run('{ at: 5s, kill: oak, for: 15s, every: 35s, repeat: 2 }');
+    expect(listFurther(repeated)).toEqual([]);
+    expect(findProblem(repeated, 'wait:till').recurrence).toMatchObject({ count: 2 });
+  });
+});

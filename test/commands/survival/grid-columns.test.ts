@@ -1,0 +1,25 @@
+// A grid names its columns as every other table does.
+import { expect, test } from 'vitest';
+import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
+import { describeGrid } from '../../../sim/commands/survival/document.ts';
+import { createRuns } from '../../analysis/scorecard/create-runs.ts';
+
+test.each([
+  [{ refused: 3, refusals: ['never sent'] }, ['outage', 'never sent', 'duplicates']],
+  [{ refused: 3, refusals: ['nacked'] }, ['outage', 'nacked', 'duplicates']],
+  [{}, ['outage', 'duplicates']],
+] as const)('a cell with %j gets the columns %j', (damage, columns) => {
+  const cells = createRuns(damage, {}).map((scorecard, index) => ({
+    kind: 'kill' as const,
+    node: `mq${index + 1}`,
+    state: 'passed' as const,
+    scorecard,
+    failedColumns: [],
+    lacksFailover: false,
+    acceptedColumns: [],
+    acceptedHazards: [],
+    seeds: { failed: 0, tried: 1 },
+  }));
+  const [heading = ''] = renderTerminal(describeGrid(cells)).trim().split('\n');
+  expect(heading.split(/ {2,}/)).toEqual(['Fault', 'mq1', 'mq2', ...columns]);
+});

@@ -1,7 +1,0 @@
-import type { WaitedFor } from '../../../sim/core/analysis/result/wait.ts';
-import { selectWaits, toLaneWait, type WaitedResult } from '../../../sim/core/analysis/result/waits.ts';
-
-/** The waits of one sort, with their times in seconds. */
-export function listWaits(result: WaitedResult, awaited: WaitedFor = 'delivery') {
-  return selectWaits(result, awaited).map((wait) => ({ ...wait, ...toLaneWait(wait) }));
-}

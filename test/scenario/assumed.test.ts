@@ -1,0 +1,50 @@
+// Promise: a guess is repeated beside every verdict until the user removes it, and changes nothing else.
+import { expect, test } from 'vitest';
+import { fileWith, perform } from '../app/cli/captured.ts';
+
+const PLAIN = `name: kiln
+rabbitmq: "4.2"
+nodes: [mq1]
+queues: [{ name: assumed-queue }]
+workloads:
+  - { name: tile-publisher, publish: { routing_key: assumed-queue, rate: 2/s, stop: 2s, confirms: true } }
+  - { name: tile-consumer, consume: { queue: assumed-queue } }
+expect: { guarantee: at_least_once }
+`;
+const MARKED = `${PLAIN}assumed: [the oven, its heat]\n`;
+
+async function runTest(text: string) {
+  const { out } = await perform(['test', fileWith('kiln.yaml', text), '--reporter', 'json']);
+  return JSON.parse(out).files[0].cases[0];
+}
+
+test.each([
+  'run FILE',
+  'run FILE --seeds 2',
+  'run FILE --answer markdown',
+  'compare FILE FILE',
+  'compare FILE FILE --seeds 2',
+  'find FILE --budget 1',
+  'upgrade FILE --to 4.3 --no-rehearsal',
+  ...['default', 'dot', 'tap', 'junit', 'github'].map((reporter) => `test FILE --reporter ${reporter}`),
+])('%s repeats the guesses', async (command) => {
+  const file = fileWith('kiln.yaml', MARKED);
+  const { out } = await perform(command.split(' ').map((word) => (word === 'FILE' ? file : word)));
+  expect(out).toMatch(/Assumed(?:&#58;)?\W+The oven; its heat\./);
+});
+
+test('the mark changes neither the run nor its fingerprint', async () => {
+  expect(await runTest(MARKED)).toEqual({ ...(await runTest(PLAIN)), assumed: ['the oven', 'its heat'] });
+});
+
+test('a scenario of an earlier init is recognised until it has the key', async () => {
+  const earlier = `# Written by watership init from compose.yaml.\n${PLAIN}`;
+  expect((await runTest(earlier)).assumed.join()).toMatch(/"assumed-queue".*the clients/);
+  expect((await runTest(`${earlier}assumed: []\n`)).assumed).toBeUndefined();
+});
+
+test('so is the example queue that it wrote without definitions', async () => {
+  const queue = '{ name: orders, durable: true, arguments: { x-queue-type: quorum } }';
+  const earlier = `# Written by watership init from values.yaml.\nname: cluster\nnodes: [mq1]\nqueues:\n  - ${queue}\n`;
+  expect((await runTest(earlier)).assumed.join()).toContain('queue "orders"');
+});
