@@ -7,10 +7,10 @@
  */
 import {
   type WaitCause,
-  listStalls,
-  listStalledWorkloads,
+  listWaitCauses,
+  listWaitingWorkloads,
   getPeriod,
-} from '../../sim/analysis/result/stall.ts';
+} from '../../sim/analysis/result/wait-cause.ts';
 import { tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { confirmBlame } from '../../sim/runs/confirm-blame.ts';
 import type { CauseSummary, RunResult } from '../../sim/analysis/result/result.ts';
@@ -54,9 +54,10 @@ export function checkBlame(
   reruns = new Reruns(recording),
 ): readonly Violation[] {
   const [cause] = result.causes;
-  const [stall] = listStalls(result);
+  const [waitCause] = listWaitCauses(result);
   const ofCause = cause?.fault === undefined ? [] : [blameOfCause(cause, cause.fault.line, recording)];
-  const ofStall = stall?.fault === undefined ? [] : [blameStall(stall, stall.fault.line, recording)];
+  const ofStall =
+    waitCause?.fault === undefined ? [] : [blameStall(waitCause, waitCause.fault.line, recording)];
   const named = (result.answer.chain?.links ?? []).flatMap(({ key, fault }) => (key && fault?.line) || []);
   const ofHeadline = named.map((line) => blameOfHeadline(result, line, recording));
   const distinct = new Map(
@@ -79,7 +80,7 @@ function checkAttribution(result: RunResult, recording: RunRecording, reruns: Re
     entry !== null &&
     !('outcome' in entry) &&
     entry.kind === 'not_consumed' &&
-    listStalledWorkloads(entry).length > 0;
+    listWaitingWorkloads(entry).length > 0;
   const { effect, measure, size } = isStarving
     ? blameWait(entry, 0, recording)
     : blameOfHeadline(result, 0, recording);
@@ -194,16 +195,16 @@ const WAIT_READINGS: readonly WaitReading[] = [
   (span) => measureSpan(span).max,
 ];
 
-function blameStall(stall: WaitCause, line: number, recording: RunRecording): Blame {
-  const { kind } = stall;
-  const { until } = getPeriod(stall);
-  const clients = listStalledWorkloads(stall);
+function blameStall(waitCause: WaitCause, line: number, recording: RunRecording): Blame {
+  const { kind } = waitCause;
+  const { until } = getPeriod(waitCause);
+  const clients = listWaitingWorkloads(waitCause);
   // For a consumer that ends without a subscription, that is the effect, whether messages wait for it or not.
   const unsubscribed = (each: RunRecording): number =>
     clients.filter((name) => isUnsubscribed(name, each)).length;
   // A subscription to a queue that is down is no better.
   const starved = (each: RunRecording): number =>
-    stall.queues.flatMap((queue) => each.run.result.queues[queue] ?? []).every(isServing)
+    waitCause.queues.flatMap((queue) => each.run.result.queues[queue] ?? []).every(isServing)
       ? unsubscribed(each)
       : clients.length;
   if (kind !== 'left_behind' && until === null && unsubscribed(recording) > 0)
@@ -215,32 +216,32 @@ function blameStall(stall: WaitCause, line: number, recording: RunRecording): Bl
     return { effect: kind, line, measure: countDetached, size: countDetached(recording) };
   // Without a client that waits, the effect is the messages that stay in the queues. Deleting these frees none.
   const countHeld = ({ run }: RunRecording): number =>
-    stall.queues
+    waitCause.queues
       .flatMap((queue) => run.result.queues[queue] ?? recording.run.result.queues[queue] ?? [])
       .reduce((sum, queue) => sum + measureDepth(queue), 0);
-  const held = Math.min(stall.messages, countHeld(recording));
+  const held = Math.min(waitCause.messages, countHeld(recording));
   if (kind === 'not_consumed' && clients.length === 0 && until === null && held > 0)
     return { effect: kind, line, measure: countHeld, size: held };
-  return blameWait(stall, line, recording);
+  return blameWait(waitCause, line, recording);
 }
 
-function blameWait(stall: WaitCause, line: number, recording: RunRecording): Blame {
+function blameWait(waitCause: WaitCause, line: number, recording: RunRecording): Blame {
   const reading =
-    WAIT_READINGS.find((each) => measureStall(stall, recording, recording, each) >= 1) ??
+    WAIT_READINGS.find((each) => measureWait(waitCause, recording, recording, each) >= 1) ??
     WAIT_READINGS.at(-1)!;
-  const measure = (each: RunRecording): number => measureStall(stall, each, recording, reading);
-  return { effect: stall.kind, line, measure, size: measure(recording) };
+  const measure = (each: RunRecording): number => measureWait(waitCause, each, recording, reading);
+  return { effect: waitCause.kind, line, measure, size: measure(recording) };
 }
 
-function measureStall(
-  stall: WaitCause,
+function measureWait(
+  waitCause: WaitCause,
   recording: RunRecording,
   original: RunRecording,
   measureWaitUs: WaitReading,
 ): number {
-  const { kind, nodes, queues, messages } = stall;
-  const { from, until } = getPeriod(stall);
-  const clients = listStalledWorkloads(stall);
+  const { kind, nodes, queues, messages } = waitCause;
+  const { from, until } = getPeriod(waitCause);
+  const clients = listWaitingWorkloads(waitCause);
   const { result } = recording.run;
   if (kind === 'not_published' && messages > 0)
     return counters.unsent(buildScope(recording, clients))[0]!.min;

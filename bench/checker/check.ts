@@ -10,7 +10,7 @@ import { checkBursts } from './check-bursts.ts';
 import { checkClaims } from './check-claims.ts';
 import { checkCounts } from './check-counts.ts';
 import { checkFlow } from './check-flow.ts';
-import { checkImpact } from './check-impact.ts';
+import { checkImpact } from './check-problem.ts';
 import { checkLead } from './check-lead.ts';
 import { checkNames } from './check-names.ts';
 import { listScreenFaults } from './check-screen.ts';

@@ -3,7 +3,7 @@ import type { ProblemCause } from '../../sim/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { scorecardColumns, type ScorecardColumn } from '../../sim/analysis/result/scorecard-columns.ts';
 import { isNoticeable } from '../../sim/analysis/result/key-metrics.ts';
-import { hasImpact } from '../../sim/analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../../sim/analysis/scorecard/scorecard.ts';
 
 /** The main cause of each column of a run's scorecard that is not zero. */
 
@@ -17,6 +17,8 @@ export function listMainCauses({
   scorecard,
 }: Pick<RunResult, 'answer' | 'scorecard'>): readonly ColumnWithCause[] {
   return scorecardColumns
-    .filter((column) => (column === 'outage' ? isNoticeable(scorecard.outage) : hasImpact(scorecard, column)))
+    .filter((column) =>
+      column === 'outage' ? isNoticeable(scorecard.outage) : hasProblem(scorecard, column),
+    )
     .map((column) => ({ column, cause: findMainCause(answer, column) }));
 }

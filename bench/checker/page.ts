@@ -5,8 +5,8 @@ import type { TraceRow } from '../../reports/trace/fold.ts';
 import { describeRow } from '../../reports/trace/row-words.ts';
 import { buildTrace, listTraceRows } from '../../reports/trace/trace.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
-import { chartStalls } from '../../reports/views/stall-data.ts';
-import { getPeriod } from '../../sim/analysis/result/stall.ts';
+import { chartWaits } from '../../reports/views/wait-bars.ts';
+import { getPeriod } from '../../sim/analysis/result/wait-cause.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import type { Violation } from './violation.ts';
 import { jobOutcomes, countMessages } from '../../sim/analysis/result/job-outcomes.ts';
@@ -78,7 +78,7 @@ export function* checkParts({ result, timelines }: RunReport): Generator<Violati
 
 /** The wait of a single client has the same length in its sentence and in its lane. */
 function* checkWaits(report: RunReport): Generator<Violation> {
-  const bars = chartStalls(report).filter(({ isWait }) => isWait);
+  const bars = chartWaits(report).filter(({ isWait }) => isWait);
   const LENGTH =
     /(?:publisher|consumer) "([^"]+)"(?: got no confirms| received no new messages)? for (\d[\d.]* s)/gi;
   for (const cause of report.result.wait_causes) {

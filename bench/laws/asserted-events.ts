@@ -1,5 +1,5 @@
 /** A cause is a conclusion, and has no record of its own. These are the records that its kind or hazard presupposes. */
-import { listStalls } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses } from '../../sim/analysis/result/wait-cause.ts';
 import type { CauseKind } from '../checker/witness-table.ts';
 import type { OutageKind } from '../../sim/world/records/cluster.ts';
 import type { JournalEvent, RunRecording } from '../checker/recording.ts';
@@ -103,11 +103,11 @@ interface StatedCause {
 
 export function* checkAssertedEvents(recording: RunRecording): Generator<Violation> {
   const { answer, causes } = recording.run.result;
-  const stalls = listStalls(recording.run.result);
+  const waitCauses = listWaitCauses(recording.run.result);
   const stated: readonly StatedCause[] = [
     ...(answer.chain?.links ?? []),
     ...(answer.problems ?? []).flatMap((problem) => problem.causes),
-    ...stalls,
+    ...waitCauses,
     ...causes,
   ];
   for (const { kind = '', hazard = '', actor, nodes = actor ? [actor] : [] } of stated)

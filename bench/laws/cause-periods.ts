@@ -1,5 +1,5 @@
 /** Part of Sound: a cause holds during the effect that it is given for. */
-import { listStalls, getPeriod, lastsToEnd } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses, getPeriod, lastsToEnd } from '../../sim/analysis/result/wait-cause.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerTrial } from './trial.ts';
 
@@ -9,16 +9,16 @@ const LEAD_SECONDS_MAX = 10;
 /** A stall that has ended cannot be due only to steps that came when it was well under way. */
 export function* checkStallBeginning({ result }: AnswerTrial): Generator<Violation> {
   const { answer } = result;
-  const stalls = listStalls(result);
-  const stall = stalls[answer.lead?.stall ?? -1];
+  const waitCauses = listWaitCauses(result);
+  const waitCause = waitCauses[answer.lead?.waitCause ?? -1];
   const first = answer.chain?.links.find(({ key }) => key)?.fault;
-  if (stall === undefined || lastsToEnd(stall) || first === undefined) return;
+  if (waitCause === undefined || lastsToEnd(waitCause) || first === undefined) return;
   const isRepeated = answer.chain!.links.some((link) => link.repeated_at !== undefined);
-  if (!isRepeated && first.time > getPeriod(stall).from + LEAD_SECONDS_MAX)
+  if (!isRepeated && first.time > getPeriod(waitCause).from + LEAD_SECONDS_MAX)
     yield {
       kind: 'stall precedes its cause',
       claim: `due to the step at ${first.time} s`,
-      problem: `it began at ${getPeriod(stall).from} s`,
+      problem: `it began at ${getPeriod(waitCause).from} s`,
     };
 }
 

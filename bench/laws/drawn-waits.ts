@@ -1,5 +1,5 @@
 /** Part of Observed: each bar that the page draws for a client is a wait of that client. */
-import { chartStalls } from '../../reports/views/stall-data.ts';
+import { chartWaits } from '../../reports/views/wait-bars.ts';
 import { SECOND_US } from '../../sim/time.ts';
 import { seconds } from '../checker/pictures/truth.ts';
 import type { Violation } from '../checker/violation.ts';
@@ -10,7 +10,7 @@ import type { AnswerTrial } from './trial.ts';
 const LATENCY_US = 100_000;
 
 export const checkDrawnWaits: AnswerLaw = (trial) =>
-  chartStalls(trial.report).length === 0 ? null : [...checkIdleTimes(trial), ...checkKinds(trial)];
+  chartWaits(trial.report).length === 0 ? null : [...checkIdleTimes(trial), ...checkKinds(trial)];
 
 /**
  * A consumer that gets successive messages on schedule has not waited between them, unless another is late or unsent.

@@ -1,7 +1,7 @@
 /** Equivalent: another spelling of a scenario, or a bystander, changes the answer no more than another seed does. */
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
-import { listStalls, listStalledWorkloads } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses, listWaitingWorkloads } from '../../sim/analysis/result/wait-cause.ts';
 import { listMainCauses } from '../checker/main-causes.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { IncidentData } from './incidents/incident.ts';
@@ -55,7 +55,7 @@ function createLaw(name: string, share: number, edit: NeutralEdit): AnswerLaw {
       const [one, other] = [trial.runWithout([], seed), trial.runEdited(edited, seed)];
       if (one === null || other === null) return null;
       // A subscriber that the fault hits has an outage of its own.
-      if (listStalls(other).flatMap(listStalledWorkloads).includes(BYSTANDER)) return null;
+      if (listWaitCauses(other).flatMap(listWaitingWorkloads).includes(BYSTANDER)) return null;
       written.push(one);
       changed.push(other);
       if (compareRuns(name, written, changed).length === 0) break;

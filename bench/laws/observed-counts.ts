@@ -1,7 +1,7 @@
 /** Observed: the counts of the result are those of the clients' own histories, and every surface repeats them. */
 import { countJobOutcomes, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { sumMessages } from '../../sim/analysis/causes/chain/impact-tracer.ts';
+import { sumMessages } from '../../sim/analysis/causes/chain/problem-tracer.ts';
 import { splitLoss } from '../../sim/output/words/delivery-counts.ts';
 import { hasFanOut } from '../../sim/output/words/job-table.ts';
 import { measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';

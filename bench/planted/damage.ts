@@ -36,7 +36,7 @@ export interface Damage {
 
 type RankedResult = Pick<
   RunResult,
-  'work' | 'services' | 'standstills' | 'wait_causes' | 'waits' | 'availability' | 'verdict' | 'duration'
+  'work' | 'services' | 'disruptions' | 'wait_causes' | 'waits' | 'availability' | 'verdict' | 'duration'
 >;
 
 export function measureDamage(result: RankedResult): Damage {

@@ -1,7 +1,7 @@
 /** Judges the answer to one textbook scenario. Each check reads the result, and none the code that words the answer. */
 import type { ChainLink } from '../../sim/analysis/result/chain.ts';
 import type { RunResult, TimelineEvent } from '../../sim/analysis/result/result.ts';
-import { listStalls, getPeriod } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses, getPeriod } from '../../sim/analysis/result/wait-cause.ts';
 import { findLongestWait, toLaneWait } from '../../sim/analysis/result/waits.ts';
 
 export interface TextbookFlaw {
@@ -18,7 +18,7 @@ export function checkWhy(result: RunResult): readonly TextbookFlaw[] {
 
 function listMissingParts(result: RunResult): readonly string[] {
   const { answer, timeline } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   const effect = answer.lead;
   if (effect === undefined) return answer.why === '' ? ['the fault that it survived'] : [];
   const all = answer.chain?.links ?? [];
@@ -27,8 +27,8 @@ function listMissingParts(result: RunResult): readonly string[] {
   const fromS = Math.min(...links.flatMap(({ fault }) => fault?.time ?? []));
   if (impact === undefined) return ['the harm'];
   if (fromS === Infinity) return ['the trigger'];
-  const stall = stalls[effect.stall ?? -1];
-  const period = stall && getPeriod(stall);
+  const waitCause = waitCauses[effect.waitCause ?? -1];
+  const period = waitCause && getPeriod(waitCause);
   const untilS = period?.until ?? impact.time;
   const hasHappened = (isMeant: (event: TimelineEvent) => boolean): boolean =>
     timeline.some((event) => event.time >= fromS && event.time <= untilS && isMeant(event));

@@ -77,7 +77,6 @@ ${listChoices('.is-wide', 500)}${listChoices('.is-widest', 860)}
 .fold>summary small{flex-basis:100%;padding-left:24px}
 .fold>div{padding-left:0}
 }
-@media (max-width:729px){h1>.rest{display:block;font-size:16px;font-weight:400;letter-spacing:0}}
 @media (max-width:520px){
 .choices-tried{font-size:13px}.choices-tried th,.choices-tried td{padding-left:6px}.choices-tried thead th{font-size:12px}
 .choices-tried th:first-child{min-width:6rem}
@@ -125,7 +124,7 @@ export const FIRST_SCREEN = `
 .page-bar{padding:10px 16px 8px;flex-wrap:wrap;gap:0 12px}.page-bar .about{flex:1 1 0;min-width:0}.page-bar nav{margin:4px 0 0;width:100%;order:3;gap:0 8px;justify-content:space-between;font-size:13px}.page-bar nav a{padding-block:8px}.page-bar button{padding:0 10px}
 .first-screen,.first-screen.has-time{display:flex;flex-direction:column}
 .tried{order:1}
-.first-screen h1{font-size:23px}.opening>.severity{margin:3px 8px 0 0;padding:0 7px}.opening>h1{font-size:18px;line-height:1.4}.opening>h1.long{font-size:17px;padding-top:1px}
+.first-screen h1{font-size:23px}.first-screen h1.long{font-size:18px;font-weight:600}.opening>.severity{margin:3px 8px 0 0;padding:0 7px}.opening>h1{font-size:18px;line-height:1.4}.opening>h1.long{font-size:17px;padding-top:1px}
 .opening>button{min-width:0;min-height:24px;margin-top:0;padding-block:0;font-size:12px}.opening>button~h1{clear:both}
 }
 @media print{.replay-controls{display:none}}

@@ -40,7 +40,7 @@ export const PALETTE = {
   unsure: { light: '#7a5200', dark: '#f0c15c' },
   unsureGround: { light: '#fbf1d9', dark: '#352a12' },
 
-  // Faults and failed nodes are slate, so that their impact stands out.
+  // Faults and failed nodes are slate, so that their problem stands out.
   fault: { light: '#39434f', dark: '#c5ced9' },
   faultGround: { light: '#e9ecf0', dark: '#2b323a' },
   faultLine: { light: '#b4bcc7', dark: '#505a67' },

@@ -34,9 +34,6 @@ export interface HtmlScope {
 
 /** A longer headline gets smaller type. */
 const HEADLINE_CHARACTERS_MAX = 72;
-/** Ends before a conjunction or a preposition, but not within a quoted name, parentheses or a list of names. */
-const FIRST_CLAUSE =
-  /^(?:"[^"]*"|\([^()"]*\)|[^"(]){25,}?(?= (?:and|because|before|but|by|since|so|while) [^"]|(?<=[:;]) )/;
 /** A table with more columns becomes a list on a phone. */
 const PHONE_COLUMNS_MAX = 3;
 /** A table of choices with more columns also becomes a list in one half of a page. */
@@ -168,15 +165,7 @@ function renderVerdict(verdict: VerdictBlock, { level = 2 }: HtmlScope): Html {
   const badge = renderBadge(label, tone);
   if (level > 1) return html`<h${level} class="entry-title">${badge} ${renderInline(headline)}</h${level}>`;
   const isLong = headline.length > HEADLINE_CHARACTERS_MAX;
-  return html`${badge}<h1${isLong && html` class="long"`}>${renderHeadline(headline)}</h1>`;
-}
-
-/** A phone has room for two bold lines, so it shows what follows the first clause in plain type. */
-function renderHeadline(headline: string): HtmlContent {
-  const clause = FIRST_CLAUSE.exec(headline)?.[0];
-  if (clause === undefined) return renderInline(headline);
-  const rest = renderInline(headline.slice(clause.length));
-  return html`${renderInline(clause)}<span class="rest">${rest}</span>`;
+  return html`${badge}<h1${isLong && html` class="long"`}>${renderInline(headline)}</h1>`;
 }
 
 function renderBadge(label: string, tone: TextTone): Html {

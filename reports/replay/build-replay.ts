@@ -1,6 +1,6 @@
 /** Makes the replay of a run from the data of its report. */
 import type { NodeState } from '../../sim/analysis/result/result.ts';
-import { listStalls, listStalledWorkloads, getPeriod } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses, listWaitingWorkloads, getPeriod } from '../../sim/analysis/result/wait-cause.ts';
 import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
@@ -25,7 +25,7 @@ const FALL_US = 1_000_000;
 /** Within this time, only damage replaces a step as the caption. */
 const STEP_SHOWN_US = 1_000_000;
 
-interface ReplayStall extends ReplaySpan {
+interface ReplayWait extends ReplaySpan {
   readonly clients: readonly string[];
 }
 
@@ -43,7 +43,7 @@ export function buildReplay(whole: RunReport): Replay {
     ...buildReplayNode(box, report, lanes, piles, affected),
     conditions: conditions.filter(({ node }) => box.nodes.includes(node)),
   }));
-  const stalls = selectStalls(report);
+  const waitSpans = selectWaitSpans(report);
   const queues = lanes.map(({ queue }) => queue);
   const [type = 'stream', otherType] = new Set(lanes.map((lane) => lane.type));
   const replay = {
@@ -55,11 +55,11 @@ export function buildReplay(whole: RunReport): Replay {
     links: buildLinks(boxes, report.partitions),
     clients: buildClients(report, boxes),
     proxies: buildProxies(report),
-    waits: splitWaits(stalls, report),
+    waits: splitWaits(waitSpans, report),
   };
   const captions = listCaptions(report);
   const areRivals = (a: number, b: number): boolean => haveSameQueue(boxes[a]!, boxes[b]!, lanes);
-  const { stills, worstUs } = chooseStills(replay, report.faults, stalls, areRivals);
+  const { stills, worstUs } = chooseStills(replay, report.faults, waitSpans, areRivals);
   const parts = planParts(replay, captions, stills);
   return { ...replay, captions, stills, worstUs, parts };
 }
@@ -96,10 +96,12 @@ function selectShownLanes(
   affected: readonly Affected[],
 ): readonly QueueLane[] {
   const { headline } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   const of = (outcome: Affected['outcome']): ReadonlySet<string> =>
     new Set(affected.filter((each) => each.outcome === outcome).map(({ queue }) => queue));
-  const stuck = new Set(stalls.filter(({ kind }) => kind === headline.kind).flatMap(({ queues }) => queues));
+  const stuck = new Set(
+    waitCauses.filter(({ kind }) => kind === headline.kind).flatMap(({ queues }) => queues),
+  );
   const refused = new Set(
     result.work.groups.filter(({ state }) => state === 'refused').map(({ queue }) => queue),
   );
@@ -260,13 +262,13 @@ function keepCorners(pile: readonly PileEntry[]): PileEntry[] {
   return pile.filter((entry, nth) => !isLike(entry, pile[nth - 1]) || !isLike(entry, pile[nth + 1]));
 }
 
-/** The stalls of the result that begin within the replay. */
-function selectStalls({ result, endUs }: RunReport): readonly ReplayStall[] {
-  return listStalls(result)
-    .map((stall) => {
-      const { from, until } = getPeriod(stall);
+/** The wait causes of the result that begin within the replay. */
+function selectWaitSpans({ result, endUs }: RunReport): readonly ReplayWait[] {
+  return listWaitCauses(result)
+    .map((waitCause) => {
+      const { from, until } = getPeriod(waitCause);
       return {
-        clients: listStalledWorkloads(stall),
+        clients: listWaitingWorkloads(waitCause),
         fromUs: Math.round(from * 1_000_000),
         toUs: Math.min(endUs, Math.round((until ?? Infinity) * 1_000_000)),
       };
@@ -274,14 +276,14 @@ function selectStalls({ result, endUs }: RunReport): readonly ReplayStall[] {
     .filter(({ fromUs, toUs }) => fromUs < toUs);
 }
 
-/** The times within stalls at which their clients wait. A new range begins whenever the set of clients changes. */
+/** The times within these spans at which their clients wait. A new range begins whenever the set of clients changes. */
 function splitWaits(
-  stalls: readonly ReplayStall[],
+  waitSpans: readonly ReplayWait[],
   { clientLanes, endUs }: RunReport,
 ): readonly ReplaySpan[] {
-  const lanes = clientLanes.filter(({ name }) => stalls.some(({ clients }) => clients.includes(name)));
-  return findPeriods([...stalls, ...lanes.flatMap(({ waits }) => waits)], endUs, (us) => {
-    const stalled = new Set(stalls.flatMap((stall) => (covers(stall, us) ? stall.clients : [])));
+  const lanes = clientLanes.filter(({ name }) => waitSpans.some(({ clients }) => clients.includes(name)));
+  return findPeriods([...waitSpans, ...lanes.flatMap(({ waits }) => waits)], endUs, (us) => {
+    const stalled = new Set(waitSpans.flatMap((span) => (covers(span, us) ? span.clients : [])));
     const waiting = lanes.filter(
       ({ name, waits }) => stalled.has(name) && waits.some((wait) => covers(wait, us)),
     );

@@ -36,7 +36,7 @@ const WORST_FIRST: readonly TimelineKind[] = [
   'duplicated',
 ];
 
-type ClientImpact = Pick<TimelineCell, 'kind' | 'atUs' | 'count' | 'client'>;
+type ClientProblem = Pick<TimelineCell, 'kind' | 'atUs' | 'count' | 'client'>;
 
 export function buildClients(report: RunReport, boxes: readonly NodeBox[]): readonly ReplayClient[] {
   const { clientLanes, timelines, endUs } = report;
@@ -45,7 +45,7 @@ export function buildClients(report: RunReport, boxes: readonly NodeBox[]): read
     ({ kind }) => kind !== 'redelivered' && WORST_FIRST.includes(kind),
   );
   const redelivered = clientLanes.flatMap(({ name, redeliveries = [] }) =>
-    redeliveries.map((each): ClientImpact => ({ ...each, kind: 'redelivered', client: name })),
+    redeliveries.map((each): ClientProblem => ({ ...each, kind: 'redelivered', client: name })),
   );
   const cellsOf = groupBy([...outcomes, ...redelivered], ({ client }) => client);
   const worst = listWorstWorkloads(report).slice(0, CHAIN_CLIENTS_MAX - 1);
@@ -89,7 +89,7 @@ export function buildClients(report: RunReport, boxes: readonly NodeBox[]): read
       ...findCuts(group, report, boxes),
       waits: group.flatMap(({ waits }) => waits),
       ...storeVocabulary(findPublisherWords(report.result)),
-      impacts: accumulateImpacts(
+      impacts: accumulateProblems(
         group.flatMap(({ name }) => cellsOf.get(name) ?? []),
         Math.min(endUs / STEPS_MAX, INSTANT_US),
       ),
@@ -128,17 +128,17 @@ function findCuts(
 }
 
 /** The running count of the worst kind so far. */
-function accumulateImpacts(cells: readonly ClientImpact[], stepUs: number): ReplayClient['impacts'] {
+function accumulateProblems(cells: readonly ClientProblem[], stepUs: number): ReplayClient['impacts'] {
   const totals = new Map<TimelineKind, number>();
-  const impacts: [number, number, TimelineKind][] = [];
+  const problems: [number, number, TimelineKind][] = [];
   let stepFromUs = -Infinity;
   for (const { kind, atUs, count } of cells.toSorted((a, b) => a.atUs - b.atUs)) {
     totals.set(kind, (totals.get(kind) ?? 0) + count);
     const worst = WORST_FIRST.find((each) => totals.has(each))!;
     // A step has the time of its last cell, so that no count runs ahead.
-    if (atUs - stepFromUs < stepUs) impacts.pop();
+    if (atUs - stepFromUs < stepUs) problems.pop();
     else stepFromUs = atUs;
-    impacts.push([atUs, totals.get(worst)!, worst]);
+    problems.push([atUs, totals.get(worst)!, worst]);
   }
-  return impacts;
+  return problems;
 }

@@ -312,7 +312,7 @@ function drawConnection(
 }
 
 function drawClientBox(
-  { name, kind, isGroup, isIsolated = false, status, impact }: PictureClient,
+  { name, kind, isGroup, isIsolated = false, status, impact: problem }: PictureClient,
   area: Rectangle,
   layout: ClusterLayout,
 ): string {
@@ -320,7 +320,7 @@ function drawClientBox(
   const characters = countFittingCharacters(area.width - 4, layout);
   const toned = ({ tone }: Badge): string => `fill="var(--${chooseTextColour(tone)})" font-weight="650"`;
   const isolation: Badge = { text: status ? `isolated, ${status.text}` : 'isolated', tone: 'fault' };
-  const badges = [isIsolated ? isolation : status, impact].filter((badge) => badge !== undefined);
+  const badges = [isIsolated ? isolation : status, problem].filter((badge) => badge !== undefined);
   const names = badges.length === 2 ? [truncateMiddle(name, characters)] : wrapName(name, characters);
   const nameLook = isGroup === true ? 'font-weight="650"' : `font-weight="700" ${CODE_FONT}`;
   const showsKind = isGroup !== true && names.length + badges.length < 3;

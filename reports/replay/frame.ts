@@ -81,11 +81,11 @@ function hasJustBooted({ states }: ReplayNode, us: number, endUs: number): boole
 }
 
 function getClientAt(client: ReplayClient, us: number): PictureClient {
-  const { name, kind, size, connections, cuts, isolations, waits, impacts } = client;
+  const { name, kind, size, connections, cuts, isolations, waits, impacts: problems } = client;
   const waiting = waits.filter((wait) => covers(wait, us));
   const [wait] = waiting;
   const share = waiting.length < size ? `${waiting.length} ` : '';
-  const impact = impacts.findLast(([fromUs]) => fromUs <= us);
+  const problem = problems.findLast(([fromUs]) => fromUs <= us);
   const open = connections.filter((each) => covers(each, us));
   const via = open.flatMap(({ node, proxy }) => (proxy === undefined ? [] : [{ node, proxy }]));
   const cutFrom = cuts.filter((cut) => covers(cut, us)).map(({ node }) => node);
@@ -97,10 +97,10 @@ function getClientAt(client: ReplayClient, us: number): PictureClient {
     ...(via.length > 0 && { via }),
     ...(cutFrom.length > 0 && { cutFrom, isIsolated: isWithin(isolations, us) }),
     ...(wait !== undefined && { status: { text: `${share}${wait.kind}`, tone: 'stalled' } }),
-    ...(impact !== undefined && {
+    ...(problem !== undefined && {
       impact: {
-        text: `${formatNumber(impact[1])} ${nameOutcome(impact[2], readVocabulary([client]))}`,
-        tone: chooseTimelineTone(impact[2]),
+        text: `${formatNumber(problem[1])} ${nameOutcome(problem[2], readVocabulary([client]))}`,
+        tone: chooseTimelineTone(problem[2]),
       },
     }),
   };

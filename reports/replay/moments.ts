@@ -12,7 +12,7 @@ type MomentInput = Omit<Replay, 'captions' | 'stills' | 'worstUs' | 'parts'>;
 export function chooseStills(
   replay: MomentInput,
   faults: readonly ReplaySpan[],
-  stalls: readonly ReplaySpan[],
+  waitSpans: readonly ReplaySpan[],
   areRivals: (a: number, b: number) => boolean,
 ): Pick<Replay, 'stills' | 'worstUs'> {
   const { nodes, links, endUs, clients } = replay;
@@ -24,21 +24,21 @@ export function chooseStills(
     ...changes.map(([us]) => us),
     ...leads.map(({ fromUs }) => fromUs),
   );
-  const last = findLastingImpactStill(replay, faults, stalls);
+  const last = findLastingProblemStill(replay, faults, waitSpans);
   const wait =
-    findLongest(replay.waits) ?? findLongest(stalls) ?? findLongest(clients.flatMap(({ waits }) => waits));
-  const impactUs = Math.max(0, ...clients.map(({ impacts }) => impacts.at(-1)?.[0] ?? 0));
+    findLongest(replay.waits) ?? findLongest(waitSpans) ?? findLongest(clients.flatMap(({ waits }) => waits));
+  const problemUs = Math.max(0, ...clients.map(({ impacts: problems }) => problems.at(-1)?.[0] ?? 0));
   if (beginsUs === Infinity) {
     const atUs =
       last?.atUs ??
-      (wait === undefined ? Math.min(endUs, impactUs || Math.round(endUs / 2)) : pickLateMoment(wait));
+      (wait === undefined ? Math.min(endUs, problemUs || Math.round(endUs / 2)) : pickLateMoment(wait));
     return { stills: [{ atUs, name: 'During the run' }], worstUs: atUs };
   }
   const firstUs = Math.min(beginsUs, wait?.fromUs ?? Infinity, last?.atUs ?? Infinity);
   const before = { atUs: Math.max(0, Math.round(firstUs - endUs / 100)), name: 'Before' };
   const lastUs = Math.max(
     beginsUs,
-    impactUs,
+    problemUs,
     wait?.toUs ?? 0,
     ...cuts.map(({ toUs }) => toUs),
     ...changes.map(([us]) => us),
@@ -58,18 +58,18 @@ function pickLateMoment({ fromUs, toUs }: ReplaySpan): number {
   return Math.floor(fromUs + (toUs - fromUs) * 0.9);
 }
 
-/** The still of a loss, or else of a stall that lasts to the end; null if there is neither. */
-function findLastingImpactStill(
+/** The still of a loss, or else of a wait that lasts to the end; null if there is neither. */
+function findLastingProblemStill(
   { nodes, endUs }: MomentInput,
   faults: readonly ReplaySpan[],
-  stalls: readonly ReplaySpan[],
+  waitSpans: readonly ReplaySpan[],
 ): ReplayStill | null {
   const losses = nodes.flatMap((node) => node.losses);
   const [worst] = losses.toSorted((a, b) => b.messages - a.messages);
   if (worst !== undefined) return { atUs: computeFallenUs(worst, losses), name: 'After' };
-  const lasting = stalls.find(({ toUs }) => toUs >= endUs);
+  const lasting = waitSpans.find(({ toUs }) => toUs >= endUs);
   if (lasting === undefined) return null;
-  // While a fault is in effect, the picture also shows the cause of the stall.
+  // While a fault is in effect, the picture also shows the cause of the wait.
   const during = faults
     .map(({ fromUs, toUs }) => ({ fromUs: Math.max(fromUs, lasting.fromUs), toUs: Math.min(toUs, endUs) }))
     .filter(({ fromUs, toUs }) => fromUs < toUs);

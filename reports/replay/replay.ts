@@ -104,7 +104,7 @@ export interface Replay {
   readonly links: readonly ReplayLink[];
   readonly clients: readonly ReplayClient[];
   readonly proxies: readonly ReplayProxy[];
-  /** The times within stalls at which their clients wait. */
+  /** The times within wait spans at which their clients wait. */
   readonly waits: readonly ReplaySpan[];
   /** The key events. */
   readonly captions: readonly (readonly [fromUs: number, words: string])[];

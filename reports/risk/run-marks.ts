@@ -1,12 +1,14 @@
-/** Runs as marks that are coloured by their worst impact, and that open their figures and commands without a script. */
+/**
+ * Runs as marks that are coloured by their worst problem, and that open their figures and commands without a script.
+ */
 import { rankedColumns } from '../../sim/analysis/result/scorecard-columns.ts';
-import { type Scorecard, hasImpact } from '../../sim/analysis/scorecard/scorecard.ts';
+import { type Scorecard, hasProblem } from '../../sim/analysis/scorecard/scorecard.ts';
 import { formatCounted } from '../../sim/output/words/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import { columnHeadings } from '../../sim/output/scorecard/scorecard-table.ts';
 import { summariseScorecards } from '../../sim/output/scorecard/scorecard-words.ts';
 
-/** The worst impact of a run, each with a sign for those who cannot tell the colours apart. The worst come first. */
+/** The worst problem of a run, each with a sign for those who cannot tell the colours apart. The worst come first. */
 const RISKS = {
   lost: { sign: '✗', words: columnHeadings.lost },
   dropped: { sign: '↓', words: columnHeadings.dropped },
@@ -39,12 +41,12 @@ interface MarkedRun {
 }
 
 export function classifyRun(scorecard: Scorecard): RunRisk {
-  const impacts = rankedColumns.filter((column) => hasImpact(scorecard, column));
-  const serious = impacts.find((column) => column in RISKS);
+  const problems = rankedColumns.filter((column) => hasProblem(scorecard, column));
+  const serious = problems.find((column) => column in RISKS);
   if (serious !== undefined) return serious as RunRisk;
   if (scorecard.outage.end === 'never') return 'endless';
   if (scorecard.isIncomplete) return 'unknown';
-  return impacts.some((column) => column !== 'outage') ? 'minor' : 'none';
+  return problems.some((column) => column !== 'outage') ? 'minor' : 'none';
 }
 
 /** A button for the run, and the card that it opens. `id` is unique on the page. */

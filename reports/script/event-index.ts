@@ -16,7 +16,7 @@ export interface IndexedKind {
 }
 
 const FAULTS: readonly string[] = ['fault_began', 'fault_ended', 'operator', 'phase'];
-const IMPACT: readonly string[] = [
+const PROBLEM_RECORDS: readonly string[] = [
   'copy_destroyed',
   'copy_ended',
   'delivery_lost',
@@ -53,7 +53,7 @@ export class EventIndex {
       record,
       place: node,
       queue,
-      eventClass: IMPACT.includes(record) ? 'impact' : 'message',
+      eventClass: PROBLEM_RECORDS.includes(record) ? 'impact' : 'message',
     }));
     const rowKinds = collectRowKinds(events, kinds);
     this.kinds = kinds;

@@ -41,7 +41,7 @@ const BESIDE = 8;
 const DIGIT = 6;
 
 const COMMON = CLASSES.indexOf('message');
-const IMPACT = CLASSES.indexOf('impact');
+const PROBLEM_CLASS = CLASSES.indexOf('impact');
 
 /** Paths of the shapes around the event's point, by class in the order of `CLASSES`. */
 const SHAPES: readonly string[] = [
@@ -113,7 +113,7 @@ export function drawChart(svg: SVGSVGElement, { frame, window, lanes, momentUs, 
         formatTickLabel(scale, us / 1_000_000),
       ),
     ]),
-    // Marks of impact are drawn on top, and marks of messages at the bottom.
+    // Marks of problems are drawn on top, and marks of messages at the bottom.
     ...marks
       .toSorted((a, b) => rankMark(a) - rankMark(b))
       .map((mark) => drawMark(mark, x, most, roomy.has(mark), full, words)),
@@ -124,7 +124,7 @@ export function drawChart(svg: SVGSVGElement, { frame, window, lanes, momentUs, 
 }
 
 function rankMark({ eventClass }: EventMark): number {
-  if (eventClass === IMPACT) return 2;
+  if (eventClass === PROBLEM_CLASS) return 2;
   return eventClass === COMMON ? 0 : 1;
 }
 

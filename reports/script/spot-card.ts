@@ -1,4 +1,4 @@
-/** The card that a click on a count, a burst or a stall opens. */
+/** The card that a click on a count, a burst or a wait opens. */
 import { html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import type { Spot } from '../views/time-row.ts';
@@ -9,7 +9,7 @@ import type { ChartFilter } from '../outcomes/select.ts';
 import { renderCauses } from '../sections/message-causes.ts';
 import { spanCells } from '../../sim/output/report-data/format/fate-events.ts';
 
-/** The cause alone, for a stall or on a page that lists no messages. */
+/** The cause alone, for a wait or on a page that lists no messages. */
 export function openSpotCard({ title, subject }: Spot, data: ChartData, filter: ChartFilter): void {
   openCard(
     title,

@@ -2,7 +2,7 @@
 import { classifyGroup, countOutcomesByQueue, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import type { QueueRisk, QueueSurvey } from '../../sim/analysis/result/queue-risks.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { listStalls } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses } from '../../sim/analysis/result/wait-cause.ts';
 import { formatNumber } from '../../sim/output/words/phrases.ts';
 import { type Blocks, details, figure } from '../../sim/output/document/blocks.ts';
 import {
@@ -67,7 +67,7 @@ export function renderQueueTable(result: RunResult): Html | false {
   ];
   const untested = new Set(result.queue_risks.untested);
   const outcomes = countOutcomesByQueue(result);
-  const stalled = new Set(listStalls(result).flatMap(({ queues }) => queues));
+  const stalled = new Set(listWaitCauses(result).flatMap(({ queues }) => queues));
   // Such messages may have been meant for any queue.
   const hasStrayLoss = result.work.groups.some(
     (group) => group.queue === '' && classifyGroup(group, result.messages) === 'lost',

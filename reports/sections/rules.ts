@@ -1,5 +1,5 @@
 /** Explains the rules that the run exercised, and the hazards that occurred or that the page links to. */
-import { listStalls } from '../../sim/analysis/result/stall.ts';
+import { listWaitCauses } from '../../sim/analysis/result/wait-cause.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import {
   type Hazard,
@@ -53,10 +53,10 @@ export function renderRulesSection(report: RunReport, links: PageLinks): Html {
   const exercised = new Set(report.result.rules);
   const decided = new Set(report.result.causes.map(({ rule }) => rule));
   const { answer } = report.result;
-  const stalls = listStalls(report.result);
+  const waitCauses = listWaitCauses(report.result);
   const ofEvents = report.story.flatMap(({ because }) => because ?? []);
   const cited = new Set(
-    [answer, ...stalls, ...report.timelines.causes, ...ofEvents].flatMap(({ hazard, rule }) => [
+    [answer, ...waitCauses, ...report.timelines.causes, ...ofEvents].flatMap(({ hazard, rule }) => [
       hazard,
       rule,
     ]),

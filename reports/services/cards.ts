@@ -129,7 +129,7 @@ export class CardWriter {
       ...row,
       service: { name, filter, lines },
       inbox: queues.length === 0 ? undefined : inbox,
-      impact: rateImpact(node),
+      impact: rateProblem(node),
       delay: isOnlyDelayed ? remarks[0] : undefined,
       share: due === 0 ? 'no messages' : `${formatNumber(processed)} of ${formatNumber(due)}`,
     };
@@ -196,7 +196,7 @@ export function nameServiceOutcome(outcome: ServiceOutcome): string {
   return names[outcome] ?? outcome;
 }
 
-function rateImpact(node: ServiceNode): ServiceCard['impact'] {
+function rateProblem(node: ServiceNode): ServiceCard['impact'] {
   if (wasHit(node)) return 'hit';
   return isAffected(node) ? 'slight' : 'none';
 }

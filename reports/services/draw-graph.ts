@@ -133,7 +133,7 @@ function drawInbox({ card: { inbox }, inbox: area }: PlacedCard, isInteractive: 
 }
 
 function drawService({ card, service: area }: PlacedCard, isInteractive: boolean): string {
-  const { service, inbox, share, delay, impact, node } = card;
+  const { service, inbox, share, delay, impact: problem, node } = card;
   const figure = delay?.text ?? share;
   const major = [...(inbox?.lines ?? []), ...service.lines].find(({ weight }) => weight === 'major');
   const [x, y, width] = [area.x + PADDING_PX, area.y + BASELINE_PX, area.width - 2 * PADDING_PX];
@@ -141,9 +141,9 @@ function drawService({ card, service: area }: PlacedCard, isInteractive: boolean
   const head =
     drawRect(
       area,
-      `rx="${RADIUS_PX}" fill="var(--surface)" stroke="var(--${major?.colour ?? (impact === 'hit' ? 'pile' : 'hairline')})"`,
+      `rx="${RADIUS_PX}" fill="var(--surface)" stroke="var(--${major?.colour ?? (problem === 'hit' ? 'pile' : 'hairline')})"`,
     ) +
-    drawText(x, y, name, `font-size="${NAME_FONT.sizePx}" ${NAME_LOOKS[impact]}`) +
+    drawText(x, y, name, `font-size="${NAME_FONT.sizePx}" ${NAME_LOOKS[problem]}`) +
     drawText(
       x + width,
       y,

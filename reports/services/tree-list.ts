@@ -5,10 +5,10 @@ import type { CardLine, ServiceCard } from './cards.ts';
 const INDENTS_MAX = 5;
 
 export function renderTree(cards: readonly ServiceCard[], isInteractive: boolean): Html {
-  const items = cards.map(({ service, inbox, share, delay, branches, impact }) => {
+  const items = cards.map(({ service, inbox, share, delay, branches, impact: problem }) => {
     const { name, filter } = service;
     const lines = [...(inbox?.lines ?? []), ...service.lines, ...(delay ? [delay] : [])];
-    return html`<li class="impact-${impact}" data-service="${name}" aria-level="${branches.length + 1}">
+    return html`<li class="impact-${problem}" data-service="${name}" aria-level="${branches.length + 1}">
       ${branches.slice(-INDENTS_MAX).map((goesOn) => html`<i class="${goesOn && 'goes-on'}"></i>`)}
       <div>
         <p>

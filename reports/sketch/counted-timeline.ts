@@ -9,7 +9,7 @@ type LaneCount = Pick<TimelineCell, 'kind' | 'atUs' | 'count'>;
 
 export interface TimelineSketch extends Pick<
   ChartData,
-  'endUs' | 'faults' | 'nodeLanes' | 'stalls' | 'lanes'
+  'endUs' | 'faults' | 'nodeLanes' | 'waitBars' | 'lanes'
 > {
   /** The start of the axis; 0 by default. */
   readonly fromUs?: number;

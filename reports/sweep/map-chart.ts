@@ -36,8 +36,9 @@ export function chartMap({ fault, columns, rows }: LengthMap, marks: RowMarks, r
     cells.map((cell, column) => {
       const outcome = classifyMapCell(cell);
       const { meaning } = MAP_OUTCOMES[outcome];
-      const impacts = cell && summariseWorst(cell.scorecard, room.isNarrow || outcome === 'clean' ? 1 : 3);
-      const figures = impacts && outcome === 'clean' && !room.isNarrow ? `${meaning}, ${impacts}` : impacts;
+      const problems = cell && summariseWorst(cell.scorecard, room.isNarrow || outcome === 'clean' ? 1 : 3);
+      const figures =
+        problems && outcome === 'clean' && !room.isNarrow ? `${meaning}, ${problems}` : problems;
       const inWords = outcome === 'at_stake' ? formatMapCell(cell, 'meaning') : figures || meaning;
       const text = hasLengths ? formatMapCell(cell) : inWords;
       return { row, column, configuration: name, seconds: columns[column]!.seconds, outcome, text };

@@ -6,7 +6,7 @@ import { toSeconds } from '../page/format.ts';
 import type { TimeScale } from './time-row.ts';
 import { cutBursts } from '../../sim/analysis/result/bursts.ts';
 
-export interface ImpactBurst extends TimeRange {
+export interface MessageBurst extends TimeRange {
   readonly kind: TimelineKind;
   readonly cells: readonly TimelineCell[];
 }
@@ -19,7 +19,7 @@ export function sumCells(cells: readonly TimelineCell[]): number {
 }
 
 /** `cells` are of one kind. */
-export function groupBursts(scale: TimeScale, cells: readonly TimelineCell[]): readonly ImpactBurst[] {
+export function groupBursts(scale: TimeScale, cells: readonly TimelineCell[]): readonly MessageBurst[] {
   const gapUs = (GAP_PX / scale.plotPx) * (scale.endUs - scale.fromUs);
   return cutBursts(cells, { gapUs }).map((burst) => ({ ...burst, kind: cells[0]!.kind }));
 }
@@ -51,7 +51,7 @@ export function formatPeriod({ fromUs, toUs }: TimeRange): string {
 }
 
 /** `100 redeliveries at 0:11`. */
-export function formatBurstTitle(burst: ImpactBurst): string {
+export function formatBurstTitle(burst: MessageBurst): string {
   const count = countText(burst.kind, sumCells(burst.cells));
   return burst.kind === 'stuck'
     ? `${count}, the oldest published at ${formatMoment(toSeconds(burst.fromUs))}`

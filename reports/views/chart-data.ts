@@ -16,7 +16,7 @@ import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { listNodeConditions } from '../replay/node-conditions.ts';
 import { covers, findPeriods } from '../replay/periods.ts';
-import { chartStalls } from './stall-data.ts';
+import { chartWaits } from './wait-bars.ts';
 import type { ChartedFault } from './time-row.ts';
 import { type ChartedUsage, chartUsage } from './usage-data.ts';
 import { findPublisherWords, storeVocabulary, readVocabulary } from '../../sim/output/words/vocabulary.ts';
@@ -25,7 +25,7 @@ import { buildPageLanes, type PageLanes } from './page-lanes.ts';
 import type { StoredVocabulary } from '../../sim/analysis/result/dialects.ts';
 
 /** A time in which clients, queues or nodes could not work. */
-export interface ChartedStall extends TimeRange {
+export interface ChartedWait extends TimeRange {
   /** The text of its bar, the longest form first. */
   readonly labels: readonly string[];
   readonly sentence: string;
@@ -71,7 +71,7 @@ export interface ChartData extends Pick<RunReport, ChartedParts>, StoredVocabula
   readonly story: readonly ChartedEvent[];
   /** The steps of "Why". */
   readonly why: readonly TimelineLine[];
-  readonly stalls: readonly ChartedStall[];
+  readonly waitBars: readonly ChartedWait[];
   /** Absent for a served cluster, and for results of early versions. */
   readonly lanes?: PageLanes | undefined;
   /** The leaders from which a filter chooses. */
@@ -116,10 +116,10 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
   const { nodes, endUs, settleFromUs, drainFromUs, perSecond, confirmLatency, timelines } = report;
   const { chain, service_effects: ofService = [] } = report.result.answer;
   const words = storeVocabulary(findPublisherWords(report.result));
-  const stalls = chartStalls(report);
+  const waitBars = chartWaits(report);
   const affected = new Set([
     ...timelines.cells.map(({ queue }) => queue),
-    ...stalls.flatMap(({ queues }) => queues),
+    ...waitBars.flatMap(({ queues }) => queues),
   ]);
   return {
     nodes,
@@ -130,7 +130,7 @@ export function buildChartData(report: RunReport, before: RunReport | null = nul
     confirmLatency,
     timelines,
     ...words,
-    stalls,
+    waitBars,
     lanes: buildPageLanes(report),
     subscriberWaits: report.subscriberWaits,
     inheritors: (report.result.services?.nodes ?? []).flatMap((node) =>

@@ -47,10 +47,10 @@ export function filterChartData(data: ChartData, filter: ChartFilter): ChartData
     omitsEmptyLanes: data.inheritors?.includes(filter.client || filter.queue) === true,
     timelinesBeside: (data.timelinesBeside ?? []).map((each) => filterTimelines(each, filter)),
     story: recountKeyEvents({ ...data, timelines }),
-    stalls: data.stalls.filter(
-      (stall) =>
-        (stall.queues.length === 0 || stall.queues.some(isQueue)) &&
-        (stall.clients.length === 0 || stall.clients.some(isClient)),
+    waitBars: data.waitBars.filter(
+      (waitBar) =>
+        (waitBar.queues.length === 0 || waitBar.queues.some(isQueue)) &&
+        (waitBar.clients.length === 0 || waitBar.clients.some(isClient)),
     ),
     queueLanes: data.queueLanes
       .map((lane) => ({ ...lane, alike: lane.alike.filter(isQueue) }))
@@ -123,11 +123,11 @@ export function formatLongestWait(wait: LaneWait | null | undefined): string {
 
 /** The queues or clients that something happened to, the most affected first. */
 export function listAffectedNames(data: ChartData, facet: keyof ChartFilter): readonly string[] {
-  const { timelines, stalls, inheritors = [] } = data;
+  const { timelines, waitBars, inheritors = [] } = data;
   const counts = new Map(
     inheritors.filter((name) => data[`${facet}s`].includes(name)).map((name) => [name, 0]),
   );
-  for (const name of stalls.flatMap((stall) => stall[`${facet}s`])) counts.set(name, 0);
+  for (const name of waitBars.flatMap((waitBar) => waitBar[`${facet}s`])) counts.set(name, 0);
   for (const { kind, redeliveries, messages, queue, homes, publisher, clients } of timelines.groups) {
     if (!hasLane(kind) && redeliveries === 0) continue;
     for (const name of new Set(facet === 'queue' ? [queue, ...homes] : [publisher, ...clients]))

@@ -26,13 +26,13 @@ export function findIncident(runs: readonly ChartData[], endUs: number): TimeRan
   return fromUs < toUs && toUs - fromUs <= endUs * SHOWN_SHARE_MAX ? { fromUs, toUs } : null;
 }
 
-function listIncidentTimes({ timelines, stalls, faults, why }: ChartData): readonly number[] {
+function listIncidentTimes({ timelines, waitBars, faults, why }: ChartData): readonly number[] {
   // Consumers that requeue cause redeliveries all the time.
   const damageUs = [
     ...[...timelines.cells, ...(timelines.further?.cells ?? [])]
       .filter(({ kind }) => kind !== 'redelivered')
       .map(({ atUs }) => atUs),
-    ...stalls.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
+    ...waitBars.flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
   ];
   // "Why" tells the faults that matter from the steps that set the scene.
   const causesUs = why.length > 0 ? why.map(({ timeUs }) => timeUs) : faults.map(({ fromUs }) => fromUs);

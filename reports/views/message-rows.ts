@@ -13,7 +13,7 @@ import { colour, chooseTextColour } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
 import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { packBars } from './bars.ts';
-import { type ImpactBurst, groupBursts, formatBurstTitle, countText, sumCells } from './bursts.ts';
+import { type MessageBurst, groupBursts, formatBurstTitle, countText, sumCells } from './bursts.ts';
 import { drawRects, drawTexts } from './draw.ts';
 import { PUBLISHED_HEIGHT, drawLossCounts, drawPublished } from './loss.ts';
 import type { ChartScene } from './scene.ts';
@@ -157,7 +157,7 @@ function drawGone(
   scene: ChartScene,
   kind: TimelineKind,
   gone: readonly TimelineCell[],
-  bursts: readonly ImpactBurst[],
+  bursts: readonly MessageBurst[],
 ): MessageLaneMarks {
   // A zoom must not cut the period in which they were published.
   const published = scene.timelines.published.filter((cell) => cell.kind === kind);
@@ -192,7 +192,7 @@ function drawGone(
 function drawBursts(
   scene: ChartScene,
   cells: readonly TimelineCell[],
-  bursts: readonly ImpactBurst[],
+  bursts: readonly MessageBurst[],
 ): MessageLaneMarks {
   const marks = drawColumns(scene, cells, HEIGHT, BAR_HEIGHT_MAX) + drawCounts(scene, bursts);
   if (cells[0]!.kind !== 'circling') return { marks, heightPx: HEIGHT };
@@ -201,7 +201,7 @@ function drawBursts(
 
 /** Stuck messages have no moment, so their row is one strip: from the publish of the oldest to the end. */
 function drawStuck(scene: ChartScene, cells: readonly TimelineCell[]): Omit<ChartRow, 'name'> {
-  const burst: ImpactBurst = {
+  const burst: MessageBurst = {
     kind: 'stuck',
     cells,
     fromUs: cells[0]!.atUs,
@@ -262,7 +262,7 @@ function drawColumns(
   );
 }
 
-function drawCounts(scene: ChartScene, bursts: readonly ImpactBurst[]): string {
+function drawCounts(scene: ChartScene, bursts: readonly MessageBurst[]): string {
   const words = bursts.map(({ fromUs, toUs, cells }) => {
     const text = formatNumber(sumCells(cells));
     const half = estimateWidth(text) / 2;

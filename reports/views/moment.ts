@@ -60,8 +60,8 @@ function describeFaults({ faults }: ChartData, us: number): MomentValues {
     .map(({ label, toUs, fromUs }) => [label, toUs === fromUs ? '' : `until ${formatTime(toUs)}`]);
 }
 
-function describeWaits({ stalls }: ChartData, us: number): MomentValues {
-  return stalls
+function describeWaits({ waitBars }: ChartData, us: number): MomentValues {
+  return waitBars
     .filter(({ fromUs, toUs }) => fromUs <= us && us <= toUs)
     .map(({ labels, fromUs }) => [labels[0]!, `since ${formatTime(fromUs)}`]);
 }

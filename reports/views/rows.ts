@@ -8,7 +8,7 @@ import { buildNodesView } from './nodes.ts';
 import { buildQueuesView } from './queues.ts';
 import { buildRatesView } from './rates.ts';
 import type { ChartScene } from './scene.ts';
-import { buildStallsView } from './stalls.ts';
+import { buildWaitsView } from './wait-row.ts';
 import type { ChartRow, ChartView } from './time-row.ts';
 import { buildUsageView } from './usage.ts';
 import { buildLeadersView, buildWorkloadsView, listLaneFaults } from './run-lanes.ts';
@@ -26,8 +26,8 @@ export function buildSummaryViews(scene: ChartScene): readonly ChartView[] {
 
 function buildAllSummaryViews(scene: ChartScene): readonly ChartView[] {
   const { lanes } = scene;
-  // Without the lanes of workloads, only the stalls show who waited.
-  if (lanes === undefined) return [...buildMainViews(scene), buildStallsView(scene)];
+  // Without the lanes of workloads, only the waits show who waited.
+  if (lanes === undefined) return [...buildMainViews(scene), buildWaitsView(scene)];
   return buildMainViews({ ...scene, faults: listLaneFaults(scene, lanes) }, { isSummary: true });
 }
 
@@ -63,11 +63,11 @@ function buildUsageViews(scene: ChartScene, isProminent: boolean): readonly Char
     .map((each) => buildUsageView(scene, each));
 }
 
-/** All rows: the summary, and then the stalls, the queues and their traffic. */
+/** All rows: the summary, and then the waits, the queues and their traffic. */
 export function buildAllRows(scene: ChartScene): readonly (ChartRow | ChartView)[] {
   return [
     ...buildMainViews(scene),
-    buildStallsView(scene),
+    buildWaitsView(scene),
     buildBeforeRow(scene),
     buildQueuesView(scene),
     buildRatesView(scene),

@@ -130,7 +130,7 @@ function chooseBarUs({ fromUs, endUs }: ChartScene): number {
   return (BAR_STEPS_S.find((step) => step >= leastS) ?? Math.ceil(leastS)) * 1_000_000;
 }
 
-/** `drawsWaits` is false above a row of stalls, which has every wait with its cause. */
+/** `drawsWaits` is false above a row of waits, which has every wait with its cause. */
 export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWaits = true): ChartView | null {
   const { traffic, omitted } = lanes;
   if (traffic.length === 0) return null;
@@ -193,15 +193,15 @@ export function buildWorkloadsView(scene: ChartScene, lanes: PageLanes, drawsWai
   };
 }
 
-/** A wait opens the cause of the stall that covers most of it. */
+/** A wait opens the cause that covers most of it. */
 function listWaitSpots(scene: ChartScene, { workload, wait }: TrafficLane, topPx: number): readonly Spot[] {
   if (wait === null || wait.queue !== undefined) return [];
   const { fromUs, toUs } = toRange(wait);
-  const subject = scene.stalls.find(
-    (stall) =>
-      stall.cause !== '' &&
-      stall.clients.includes(workload) &&
-      Math.min(toUs, stall.toUs) - Math.max(fromUs, stall.fromUs) > (toUs - fromUs) / 2,
+  const subject = scene.waitBars.find(
+    (waitBar) =>
+      waitBar.cause !== '' &&
+      waitBar.clients.includes(workload) &&
+      Math.min(toUs, waitBar.toUs) - Math.max(fromUs, waitBar.fromUs) > (toUs - fromUs) / 2,
   );
   if (subject === undefined) return [];
   const { places } = packBars(

@@ -50,8 +50,8 @@ export function frameEventfulPart(data: ChartData): ChartScene {
   if (sharedEndUs !== undefined)
     return sharedEndUs === whole.endUs ? whole : buildScene(data, 0, sharedEndUs);
   if (data.usage.some(({ isProminent }) => isProminent)) return whole;
-  const { settleFromUs, drainFromUs, faults, stalls, nodeLanes, timelines } = data;
-  const edges = [...faults, ...stalls, ...nodeLanes.flatMap(({ spans }) => spans)]
+  const { settleFromUs, drainFromUs, faults, waitBars, nodeLanes, timelines } = data;
+  const edges = [...faults, ...waitBars, ...nodeLanes.flatMap(({ spans }) => spans)]
     .flatMap(({ fromUs, toUs }) => [fromUs, toUs])
     .filter((us) => us < (drainFromUs ?? data.endUs));
   const lastUs = [...edges, ...listDamageTimes(timelines), ...data.why.map(({ timeUs }) => timeUs)].reduce(

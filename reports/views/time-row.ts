@@ -8,8 +8,8 @@ import { type LaneName, renderRowTitle, type RowTitle } from '../page/gutter.ts'
 import { colour } from '../page/palette.ts';
 import type { Tone } from '../../sim/output/document/document.ts';
 import { FAST_FORWARDED_FILL, type Fill } from '../page/patterns.ts';
-import type { ImpactBurst } from './bursts.ts';
-import type { ChartedStall } from './chart-data.ts';
+import type { MessageBurst } from './bursts.ts';
+import type { ChartedWait } from './chart-data.ts';
 import { drawChart, drawRects, drawRules, drawTexts, type Look } from './draw.ts';
 import type { Scale } from './scale.ts';
 
@@ -90,7 +90,7 @@ export interface Spot {
   readonly topPx: number;
   readonly heightPx: number;
   readonly title: string;
-  readonly subject: ImpactBurst | ChartedStall;
+  readonly subject: MessageBurst | ChartedWait;
   /** True for a segment of a wait. */
   readonly isPart?: true;
 }

@@ -67,7 +67,7 @@ export interface RunOptions extends SimulateOptions {
 export interface ScenarioRun {
   readonly result: RunResult;
   readonly verdictSentence: string;
-  /** Causes, by descending impact, one sentence each; empty if nothing went wrong. */
+  /** Causes, the worst first, one sentence each; empty if nothing went wrong. */
   readonly causeSentences: readonly string[];
   /** Causes with the queues and clients that each one concerns, for the search for remedies. */
   readonly causes: readonly DescribedCause[];

@@ -1,4 +1,4 @@
-/** Searches for the changes that would have prevented the impact of a run, and tests them with the same seed. */
+/** Searches for the changes that would have prevented the problem of a run, and tests them with the same seed. */
 import type { RereadOptions } from './edits/change.ts';
 import { createReader } from './edits/reread.ts';
 import type { Scenario } from '../scenario/model.ts';

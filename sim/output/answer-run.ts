@@ -30,7 +30,7 @@ import { describeFates, type FateEvent } from './report-data/format/fate-events.
 import { tabulateDamage } from './report-data/outcomes/tabulate-outcomes.ts';
 import { findPublisherWords } from './words/vocabulary.ts';
 import { describeCause } from './clauses/causes/describe-causes.ts';
-import { describeFoundStall } from './clauses/describe-found-stall.ts';
+import { describeFoundWaitCause } from './clauses/describe-wait-cause.ts';
 import { describeLink } from './clauses/describe-chain.ts';
 import type { DescribedVerdict } from './checks/describe-verdict.ts';
 
@@ -159,9 +159,9 @@ function explainRun({ causes, explainer }: SettledFacts, parts: ResultParts): An
       ...problem,
       evidence: {
         ...evidence,
-        stalls: evidence.stalls.map((stall) => ({
-          ...describeFoundStall(stall),
-          reasonKind: stall.reason?.kind,
+        waitCauses: evidence.waitCauses.map((waitCause) => ({
+          ...describeFoundWaitCause(waitCause),
+          reasonKind: waitCause.reason?.kind,
         })),
         causes: evidence.causes.map((cause) => described.get(cause)!),
       },
@@ -179,7 +179,7 @@ function drawResult(facts: SettledFacts, result: RunResult, { traffic }: Ledger)
   return { ...result, answer, lanes: buildRunLanes(facts, facts.metrics, result, traffic) };
 }
 
-/** Adds client waits, the impact on messages, and unhealed partitions to the timeline. */
+/** Adds client waits, what happened to messages, and unhealed partitions to the timeline. */
 function buildTimeline(
   facts: RunFacts,
   { waits, unattended }: LedgerMetrics,

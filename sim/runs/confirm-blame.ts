@@ -1,7 +1,7 @@
 /**
- * Confirms which faults an impact needed, by running the scenario again without each one.
+ * Confirms which faults a problem needed, by running the scenario again without each one.
  *
- * A chain shows what led to an impact, but not whether the impact would have come anyway. Leaving out any step shifts
+ * A chain shows what led to a problem, but not whether the problem would have come anyway. Leaving out any step shifts
  * later random choices, which can pass for a cause. For that reason, and because two faults may each suffice, a fault
  * is only cleared if it makes no difference beside fewer faults, or with other seeds, either. A fault is only added if
  * it makes the difference with other seeds too.
@@ -11,7 +11,7 @@ import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
 import type { ProblemCause } from '../analysis/result/problems.ts';
 import type { RunResult } from '../analysis/result/result.ts';
 import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
-import { getPeriod } from '../analysis/result/stall.ts';
+import { getPeriod } from '../analysis/result/wait-cause.ts';
 import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/causes/chain/blame.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
@@ -20,10 +20,10 @@ import { Reruns, type VariantPair } from './reruns.ts';
 import type { Rounds } from './rounds.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import { assignBlame } from '../output/single-run/assign-blame.ts';
-import { hasImpact } from '../analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../analysis/scorecard/scorecard.ts';
 import { findMainCause } from '../output/words/main-cause.ts';
 
-/** Returns the run with the faults that its impacts needed. A run that is too long for reruns is returned as it is. */
+/** Returns the run with the faults that its problems needed. A run that is too long for reruns is returned as it is. */
 export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {
   const { result, faults = [] } = run;
   const claims = listClaims(result, scenario.workloads);
@@ -60,7 +60,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     return true;
   }
   /**
-   * A stall that had begun before a fault, and that an earlier fault makes last as long without it and all later ones,
+   * A wait that had begun before a fault, and that an earlier fault makes last as long without it and all later ones,
    * is not due to that fault, even if it would also have caused one.
    */
   function* isPreempted(line: number, claim: BlameClaim): Rounds<boolean> {
@@ -76,8 +76,8 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     }
     return false;
   }
-  /** The first fault of a stall stays its cause if its own part is a stall too, however much later faults add. */
-  function beginsStall(line: number, claim: BlameClaim): boolean {
+  /** The first fault of a wait stays its cause if its own part is long too, however much later faults add. */
+  function beginsWait(line: number, claim: BlameClaim): boolean {
     const isOutage = claim.isOfHeadline && result.answer.lead?.column === 'outage';
     if (!isOutage || line !== blamed.find((each) => claim.lines.includes(each))) return false;
     const rest = reruns.getResult({ without: [line], seed })!.scorecard.outage;
@@ -85,7 +85,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   }
   /** Null if the budget ends first. */
   function* isNeeded(line: number, claim: BlameClaim): Rounds<boolean | null> {
-    if (reruns.matters(removal(line), claim) || beginsStall(line, claim)) return true;
+    if (reruns.matters(removal(line), claim) || beginsWait(line, claim)) return true;
     if (yield* isPreempted(line, claim)) return false;
     const others = lines.filter((other) => other !== line);
     const trials = [others, others.filter((other) => other > line), ...others.map((other) => [other])]
@@ -94,7 +94,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     const isMasked = yield* reruns.unmask(trials, claim);
     return isMasked === false ? yield* mattersWithOtherSeeds([line], claim) : isMasked;
   }
-  /** For an impact that goes away without all faults, although it needs none that its records lead to. */
+  /** For a problem that goes away without all faults, although it needs none that its records lead to. */
   function* findNeededSteps(claim: BlameClaim): Rounds<RerunFinding> {
     const open = lines.filter((line) => !claim.lines.includes(line));
     const unknown = { cause: 'unknown', lines } as const;
@@ -181,5 +181,5 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
 }
 
 function isMeasured({ scorecard }: RunResult, column: ScorecardColumn): boolean {
-  return column === 'outage' ? scorecard.outage.seconds > 0 : hasImpact(scorecard, column);
+  return column === 'outage' ? scorecard.outage.seconds > 0 : hasProblem(scorecard, column);
 }

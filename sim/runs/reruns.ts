@@ -1,7 +1,7 @@
 /** Runs of a scenario without some of its steps. Each is made once, within a budget. */
 import type { RunResult } from '../analysis/result/result.ts';
-import { type BlameClaim, countMessages, type ImpactMeasure } from '../analysis/causes/chain/blame.ts';
-import { findImpactLink } from '../analysis/causes/chain/shorten.ts';
+import { type BlameClaim, countMessages, type ProblemMeasure } from '../analysis/causes/chain/blame.ts';
+import { findProblemLink } from '../analysis/causes/chain/shorten.ts';
 import { fixEnd } from '../engine/run/schedule.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import type { Scenario } from '../scenario/model.ts';
@@ -12,9 +12,9 @@ import type { Rounds } from './rounds.ts';
 const EVENTS_MAX = 6_000_000;
 const RERUNS_MAX = 40;
 const OTHER_SEEDS = 2;
-/** The share of an impact that must go with a fault. Around one half, chance would decide. */
+/** The share of a problem that must go with a fault. Around one half, chance would decide. */
 const CLEAR_SHARE = 0.6;
-/** The share of an impact that may remain without a fault and those that masked it. */
+/** The share of a problem that may remain without a fault and those that masked it. */
 const UNMASKED_SHARE_MAX = 0.25;
 
 /** A run with the steps of these lines left out. */
@@ -75,8 +75,9 @@ export class Reruns {
   }
 
   /**
-   * True if the fault causes the impact in any of these trials, which lack other faults; null if the budget ends first.
-   * Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at work.
+   * True if the fault causes the problem in any of these trials, which lack other faults; null if the budget ends
+   * first. Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at
+   * work.
    */
   *unmask(trials: readonly VariantPair[], claim: BlameClaim): Rounds<boolean | null> {
     const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
@@ -89,7 +90,7 @@ export class Reruns {
     return false;
   }
 
-  /** True if the fault accounts for the impact. Messages that are lost anyway, in another manner, do not count. */
+  /** True if the fault accounts for the problem. Messages that are lost anyway, in another manner, do not count. */
   matters(trial: VariantPair, { entry, measure, measureAlike }: BlameClaim, share = CLEAR_SHARE): boolean {
     const size = share * measure(this.original.result);
     const isOfMessages = entry !== null && 'outcome' in entry;
@@ -99,17 +100,17 @@ export class Reruns {
   /** True if the messages have another outcome without the fault, such as stuck instead of lost. */
   changesOutcome(trial: VariantPair, { entry, measure }: BlameClaim): boolean {
     if (entry === null || !('outcome' in entry)) return false;
-    const measureOutcome: ImpactMeasure = (result) =>
+    const measureOutcome: ProblemMeasure = (result) =>
       countMessages(result, entry, ({ outcome }) => outcome === entry.outcome);
     const size = CLEAR_SHARE * measure(this.original.result);
     return this.reduces(trial, measure, size) && this.reduces(trial, measureOutcome, size);
   }
 
-  /** True if the variant has most of the impact, and for the same reason. Leaving out steps can cause a new one. */
+  /** True if the variant has most of the problem, and for the same reason. Leaving out steps can cause a new one. */
   recurs(variant: Variant, { measure }: BlameClaim): boolean {
     const [rerun, { result }] = [this.getResult(variant), this.original];
     const findKind = ({ answer }: RunResult): string | undefined =>
-      findImpactLink(answer.chain?.links ?? [])?.kind;
+      findProblemLink(answer.chain?.links ?? [])?.kind;
     const size = measure(result);
     return (
       rerun !== null &&
@@ -120,13 +121,13 @@ export class Reruns {
   }
 
   /** True if leaving out the fault reduces the measure by at least `size`. */
-  private reduces(trial: VariantPair, measure: ImpactMeasure, size: number): boolean {
+  private reduces(trial: VariantPair, measure: ProblemMeasure, size: number): boolean {
     const [withFault, withoutFault] = trial.map((variant) => this.getResult(variant));
     if (!withFault || !withoutFault) return false;
     return size > 0 && measure(withFault) - measure(withoutFault) >= size;
   }
 
-  /** The scenario without some steps. It ends when the original run did, so that their impacts can be compared. */
+  /** The scenario without some steps. It ends when the original run did, so that their problems can be compared. */
   private vary({ without, seed }: Variant): Scenario {
     const chaos = this.scenario.chaos.filter(
       ({ line, action }) => isStaging(action) || !without.includes(line),

@@ -27,7 +27,7 @@ const findCauses = (scenario: Scenario, seed = scenario.seed): readonly CauseSum
 
 const nameKind = ({ outcome, hazard, rule }: CauseSummary): string => `${outcome} ${hazard} ${rule}`;
 /** Names the cause without its rule, which an upgrade can change. */
-const nameImpact = ({ outcome, hazard }: CauseSummary): string => `${outcome} ${hazard}`;
+const nameProblem = ({ outcome, hazard }: CauseSummary): string => `${outcome} ${hazard}`;
 const nameCauses = (causes: readonly CauseSummary[]): ReadonlySet<string> =>
   new Set(causes.map((cause) => `${nameKind(cause)}, line ${cause.fault?.line ?? 'none'}`));
 
@@ -74,8 +74,8 @@ export function testCauses(file: BundledFile): void {
     for (const { scenario, causes } of findAffectedCells(file)) {
       const unnamed = causes.filter((cause) => cause.fault === undefined && !isOfCompetition(cause));
       if (unnamed.length === 0 || scenario.chaos.length === 0) continue;
-      const without = new Set(findCauses(replaceSteps(scenario, [])).map(nameImpact));
-      for (const impact of unnamed.map(nameImpact)) if (!without.has(impact)) found.add(impact);
+      const without = new Set(findCauses(replaceSteps(scenario, [])).map(nameProblem));
+      for (const impact of unnamed.map(nameProblem)) if (!without.has(impact)) found.add(impact);
     }
     expect([...found]).toEqual([]);
   });

@@ -5,7 +5,7 @@ import { getClusterAt } from '../../reports/replay/frame.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { checkBursts } from '../../bench/checker/check-bursts.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
-import { summariseStalls } from '../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../analysis/summarise-wait-causes.ts';
 
 function record(lines: string) {
   const [scenario] = loadText('bursts.yaml', `name: bursts\nrabbitmq: "3.13"\nnodes: [a, b, c]\n${lines}`);
@@ -73,7 +73,7 @@ policies: [{ name: ha, pattern: mail, definition: { ha-mode: all } }]
 queues: [{ name: mail, declare_on: a }]
 workloads: [${PUBLISHER}]
 chaos: [{ at: 5s, partition: [c], for: 15s, every: 40s, repeat: 2 }${restart}]`);
-  const split = summariseStalls(result).find(
+  const split = summariseWaitCauses(result).find(
     ({ kind }) => kind === 'cluster_split' || kind === 'partitioned',
   );
   expect(split?.fault?.time).toBe(time);

@@ -6,7 +6,7 @@ import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { checkAdvice } from '../../bench/checker/check-advice.ts';
 import { checkBlame } from '../../bench/checker/check-blame.ts';
-import { checkImpact } from '../../bench/checker/check-impact.ts';
+import { checkImpact } from '../../bench/checker/check-problem.ts';
 import { checkJobEffects, checkWork } from '../../bench/checker/check-work.ts';
 import { checkAnswer, checkRun } from '../../bench/checker/check.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
@@ -274,7 +274,7 @@ describe('blame', () => {
     return {
       ...result,
       causes,
-      standstills: [],
+      disruptions: [],
       wait_causes: [],
       answer: createAnswer({ label: '', sentence: '' }),
     };

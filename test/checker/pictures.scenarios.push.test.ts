@@ -1,6 +1,6 @@
 // The replay and the charts state only what the history knows, and the checker notices when they do not.
 import { describe, expect, test } from 'vitest';
-import { chartStalls } from '../../reports/views/stall-data.ts';
+import { chartWaits } from '../../reports/views/wait-bars.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
@@ -257,7 +257,7 @@ test('the wait of one client is not drawn as that of its whole workload', () => 
     'declare_on: east }, { name: invoices1, declare_on: east }, { name: invoices2, declare_on: west',
   );
   expect(report.clientLanes[0]!.waits).toMatchObject([{ kind: 'stalled', isPartial: true }]);
-  expect(chartStalls(report).at(-1)!.sentence).toMatch(/^Some clients of "till"/);
+  expect(chartWaits(report).at(-1)!.sentence).toMatch(/^Some clients of "till"/);
   expect(report.story.map(({ sentence }) => sentence)).toContainEqual(expect.stringMatching(/^Some clients/));
 });
 
@@ -324,7 +324,7 @@ workloads:
 chaos: [{ at: 15s, partition: [[mq1], [mq2]], for: 45s }]
 `;
   const { report } = drawPictures(loadText('pictures.yaml', text)[0]!);
-  const bars = chartStalls(report).filter(({ clients, isWait }) => isWait && clients.includes('ledger'));
+  const bars = chartWaits(report).filter(({ clients, isWait }) => isWait && clients.includes('ledger'));
   expect(bars.map(({ labels: [label] }) => label)).toEqual([
     '"ledger" stalled for 45 s',
     '"ledger" stalled to the end',

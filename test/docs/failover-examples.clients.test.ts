@@ -96,7 +96,7 @@ describe.skipIf(missingLibrary).concurrent(`the examples${skipped}`, () => {
       const url = await serve(context);
       const relay = await openRelay(context, url, transport === 'TLS' ? 'trusted' : undefined);
       const example = start(context, name, [relay.url], { LARGE: ODD_ORDER, BYTES: `${BLOCKING_BYTES}` });
-      await example.waitUntil('the large message on a second connection', () => relay.stalls >= 2);
+      await example.waitUntil('the large message on a second connection', () => relay.waitCauses >= 2);
       expect(example.stderr).not.toContain('refused');
     },
   );
@@ -175,7 +175,7 @@ interface Relay {
   connections: number;
   /** After the TLS handshake, if there is one. */
   receivedBytes: number;
-  stalls: number;
+  waitCauses: number;
 }
 
 /** Forwards connections to a node. Each stalls in the middle of a large message, as on a frozen host. */
@@ -184,7 +184,7 @@ async function openRelay(
   target: string,
   certificate?: string,
 ): Promise<Relay> {
-  const relay: Relay = { url: '', connections: 0, receivedBytes: 0, stalls: 0 };
+  const relay: Relay = { url: '', connections: 0, receivedBytes: 0, waitCauses: 0 };
   const url = new URL(target);
   const node = { host: url.hostname, port: Number(url.port) };
   const sockets: net.Socket[] = [];
@@ -196,7 +196,7 @@ async function openRelay(
       relay.receivedBytes += length;
       if (near.bytesRead < BLOCKING_BYTES / 100) return;
       for (const socket of [near, far]) socket.unpipe().pause();
-      relay.stalls += 1;
+      relay.waitCauses += 1;
     });
   };
   const read = (extension: string): Buffer => readFileSync(locate(`${certificate}.${extension}`));

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { listWaits } from '../analysis/list-waits.ts';
-import { summariseStalls } from '../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../analysis/summarise-wait-causes.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 interface DelaySetup {
@@ -51,7 +51,7 @@ test.each([
     const result = runDelays({ delay });
     expect(result.work.processed_once).toBe(4);
     expect(result.by_queue['reminders']!.end_to_end_latency_max).toBeCloseTo(seconds, 0);
-    expect(summariseStalls(result)).toEqual([]);
+    expect(summariseWaitCauses(result)).toEqual([]);
     expect(listWaits(result)).toEqual([]);
   },
 );
@@ -65,7 +65,7 @@ test('a message that is due in a month is neither lost nor stuck', () => {
   expect(listGroups(result)).toEqual(['4 not_due notifier']);
   expect(result.work.unfinished).toBe(0);
   expect(result.messages.confirmed_lost).toBe(0);
-  expect(summariseStalls(result)).toEqual([]);
+  expect(summariseWaitCauses(result)).toEqual([]);
   expect(result.unsettled?.pending).toEqual([{ kind: 'delay', subject: 'mq1' }]);
 });
 
@@ -139,7 +139,7 @@ test('a service delays its output with a header of its own', () => {
   });
   expect(result.by_queue['reminders']!.end_to_end_latency_max).toBeCloseTo(40, 0);
   expect(listGroups(result)).toEqual([]);
-  expect(summariseStalls(result)).toEqual([]);
+  expect(summariseWaitCauses(result)).toEqual([]);
 });
 
 test.each([

@@ -1,14 +1,14 @@
 /** Promise: each wait that an answer or its page states took place, and has its own cause. */
 import { expect, test } from 'vitest';
-import { chartStalls } from '../../reports/views/stall-data.ts';
+import { chartWaits } from '../../reports/views/wait-bars.ts';
 import { applyLaws } from '../../bench/laws/laws.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
-import { summariseStalls } from '../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../analysis/summarise-wait-causes.ts';
 
 function simulateLawful(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "4.2"\nnodes: [a, b, c]\n${text}`);
   expect(applyLaws(trial, ['observed', 'witnessed']).violations).toEqual([]);
-  return { ...trial.report, bars: chartStalls(trial.report) };
+  return { ...trial.report, bars: chartWaits(trial.report) };
 }
 
 const writeClients = (type: string, publish: string, consume: string) => `
@@ -34,7 +34,7 @@ chaos: [{ at: 5s, partition: [a], for: 40s }]`);
 test('a cause that was over long before its wait says so', () => {
   const { result } = simulateLawful(`${writeClients('quorum', 'via: [a, b], confirms: true', 'via: c')}
 chaos: [{ at: 2s, wipe_disk: b }, { at: 3s, start: b }, { at: 20s, kill: a, for: 15s }]`);
-  expect(summariseStalls(result).find(({ kind }) => kind === 'long_wait')).toMatchObject({
+  expect(summariseWaitCauses(result).find(({ kind }) => kind === 'long_wait')).toMatchObject({
     sentence: expect.not.stringContaining('unavailable'),
     cause: expect.stringContaining('only part of the wait'),
   });
@@ -46,7 +46,7 @@ queues: [{ name: bills, type: quorum }, { name: stock, type: classic, declare_on
 bindings: [{ source: sales, destination: bills }, { source: sales, destination: stock }]
 workloads: [{ name: till, publish: { exchange: sales, via: a, rate: 1/s, stop: 60s, confirms: true } }]
 chaos: [{ at: 5s, power_off: c, for: 30s }]`);
-  expect(summariseStalls(result)[0]!.cause).toMatch(/^Queue "stock"/);
+  expect(summariseWaitCauses(result)[0]!.cause).toMatch(/^Queue "stock"/);
 });
 
 test('timeouts with answered calls between them are separate outages', () => {

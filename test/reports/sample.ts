@@ -174,7 +174,7 @@ export function sampleReport(): RunReport {
         damage: [],
         omitted: { nodes: 0, queues: 0, workloads: 0 },
       },
-      standstills: [],
+      disruptions: [],
       wait_causes: [],
       breakdown: { series: {}, byQueue: {}, byPublisher: {}, byConsumer: {} },
       expectations: { held: 1, failed: 2, undecided: 0 },

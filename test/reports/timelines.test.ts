@@ -96,7 +96,7 @@ chaos: [{ at: 5s, fill_disk: c }]
   expect(worst.nodes.map(({ badges }) => badges!.map(({ text }) => text))).toEqual([[], [], ['disk alarm']]);
   expect(worst.clients).toMatchObject([{ name: 'signup', nodes: ['a'], status: { text: 'blocked' } }]);
   expect(data.nodeLanes[2]!.spans.at(-1)).toMatchObject({ troubles: ['disk alarm'] });
-  expect(data.stalls.map(({ labels }) => labels.at(-1))).toEqual(['blocked']);
+  expect(data.waitBars.map(({ labels }) => labels.at(-1))).toEqual(['blocked']);
 });
 
 test('a client that is cut off with its node is drawn as isolated, and the nodes stay reachable', () => {

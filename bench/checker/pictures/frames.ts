@@ -101,10 +101,10 @@ export function* worstMomentViolations(
 ): Generator<PictureViolation> {
   const claim = `the worst moment is ${seconds(worstUs)}`;
   const losses = nodes.flatMap((node) => node.losses);
-  const stalls = truth.stalls.filter(({ fromUs, toUs }) => fromUs < Math.min(toUs, endUs));
+  const waitCauses = truth.waitCauses.filter(({ fromUs, toUs }) => fromUs < Math.min(toUs, endUs));
   if (losses.length > 0) {
     if (losses.every(({ atUs }) => atUs > worstUs)) yield { claim, problem: 'nothing is lost yet' };
-  } else if (stalls.length > 0 && !stalls.some((stall) => within(stall, worstUs)))
+  } else if (waitCauses.length > 0 && !waitCauses.some((waitCause) => within(waitCause, worstUs)))
     yield { claim, problem: 'it lies outside every stall' };
 }
 

@@ -1,7 +1,7 @@
 /** What was the case at a moment of a run. It reads the history and the journal, and nothing that draws. */
 import { unpackFlow } from '../../../reports/data/flow.ts';
 import type { History } from '../../../sim/analysis/facts/cluster/history.ts';
-import { listStalls, listStalledWorkloads, getPeriod } from '../../../sim/analysis/result/stall.ts';
+import { listWaitCauses, listWaitingWorkloads, getPeriod } from '../../../sim/analysis/result/wait-cause.ts';
 import { LANE_SPANS_MAX, type RunReport } from '../../../sim/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import {
@@ -41,24 +41,24 @@ export class Truth {
   private readonly quorums = new Map<string, readonly QuorumPeriod[]>();
   /** The times at which a node or a link changed, or a stall began or ended. */
   private readonly changes: readonly number[];
-  readonly stalls: readonly (Period & { readonly clients: readonly string[] })[];
+  readonly waitCauses: readonly (Period & { readonly clients: readonly string[] })[];
 
   constructor(
     readonly scenario: Scenario,
     readonly history: History,
     readonly report: RunReport,
   ) {
-    this.stalls = listStalls(report.result).map((stall) => {
-      const { from, until } = getPeriod(stall);
+    this.waitCauses = listWaitCauses(report.result).map((waitCause) => {
+      const { from, until } = getPeriod(waitCause);
       return {
-        clients: listStalledWorkloads(stall),
+        clients: listWaitingWorkloads(waitCause),
         fromUs: Math.round(from * 1_000_000),
         toUs: Math.round((until ?? Infinity) * 1_000_000),
       };
     });
     this.changes = [
       ...report.nodes.flatMap((node) => history.node(node).states.all.map(({ fromUs }) => fromUs)),
-      ...[...report.linkCuts, ...this.stalls].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
+      ...[...report.linkCuts, ...this.waitCauses].flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
     ];
   }
 

@@ -2,11 +2,11 @@
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import {
   type WaitCause,
-  listStalls,
-  listStalledWorkloads,
+  listWaitCauses,
+  listWaitingWorkloads,
   getPeriod,
   lastsToEnd,
-} from '../../../sim/analysis/result/stall.ts';
+} from '../../../sim/analysis/result/wait-cause.ts';
 import { createCluster } from '../../../sim/engine/run/create-cluster.ts';
 import { OpenExperiment } from '../../../sim/engine/run/experiment.ts';
 import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
@@ -74,7 +74,7 @@ function spread(from: number, until: number, count = LOOKS_PER_PERIOD): readonly
 /** A link is given for its own time, the cause of a wait for that wait, and the cause of an end state for the end. */
 function listStatedStates(result: RunResult): readonly StatedState[] {
   const { answer, duration, clients = {} } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   const { chain, problems = [] } = answer;
   const atEnd = { momentsUs: [Math.round(duration * SECOND_US) - 1], when: 'at the end' };
   const before = (until: number) => ({
@@ -83,17 +83,17 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
   });
   const dateEnd = ({ ended_at: ended }: { readonly ended_at?: number }) =>
     ended === undefined ? atEnd : before(ended);
-  const isEndState = (stall: WaitCause): boolean =>
-    lastsToEnd(stall) &&
-    (listStalledWorkloads(stall).length === 0 ||
+  const isEndState = (waitCause: WaitCause): boolean =>
+    lastsToEnd(waitCause) &&
+    (listWaitingWorkloads(waitCause).length === 0 ||
       Object.entries(clients).some(
         ([name, ending]) =>
-          ending === 'not_recovered' && listStalledWorkloads(stall).includes(findWorkloadName(name)),
+          ending === 'not_recovered' && listWaitingWorkloads(waitCause).includes(findWorkloadName(name)),
       ));
   const effect = answer.lead;
-  const stall = stalls[effect?.stall ?? -1];
+  const waitCause = waitCauses[effect?.waitCause ?? -1];
   const links = chain?.links.filter(({ key }) => key) ?? [];
-  const isAboutEnd = stall ? isEndState(stall) : effect?.column === 'stuck';
+  const isAboutEnd = waitCause ? isEndState(waitCause) : effect?.column === 'stuck';
   return [
     ...links.map(({ kind, text, time, actor }) => ({
       kind,
@@ -106,7 +106,7 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
       .filter(({ role }) => isAboutEnd && role === 'impact')
       .map((link) => ({
         ...link,
-        queues: stall?.kind === 'queue_down' ? stall.queues : [],
+        queues: waitCause?.kind === 'queue_down' ? waitCause.queues : [],
         ...dateEnd(link),
       })),
     ...problems.flatMap((problem) =>
@@ -118,8 +118,8 @@ function listStatedStates(result: RunResult): readonly StatedState[] {
         if (problem.kind !== 'wait') return [];
         const { workloads = [], wait } =
           result.services?.nodes.find(({ name }) => name === problem.service) ?? {};
-        const waits = stalls.filter((each) =>
-          listStalledWorkloads(each).some((name) => workloads.includes(findWorkloadName(name))),
+        const waits = waitCauses.filter((each) =>
+          listWaitingWorkloads(each).some((name) => workloads.includes(findWorkloadName(name))),
         );
         // A wait can be too short for a stall.
         const momentsUs = [...waits.map(getPeriod), ...(wait ? [wait] : [])].flatMap(({ from, until }) =>

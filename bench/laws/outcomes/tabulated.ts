@@ -3,7 +3,11 @@ import { classifyGroup } from '../../../sim/analysis/result/job-outcomes.ts';
 import { type OutcomeRow, type RowOutcome, toRowOutcome } from '../../../sim/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { type CountColumn, countColumns } from '../../../sim/analysis/result/scorecard-columns.ts';
-import { type WaitCause, listStalls, listStalledWorkloads } from '../../../sim/analysis/result/stall.ts';
+import {
+  type WaitCause,
+  listWaitCauses,
+  listWaitingWorkloads,
+} from '../../../sim/analysis/result/wait-cause.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { groupBy } from '../../../sim/kernel/get-or-insert.ts';
 
@@ -61,10 +65,10 @@ function listLaneMetrics({ lanes }: RunResult, rows: readonly OutcomeRow[]): rea
 function listHeadlineMetrics(result: RunResult, rows: readonly OutcomeRow[]): readonly RecountedMetric[] {
   // The sentence of a publisher's stall counts its messages, and a further sentence those of the other publishers.
   const { answer, work, messages } = result;
-  const stalls = listStalls(result);
-  const stalled = stalls.filter(({ kind }) => kind === 'not_published').flatMap(listStalledWorkloads);
+  const waitCauses = listWaitCauses(result);
+  const stalled = waitCauses.filter(({ kind }) => kind === 'not_published').flatMap(listWaitingWorkloads);
   const ofOthers = rows.filter(({ publisher }) => !stalled.includes(publisher));
-  const outsideStalls = omitStalledQueues(rows, stalls);
+  const outsideStalls = omitStalledQueues(rows, waitCauses);
   return [answer.lead ?? []].flat().flatMap(({ groups: stated = [], count }): readonly RecountedMetric[] => {
     const { state } = stated[0] ?? {};
     const reasons = stated.map(({ reason }) => reason);
@@ -87,9 +91,12 @@ function listHeadlineMetrics(result: RunResult, rows: readonly OutcomeRow[]): re
 }
 
 /** Leaves out the stuck rows of each queue whose stall has a sentence with exactly their number. */
-function omitStalledQueues(rows: readonly OutcomeRow[], stalls: readonly WaitCause[]): readonly OutcomeRow[] {
+function omitStalledQueues(
+  rows: readonly OutcomeRow[],
+  waitCauses: readonly WaitCause[],
+): readonly OutcomeRow[] {
   const stated = new Set(
-    stalls.flatMap(({ kind, queues, messages }) => {
+    waitCauses.flatMap(({ kind, queues, messages }) => {
       const own = rows.filter(({ queue, outcome }) => queues.includes(queue) && outcome === 'stuck');
       return kind === 'not_consumed' && countMessages(own, ['stuck']) === messages ? own : [];
     }),

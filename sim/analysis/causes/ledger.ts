@@ -19,7 +19,7 @@ import { watchAges } from '../facts/messages/ages.ts';
 import { Applications } from '../facts/messages/applications.ts';
 import { Availability, listClientNames } from '../facts/messages/availability.ts';
 import type { CauseIndex, IdRange } from './messages/cause-index.ts';
-import { type CauseGroup, CauseTally, compareByImpact } from './messages/cause-tally.ts';
+import { type CauseGroup, CauseTally, compareCauseGroups } from './messages/cause-tally.ts';
 import { watchDelays } from '../facts/messages/delays.ts';
 import { watchDeliveries } from '../facts/messages/deliveries.ts';
 import { measureEndToEnd, type LatencyHistogram } from '../facts/messages/latency-histogram.ts';
@@ -427,7 +427,7 @@ export function listShownGroups({ groups, lostFromQueues, work }: LedgerMetrics)
       (jobs) => jobs.reason === 'lost' && jobs.queue === queue && jobs.confirmed === confirmed > 0,
     ),
   );
-  return partial.length === 0 ? groups : [...groups, ...partial].toSorted(compareByImpact);
+  return partial.length === 0 ? groups : [...groups, ...partial].toSorted(compareCauseGroups);
 }
 
 /** The first messages of a group, and others spread evenly up to the last: `cap` in all, or all of a smaller group. */

@@ -1,4 +1,4 @@
-/** The part of the ledger that measures how long clients waited, and finds the stalls of a run with their reasons. */
+/** The part of the ledger that measures how long clients waited, and finds the waits of a run with their reasons. */
 import type { Journal } from '../../kernel/journal.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { isCaller, isDeclarer } from '../../scenario/workload-roles.ts';
@@ -10,7 +10,7 @@ import {
   storesUnsent,
   type AvailabilitySummary,
 } from '../facts/messages/availability.ts';
-import { listStalledWorkloads } from '../result/stall.ts';
+import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import type { ClientWait } from '../result/wait.ts';
 import type { CauseGroup } from './messages/cause-tally.ts';
 import { createZeroCounts } from '../result/counts.ts';
@@ -18,12 +18,12 @@ import { type History } from '../facts/cluster/history.ts';
 import { BlockedPeriods } from '../facts/messages/blocked-periods.ts';
 import { countBySide, type OneSidedMessages } from '../facts/messages/at-a-moment.ts';
 import { type Stays } from '../facts/messages/stays.ts';
-import type { StallScenario } from './evidence/stall-scenario.ts';
+import type { TracedScenario } from './evidence/traced-scenario.ts';
 import { SECOND_US } from '../../time.ts';
 import { chooseLongWaits, omitRepeated, type PublisherFacts, assignToWorkloads } from './waits/long-waits.ts';
 import { Reasons } from './waits/reasons.ts';
-import type { StallDraft, StallFacts } from './waits/facts.ts';
-import { findStalls, type FoundStall } from './waits/stalls.ts';
+import type { CauseDraft, WaitFacts } from './waits/facts.ts';
+import { findWaitCauses, type FoundWaitCause } from './waits/wait-causes.ts';
 import { accountForClients, outlastsClients } from './waits/client-endings.ts';
 import { listAbsences, listReplyWaits } from './waits/starved-clients.ts';
 import { Consumers } from './waits/waits.ts';
@@ -42,11 +42,11 @@ import { addServiceWaits } from './waits/service-waits.ts';
 import { groupWaitsByWorkload } from './waits/workload-waits.ts';
 import type { ServiceGraph } from '../result/services.ts';
 import { resolveReason } from './waits/resolve-reason.ts';
-import { finishStalls } from './waits/finish-stalls.ts';
+import { finishWaitCauses } from './waits/finish-wait-causes.ts';
 
-/** The parts of a scenario that the ledger needs. Without `nodes`, stalls are not reported. */
+/** The parts of a scenario that the ledger needs. Without `nodes`, waits are not reported. */
 export type LedgerScenario = Pick<Scenario, 'workloads'> &
-  Partial<StallScenario & Pick<Scenario, 'proxies' | 'chaos'>>;
+  Partial<TracedScenario & Pick<Scenario, 'proxies' | 'chaos'>>;
 
 export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'waits' | 'published'> {
   /** Every wait of every client. */
@@ -54,7 +54,7 @@ export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'wa
   /** The part that each workload has in `waits`. */
   readonly waitsByWorkload: ReadonlyMap<string, readonly ClientWait[]>;
   readonly deliveryPause: RunResult['delivery_pause'];
-  readonly stalls: readonly FoundStall[];
+  readonly waitCauses: readonly FoundWaitCause[];
   /** Absent if the ledger does not know the whole scenario. */
   readonly clients?: RunResult['clients'];
   readonly subscribers: readonly MeasuredSubscriber[];
@@ -63,7 +63,7 @@ export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'wa
 }
 
 /** What the rest of the ledger has settled by the end of the run. */
-interface SettledMessages extends Pick<StallFacts, 'endUs' | 'observation' | 'unroutable'> {
+interface SettledMessages extends Pick<WaitFacts, 'endUs' | 'observation' | 'unroutable'> {
   readonly work: WorkMetrics;
   readonly groups: readonly CauseGroup[];
   readonly onOneSide: readonly OneSidedMessages[];
@@ -120,7 +120,7 @@ export class WaitLedger {
     );
     const longWaits = chooseLongWaits(scenario.workloads, ofSenders, endUs, describePublisher);
     const deliveryPauses = groupBy(pauses, ({ queue }) => queue!);
-    const drafts = this.findStalls(
+    const drafts = this.findWaitCauses(
       settled,
       { longWaits, deliveryWaits, replyWaits, deliveryPauses },
       subscribers,
@@ -130,7 +130,7 @@ export class WaitLedger {
       ...draft,
       waits: draft.waits.map((wait) => ended.get(wait) ?? wait),
     }));
-    const stalls = reasons === null ? [] : finishStalls(withEnds, reasons);
+    const waitCauses = reasons === null ? [] : finishWaitCauses(withEnds, reasons);
     const waits = [
       ...omitRepeated(ofSenders, longWaits),
       ...this.blocks.list(endUs),
@@ -147,8 +147,8 @@ export class WaitLedger {
       subscribers,
       busy,
       outboxWaits,
-      stalls,
-      clients: this.accountForClients(endUs, stalls, availability.byClient),
+      waitCauses,
+      clients: this.accountForClients(endUs, waitCauses, availability.byClient),
     };
   }
 
@@ -206,7 +206,7 @@ export class WaitLedger {
   private closeAvailability(endUs: number): AvailabilitySummary {
     const { consumers } = this;
     const { publishers, queues } = this.accounts;
-    // A wait that is too short for a stall still lasts until the end.
+    // A wait that is too short to have a cause of its own still lasts until the end.
     const unserved = new Set(consumers.unserved(queues, endUs, SHORT_WAIT_US).map(({ queue }) => queue));
     const unanswered = new Map(publishers.map(({ name, unanswered: span }) => [name, span?.untilUs]));
     const openWaits = {
@@ -241,11 +241,11 @@ export class WaitLedger {
   }
 
   /** Clusters, queues and clients that stalled. */
-  private findStalls(
+  private findWaitCauses(
     { endUs, observation, unroutable, work, groups, onOneSide }: SettledMessages,
-    waits: Pick<StallFacts, 'longWaits' | 'deliveryWaits' | 'replyWaits' | 'deliveryPauses'>,
+    waits: Pick<WaitFacts, 'longWaits' | 'deliveryWaits' | 'replyWaits' | 'deliveryPauses'>,
     subscribers: readonly MeasuredSubscriber[],
-  ): readonly StallDraft[] {
+  ): readonly CauseDraft[] {
     const { history, consumers, scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return [];
     const { queues } = this.accounts;
@@ -256,7 +256,7 @@ export class WaitLedger {
         ),
       );
     const byQueue = new Map(queues.map(({ name, counts }) => [name, counts]));
-    return findStalls({
+    return findWaitCauses({
       scenario,
       reasons,
       identify: (reason) => resolveReason(history, reason),
@@ -285,14 +285,14 @@ export class WaitLedger {
 
   private accountForClients(
     endUs: number,
-    stalls: readonly FoundStall[],
+    waitCauses: readonly FoundWaitCause[],
     byClient: ReadonlyMap<string, AvailabilityMetrics>,
   ): RunResult['clients'] {
     const { scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return undefined;
     const hasWaited = (client: string): boolean =>
       getConfirmWaitSeconds(byClient.get(client)) * SECOND_US >= LONG_WAIT_US;
-    const workloads = new Set(stalls.filter(outlastsClients).flatMap(listStalledWorkloads));
+    const workloads = new Set(waitCauses.filter(outlastsClients).flatMap(listWaitingWorkloads));
     return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
   }
 
@@ -302,7 +302,7 @@ export class WaitLedger {
   }
 }
 
-function isWhole(scenario: LedgerScenario): scenario is StallScenario {
+function isWhole(scenario: LedgerScenario): scenario is TracedScenario {
   return scenario.nodes !== undefined;
 }
 

@@ -1,5 +1,5 @@
 /** The evidence of a run by which its expectations are judged. */
-import { isStandstill } from '../result/stall.ts';
+import { isDisruption } from '../result/wait-cause.ts';
 import type { Observation } from '../../world/records/observation.ts';
 import type { RunFlows } from '../result/flows.ts';
 import type { OutcomeBreakdown } from '../result/outcome-breakdown.ts';
@@ -80,7 +80,7 @@ export function measureLedger(
     ...protocols,
     ...metrics,
     ...(metrics.atStake && { at_stake: metrics.atStake }),
-    standstills: metrics.stalls.filter(isStandstill),
+    disruptions: metrics.waitCauses.filter(isDisruption),
     verdict,
   });
 }

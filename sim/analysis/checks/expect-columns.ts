@@ -8,7 +8,7 @@ import { satisfies } from './expect-metrics.ts';
 import type { ExpectedProblem } from '../result/checked-expectation.ts';
 import { type JudgedCheck, stateDemand, stateSighting } from './judged-check.ts';
 
-const IMPACTS: Partial<Record<ScorecardColumn, Pick<ExpectedProblem, 'outcomes' | 'confirmed'>>> = {
+const PROBLEMS: Partial<Record<ScorecardColumn, Pick<ExpectedProblem, 'outcomes' | 'confirmed'>>> = {
   lost: { outcomes: ['lost', 'missed'], confirmed: null },
   unconfirmed: { outcomes: ['lost'], confirmed: false },
   dropped: { outcomes: ['dropped'], confirmed: null },
@@ -23,18 +23,18 @@ export function checkColumns(
 ): JudgedCheck[] {
   return expected.map((each) => {
     const { column, line } = each;
-    const impact = IMPACTS[column];
+    const problem = PROBLEMS[column];
     return {
       line,
       path: [column],
       column,
       ...checkColumn(each, scorecard, nodes),
-      ...(impact && { problems: [{ ...impact, hazard: null, queue: null, wanted: !isUpperLimit(each) }] }),
+      ...(problem && { problems: [{ ...problem, hazard: null, queue: null, wanted: !isUpperLimit(each) }] }),
     };
   });
 }
 
-/** True if a run without any impact meets the expectation. */
+/** True if a run without any problem meets the expectation. */
 export function isUpperLimit(expected: ColumnExpectation): boolean {
   return expected.column === 'ends'
     ? expected.anyOf.includes('healthy') || expected.anyOf.includes('degraded')
@@ -67,7 +67,7 @@ function checkEnding(anyOf: readonly ClusterEnding[], scorecard: Scorecard): Col
   const { absentNodes } = scorecard;
   const ending = getEnding(scorecard);
   const held = anyOf.includes(ending);
-  // The check names the absent nodes itself, because the answer has no impact to explain it.
+  // The check names the absent nodes itself, because the answer has no problem to explain it.
   const observed = held || absentNodes === undefined ? ending : stateSighting('degraded', absentNodes);
   return { expected: stateDemand('ending', anyOf), observed, held };
 }

@@ -13,7 +13,7 @@ export type MetricScope =
 
 const lost = ['lost', 'stuck'] as const;
 
-const impactByMetric: {
+const problemByMetric: {
   readonly [metric: string]: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> | undefined;
 } = {
   gone: { outcomes: ['lost', 'dropped', 'missed'], confirmed: null },
@@ -49,7 +49,7 @@ export function checkMetrics(
     const { figure: metric, bounds, text, line } = expectation;
     const observed = metrics[metric] ?? (RETURNS.has(metric) ? 0 : null);
     const held = observed !== null && bounds.every((bound) => satisfies(observed, bound, metrics));
-    const impact = scope.of === 'workload' && held ? null : findExpectedImpact(expectation, metrics, scope);
+    const problem = scope.of === 'workload' && held ? null : findExpectedProblem(expectation, metrics, scope);
     return {
       line,
       path: [metric],
@@ -60,21 +60,21 @@ export function checkMetrics(
         observed !== null &&
         bounds.every((bound) => satisfies(0, bound)) && { exceededWith: observed }),
       ...(scope.of === 'run' && { figure: metric }),
-      ...(impact !== null && { problems: [impact] }),
+      ...(problem !== null && { problems: [problem] }),
     };
   });
 }
 
-/** The impact that a metric is about; null if there is none. */
-function findExpectedImpact(
+/** The problem that a metric is about; null if there is none. */
+function findExpectedProblem(
   { figure: metric, bounds }: MetricExpectation,
   metrics: MetricSet,
   scope: MetricScope,
 ): ExpectedProblem | null {
-  const impact = impactByMetric[metric];
-  if (impact === undefined) return null;
+  const problem = problemByMetric[metric];
+  if (problem === undefined) return null;
   return {
-    ...impact,
+    ...problem,
     hazard: null,
     queue: scope.of === 'queue' ? scope.name : null,
     wanted: !bounds.every((bound) => satisfies(0, bound, metrics)),

@@ -36,7 +36,7 @@ export function listWindowSeries({
   return { ...series, lost, duplicates: outcomeSeries.duplicates ?? [] };
 }
 
-const impacts: { readonly [kind in WindowMetric]?: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> } = {
+const problems: { readonly [kind in WindowMetric]?: Pick<ExpectedProblem, 'outcomes' | 'confirmed'> } = {
   lost: { outcomes: ['lost', 'stuck'], confirmed: true },
   unconfirmed: { outcomes: ['lost', 'stuck'], confirmed: false },
   duplicates: { outcomes: ['duplicated'], confirmed: null },
@@ -59,13 +59,13 @@ export function checkSeries(row: SeriesExpectation, series: WindowSeries, durati
     const observed = counts[metric]!;
     const held = bounds.every((bound) => satisfies(observed, bound, counts));
     // A bound that holds says nothing about the messages outside its window.
-    const impact = held && observed < sumPoints(series[metric]) ? undefined : impacts[metric];
+    const problem = held && observed < sumPoints(series[metric]) ? undefined : problems[metric];
     const wanted = !bounds.every((bound) => satisfies(0, bound, counts));
     return {
       ...about,
       observed,
       held,
-      ...(impact && { problems: [{ ...impact, hazard: null, queue: null, wanted }] }),
+      ...(problem && { problems: [{ ...problem, hazard: null, queue: null, wanted }] }),
     };
   });
 }

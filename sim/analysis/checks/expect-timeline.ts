@@ -22,14 +22,14 @@ export function checkTimeline(row: TimelineExpectation, events: readonly KeptEve
       count += 1;
   }
   const held = row.count === null ? count > 0 : row.count.every((bound) => satisfies(count, bound));
-  const impact = listExpectedProblems(row);
+  const problem = listExpectedProblems(row);
   return {
     line: row.line,
     path: [],
     expected: maskPasswords(row.text),
     observed: count,
     held,
-    ...(impact.length > 0 && { problems: impact }),
+    ...(problem.length > 0 && { problems: problem }),
   };
 }
 
@@ -43,7 +43,7 @@ function formatEvent({ fields }: KeptEvent): string {
 }
 
 /**
- * The impact that a row is about: lost or duplicated messages. A row about a single message says nothing about the
+ * The problem that a row is about: lost or duplicated messages. A row about a single message says nothing about the
  * others.
  */
 function listExpectedProblems({ event, fields, count }: TimelineExpectation): readonly ExpectedProblem[] {

@@ -1,9 +1,9 @@
 /** Finds the damage that broke the limit of a workload or queue. It may begin upstream, and need not be the largest. */
 import type { ServiceMetrics } from '../facts/services/close-graph.ts';
 import { listWorkloadNodes, type ServiceGraph } from '../result/services.ts';
-import { listStalledWorkloads, getPeriod } from '../result/stall.ts';
+import { listWaitingWorkloads, getPeriod } from '../result/wait-cause.ts';
 import type { JobGroup } from '../result/work.ts';
-import type { FoundStall } from '../causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import { findWorstWait, listCountedDamage } from '../checks/expect-services.ts';
 import { findWorkloadName } from '../result/client-names.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
@@ -11,12 +11,12 @@ import { listFailedServices } from '../result/checked-expectation.ts';
 
 export interface CheckedDamage {
   readonly groups: ReadonlySet<JobGroup>;
-  readonly stalls: ReadonlySet<FoundStall>;
+  readonly waitCauses: ReadonlySet<FoundWaitCause>;
 }
 
 export function findCheckedDamage(
   checked: readonly JudgedCheck[],
-  { services, damagedWork, stalls }: ServiceMetrics & { readonly stalls: readonly FoundStall[] },
+  { services, damagedWork, waitCauses }: ServiceMetrics & { readonly waitCauses: readonly FoundWaitCause[] },
 ): CheckedDamage {
   const failed = listFailedServices(checked);
   const damage = failed.flatMap((service) => listCountedDamage(services, service));
@@ -26,27 +26,29 @@ export function findCheckedDamage(
       ...damage.flatMap((entry) => damagedWork.get(entry)!.map(({ group }) => group)),
       ...checked.flatMap(({ brokenBy = [] }) => brokenBy),
     ]),
-    stalls: new Set(waiters.flatMap(({ workload }) => listStallsBehind(workload, services, stalls))),
+    waitCauses: new Set(
+      waiters.flatMap(({ workload }) => listWaitCausesBehind(workload, services, waitCauses)),
+    ),
   };
 }
 
-/** The stalls during the workload's longest wait: its own, or else those of the nearest source that has any. */
-function listStallsBehind(
+/** The wait causes during the workload's longest wait: its own, or else those of the nearest source that has any. */
+function listWaitCausesBehind(
   workload: string,
   graph: ServiceGraph,
-  stalls: readonly FoundStall[],
-): readonly FoundStall[] {
+  waitCauses: readonly FoundWaitCause[],
+): readonly FoundWaitCause[] {
   const reached = new Set(listWorkloadNodes(graph, workload));
   const wait = findWorstWait([...reached]);
   if (wait === null) return [];
-  const meanwhile = stalls.filter((stall) => {
-    const { from, until } = getPeriod(stall);
+  const meanwhile = waitCauses.filter((waitCause) => {
+    const { from, until } = getPeriod(waitCause);
     return from < wait.until && (until ?? Infinity) > wait.from;
   });
   // The set grows while it is read.
   for (const { workloads, sources } of reached) {
-    const own = meanwhile.filter((stall) =>
-      listStalledWorkloads(stall).some(
+    const own = meanwhile.filter((waitCause) =>
+      listWaitingWorkloads(waitCause).some(
         (name) => workloads.includes(name) || workloads.includes(findWorkloadName(name)),
       ),
     );

@@ -1,25 +1,25 @@
 import type { HazardId } from '../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
-import { rateGroup, rateStall } from '../result/ordering.ts';
+import { rateGroup, rateWaitCause } from '../result/ordering.ts';
 import type { ProblemKind } from '../result/problem-order.ts';
 import type { UnroutableSummary } from '../result/result.ts';
-import { listStalledWorkloads, lastsToEnd } from '../result/stall.ts';
+import { listWaitingWorkloads, lastsToEnd } from '../result/wait-cause.ts';
 import type { JobGroup, JobReason } from '../result/work.ts';
 import type { TracedCause } from '../causes/chain/cause-list.ts';
 import {
   type TracingFacts,
   findHoldingCause,
-  findPublisherStall,
+  findPublisherWait,
   listShares,
   sumMessages,
-} from '../causes/chain/impact-tracer.ts';
+} from '../causes/chain/problem-tracer.ts';
 import { listOutcomes } from '../causes/messages/cause-index.ts';
-import type { FoundStall } from '../causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import type { Evidence, FoundProblem, ProblemDraft, ProblemFacts } from './problem.ts';
 
-/** Gives each problem the stalls that hold its messages, and the recorded causes of these very messages and stalls. */
+/** Gives each problem the wait causes that hold its messages, and the records behind both. */
 
 /** The hazard of each way in which a setting ends a message. The ledger has no cause for these. */
 const HAZARDS_OF_SETTINGS: Readonly<Partial<Record<JobReason, HazardId>>> = {
@@ -37,28 +37,28 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
     ({ queue }) => queue,
   );
   const listOfQueue = (queue: string) => (byQueue.get(queue) ?? []).map(({ cause }) => cause);
-  const ofClients = facts.stalls.filter((stall) => findEnding(stall) === undefined);
-  return drafts.map(({ groups = [], stalls: given = [], laggingQueue, ...problem }) => {
-    const holding = ofClients.filter((stall) => groups.some((group) => covers(stall, group)));
-    const stalls = [...new Set([...given, ...holding])];
+  const ofClients = facts.waitCauses.filter((waitCause) => findEnding(waitCause) === undefined);
+  return drafts.map(({ groups = [], waitCauses: given = [], laggingQueue, ...problem }) => {
+    const holding = ofClients.filter((waitCause) => groups.some((group) => covers(waitCause, group)));
+    const waitCauses = [...new Set([...given, ...holding])];
     const byReason = [...groupBy(groups, ({ reason }) => reason).values()].map((alike) =>
       alike.flatMap((group) => listGroupCauses(group, facts, listOfQueue)),
     );
     const own = new Set(byReason.flat());
-    const reasons = new Set(stalls.map(({ reason }) => reason?.key));
+    const reasons = new Set(waitCauses.map(({ reason }) => reason?.key));
     const causes = facts.causes.filter((cause) => own.has(cause) || reasons.has(cause.key));
     const queues = [
       ...groups.map(({ queue }) => queue),
-      ...[...own, ...stalls].flatMap((each) => each.queues),
+      ...[...own, ...waitCauses].flatMap((each) => each.queues),
       laggingQueue ?? '',
     ];
     const clients = [
       ...groups.flatMap(({ publishers }) => publishers),
-      ...stalls.flatMap(listStalledWorkloads),
+      ...waitCauses.flatMap(listWaitingWorkloads),
       ...(problem.kind === 'unroutable' ? listUnbound(facts).map(({ workload }) => workload) : []),
     ];
     const reason = problem.kind === 'unroutable' ? problem.kind : groups[0]?.reason;
-    const records = { groups, stalls, ...(laggingQueue !== undefined && { laggingQueue }) };
+    const records = { groups, waitCauses, ...(laggingQueue !== undefined && { laggingQueue }) };
     return {
       ...problem,
       evidence: {
@@ -70,17 +70,17 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
         clients: [...new Set(clients)],
         causes,
         ...(byReason.some(({ length }) => length === 0) && { lacksCause: true }),
-        hazard: stalls[0]?.hazard ?? causes[0]?.hazard ?? (reason && HAZARDS_OF_SETTINGS[reason]) ?? '',
+        hazard: waitCauses[0]?.hazard ?? causes[0]?.hazard ?? (reason && HAZARDS_OF_SETTINGS[reason]) ?? '',
       },
     };
   });
 }
 
-type ProblemRecords = Pick<FoundProblem['evidence'], 'groups' | 'stalls' | 'laggingQueue'>;
+type ProblemRecords = Pick<FoundProblem['evidence'], 'groups' | 'waitCauses' | 'laggingQueue'>;
 
 function weigh(
   kind: ProblemKind,
-  { groups, stalls, laggingQueue }: ProblemRecords,
+  { groups, waitCauses, laggingQueue }: ProblemRecords,
   facts: ProblemFacts,
 ): Evidence['weight'] {
   if (kind === 'unroutable') return countUnbound(facts) > 0 ? 'adverse' : 'slight';
@@ -90,19 +90,19 @@ function weigh(
     kind === 'incomplete' ||
     kind === 'queued_twice' ||
     levels.some((level) => level !== 'contained') ||
-    stalls.some((stall) => !isCountedInMessages(stall, facts.work.groups));
+    waitCauses.some((waitCause) => !isCountedInMessages(waitCause, facts.work.groups));
   if (isAdverse) return 'adverse';
   return levels.length > 0 ? 'contained' : 'slight';
 }
 
 export function failsWorkload(
-  { groups = [], stalls = [] }: Partial<ProblemRecords>,
+  { groups = [], waitCauses = [] }: Partial<ProblemRecords>,
   { checkedDamage: checked }: Pick<ProblemFacts, 'checkedDamage'>,
 ): boolean {
   if (checked === undefined) return false;
-  const holdsChecked = (stall: FoundStall): boolean =>
-    checked.stalls.has(stall) || [...checked.groups].some((group) => covers(stall, group));
-  return groups.some((group) => checked.groups.has(group)) || stalls.some(holdsChecked);
+  const holdsChecked = (waitCause: FoundWaitCause): boolean =>
+    checked.waitCauses.has(waitCause) || [...checked.groups].some((group) => covers(waitCause, group));
+  return groups.some((group) => checked.groups.has(group)) || waitCauses.some(holdsChecked);
 }
 
 /** Messages that missed the bindings of their exchange. Events to which nobody listens at all are not among them. */
@@ -115,28 +115,30 @@ export function countUnbound(facts: ProblemFacts): number {
 }
 
 /** True for the wait of a caller whose calls timed out, and of a finished publisher whose confirms never came. */
-export function isCountedInMessages(stall: FoundStall, groups: readonly JobGroup[]): boolean {
-  const { kind, isAfterStop } = stall;
-  const clients = listStalledWorkloads(stall);
+export function isCountedInMessages(waitCause: FoundWaitCause, groups: readonly JobGroup[]): boolean {
+  const { kind, isAfterStop } = waitCause;
+  const clients = listWaitingWorkloads(waitCause);
   const allHave = (wanted: JobReason): boolean =>
     clients.every((name) =>
       groups.some(({ reason, publishers }) => reason === wanted && publishers.includes(name)),
     );
   if (isAfterStop === true && allHave('unconfirmed')) return true;
-  return kind === 'long_wait' && !lastsToEnd(stall) && clients.length === 1 && allHave('timed_out');
+  return kind === 'long_wait' && !lastsToEnd(waitCause) && clients.length === 1 && allHave('timed_out');
 }
 
-/** True if the stall is what became of these messages. */
-export function covers(stall: FoundStall, group: JobGroup): boolean {
-  const { kind, queues } = stall;
+/** True if the wait cause is what became of these messages. */
+export function covers(waitCause: FoundWaitCause, group: JobGroup): boolean {
+  const { kind, queues } = waitCause;
   const { state, reason, queue, publishers, confirmed } = group;
   if (reason === 'unsent' || reason === 'blocked')
-    return kind === 'not_published' && publishers.some((name) => listStalledWorkloads(stall).includes(name));
+    return (
+      kind === 'not_published' && publishers.some((name) => listWaitingWorkloads(waitCause).includes(name))
+    );
   if (
     state !== 'waiting' ||
     (reason === 'unreachable' && confirmed) ||
     kind === 'not_published' ||
-    rateStall(stall) !== 'unfinished'
+    rateWaitCause(waitCause) !== 'unfinished'
   )
     return false;
   return kind === 'cluster_down' || queues.includes(queue);
@@ -155,14 +157,16 @@ function listGroupCauses(
     return own.length > 0 ? own : (facts.causes.find(isSame) ?? []);
   });
   if (recorded.length > 0) return recorded;
-  const held = findPublisherStall(facts, group)?.reason;
+  const held = findPublisherWait(facts, group)?.reason;
   if (held) return facts.causes.filter(({ key }) => key === held.key);
   const ofQueue = listOfQueue(group.queue);
   const holding = findHoldingCause({ causes: ofQueue }, group);
   if (holding !== undefined) return [holding];
-  // Consumers that are still busy on their own side of a split-brain have no stall. The cluster counts as merely
+  // Consumers that are still busy on their own side of a split-brain have no wait cause. The cluster counts as merely
   // partitioned if the other side has only copies of messages that they have received.
-  const split = facts.stalls.find(({ kind }) => kind === 'cluster_split' || kind === 'partitioned')?.reason;
+  const split = facts.waitCauses.find(
+    ({ kind }) => kind === 'cluster_split' || kind === 'partitioned',
+  )?.reason;
   if (split && facts.explainer?.isStrandedBySplit(group))
     return facts.causes.filter(({ key }) => key === split.key);
   // The ids of very many messages are not all kept.
@@ -170,17 +174,17 @@ function listGroupCauses(
   return ofQueue.filter(({ outcome }) => outcomes.includes(outcome));
 }
 
-/** True if messages that count as damaged owe that to this stall. */
-export function holdsDamage(stall: FoundStall, { work, messages }: ProblemFacts): boolean {
-  return work.groups.some((group) => covers(stall, group) && classifyGroup(group, messages) !== null);
+/** True if messages that count as damaged owe that to this wait cause. */
+export function holdsDamage(waitCause: FoundWaitCause, { work, messages }: ProblemFacts): boolean {
+  return work.groups.some((group) => covers(waitCause, group) && classifyGroup(group, messages) !== null);
 }
 
 /** True if a queue holds messages for good that no client waits for, such as dead letters that no target accepts. */
-export function holdsOnlyMessages(stall: FoundStall): boolean {
+export function holdsOnlyMessages(waitCause: FoundWaitCause): boolean {
   return (
-    findEnding(stall) === undefined &&
-    lastsToEnd(stall) &&
-    stall.messages > 0 &&
-    listStalledWorkloads(stall).length === 0
+    findEnding(waitCause) === undefined &&
+    lastsToEnd(waitCause) &&
+    waitCause.messages > 0 &&
+    listWaitingWorkloads(waitCause).length === 0
   );
 }

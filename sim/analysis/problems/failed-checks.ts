@@ -8,7 +8,7 @@ import type { JobGroup } from '../result/work.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
 import { listCheckedColumns } from '../result/checked-expectation.ts';
 
-/** The states of the messages that each metric counts. Metrics of waits are about stalls. */
+/** The states of the messages that each metric counts. Metrics of waits are about their causes. */
 const STATES: Readonly<Record<string, readonly JobState[] | undefined>> = {
   gone: ['gone'],
   lost: ['gone'],

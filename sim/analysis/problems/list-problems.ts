@@ -1,6 +1,6 @@
 import { type ProblemKind, rankKind } from '../result/problem-order.ts';
 import { measureProblem, rankProblem } from '../result/problems.ts';
-import { lastsToEnd, listStalledWorkloads } from '../result/stall.ts';
+import { lastsToEnd, listWaitingWorkloads } from '../result/wait-cause.ts';
 import { isSubstantial, FEW_SHARE } from '../result/substantial.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { addEvidence, isCountedInMessages } from './evidence.ts';
@@ -48,12 +48,14 @@ function findTier({ kind, substantial, follows, planned, evidence }: FoundProble
 /** The waits in which the scenario itself keeps a client from working. */
 const WRITTEN_DOWNTIMES: ReadonlySet<string | undefined> = new Set(['wait_process_restart', 'wait_frozen']);
 
-function isWrittenDowntime({ stalls }: FoundProblem['evidence']): boolean {
+function isWrittenDowntime({ waitCauses }: FoundProblem['evidence']): boolean {
   return (
-    stalls.length > 0 &&
-    stalls.every(
-      (stall) =>
-        stall.kind === 'long_wait' && !lastsToEnd(stall) && WRITTEN_DOWNTIMES.has(stall.reason?.kind),
+    waitCauses.length > 0 &&
+    waitCauses.every(
+      (waitCause) =>
+        waitCause.kind === 'long_wait' &&
+        !lastsToEnd(waitCause) &&
+        WRITTEN_DOWNTIMES.has(waitCause.reason?.kind),
     )
   );
 }
@@ -77,13 +79,15 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   if (evidence.groups.some(({ reason, confirmed }) => reason === 'unreachable' && confirmed))
     return placeBefore('cluster_down');
   // A split-brain is why messages are stuck on its other side.
-  if (evidence.stalls.some((stall) => stall.kind === 'cluster_split')) return placeBefore('partitioned');
+  if (evidence.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split'))
+    return placeBefore('partitioned');
   // Such an ending holds up no message by itself, so it says less than the messages and clients that are stuck.
   if (kind === 'partitioned' || kind === 'node_down') return placeBefore('unconfirmed');
   // A few messages, or those whose consumers have simply stopped, say less than a client that is held up for good.
   const isLeftOver =
     !isSubstantial('refused', problem.size) || evidence.groups.every(({ reason }) => reason === 'unattended');
-  if (kind === 'stuck' && evidence.stalls.length === 0 && isLeftOver) return rankKind('not_recovered') + 0.25;
+  if (kind === 'stuck' && evidence.waitCauses.length === 0 && isLeftOver)
+    return rankKind('not_recovered') + 0.25;
   // A backlog that is redelivered causes the duplicates and the waits beside it.
   if (kind === 'late' && evidence.groups.some(({ queue }) => facts.slowQueues?.has(queue)))
     return placeBefore('wait');
@@ -91,32 +95,34 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   // Many answers of this kind are what the client's wait consists of.
   if (ANSWERED_REFUSALS.has(kind) && !isFew) return placeBefore('wait');
   // Any reconnect skips a few turns of a publisher.
-  if (kind === 'never sent' && evidence.stalls.length === 0 && isFew) return placeBefore('queued_twice');
+  if (kind === 'never sent' && evidence.waitCauses.length === 0 && isFew) return placeBefore('queued_twice');
   // Messages that got no confirm while their publisher stalled are part of that wait.
   const hasStalled = (name: string): boolean =>
-    facts.stalls.some(
-      (stall) =>
-        stall.kind === 'not_published' &&
-        listStalledWorkloads(stall).includes(name) &&
-        !isCountedInMessages(stall, evidence.groups),
+    facts.waitCauses.some(
+      (waitCause) =>
+        waitCause.kind === 'not_published' &&
+        listWaitingWorkloads(waitCause).includes(name) &&
+        !isCountedInMessages(waitCause, evidence.groups),
     );
   return kind === 'unconfirmed' && evidence.clients.every(hasStalled)
     ? placeBefore('timed out')
     : rankProblem(problem);
 }
 
-function listEndings({ scorecard, stalls: all, checked }: ProblemFacts): readonly ProblemDraft[] {
+function listEndings({ scorecard, waitCauses: all, checked }: ProblemFacts): readonly ProblemDraft[] {
   return scorecard.ends.map((kind) => {
-    const stalls = all.filter((stall) => findEnding(stall) === kind);
+    const waitCauses = all.filter((waitCause) => findEnding(waitCause) === kind);
     return {
       key: kind,
       kind,
       service: '',
       size: 1,
       substantial: true,
-      subjects: [...new Set(stalls.flatMap(({ nodes, queues }) => (kind === 'queue_down' ? queues : nodes)))],
+      subjects: [
+        ...new Set(waitCauses.flatMap(({ nodes, queues }) => (kind === 'queue_down' ? queues : nodes))),
+      ],
       ...(failsOn(checked, 'ends', []) && { fails: true }),
-      stalls,
+      waitCauses,
     };
   });
 }

@@ -154,10 +154,12 @@ function addUnplacedGroups(drafts: readonly ProblemDraft[], facts: ProblemFacts)
     if (known) extend({ ...known, size: known.size + draft.size }, groups);
     else byKey.set(draft.key, draft);
   }
-  for (const stall of facts.stalls.filter((each) => holdsOnlyMessages(each) && !holdsDamage(each, facts))) {
-    const draft = createQueueProblem('stuck', stall.queues[0] ?? '', stall.messages, [], facts);
+  for (const waitCause of facts.waitCauses.filter(
+    (each) => holdsOnlyMessages(each) && !holdsDamage(each, facts),
+  )) {
+    const draft = createQueueProblem('stuck', waitCause.queues[0] ?? '', waitCause.messages, [], facts);
     const known = byKey.get(draft.key) ?? draft;
-    byKey.set(draft.key, { ...known, stalls: [...(known.stalls ?? []), stall] });
+    byKey.set(draft.key, { ...known, waitCauses: [...(known.waitCauses ?? []), waitCause] });
   }
   return [...byKey.values()];
 }

@@ -6,13 +6,13 @@ import type { DamageFault } from '../result/damage-shares.ts';
 import type { Scorecard } from '../result/measured-run.ts';
 import type { MeasuredProblem } from '../result/problems.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
-import type { WaitCause } from '../result/stall.ts';
+import type { WaitCause } from '../result/wait-cause.ts';
 import type { WaitDivision } from '../result/wait-parts.ts';
 import type { JobGroup } from '../result/work.ts';
 import type { DescribedCause, TracedCause } from '../causes/chain/cause-list.ts';
-import type { TracingFacts } from '../causes/chain/impact-tracer.ts';
+import type { TracingFacts } from '../causes/chain/problem-tracer.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
-import type { FoundStall } from '../causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import type { CheckedDamage } from './checked-damage.ts';
 import { findProblemColumn } from '../result/problem-column.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
@@ -30,7 +30,7 @@ export interface Evidence {
    */
   readonly weight: 'adverse' | 'contained' | 'slight';
   readonly groups: readonly JobGroup[];
-  readonly stalls: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
+  readonly waitCauses: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
   /** The queue of a backlog that has drained by the end, but late. */
   readonly laggingQueue?: string;
   /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
@@ -46,17 +46,17 @@ export interface Evidence {
   readonly hazard: CitedHazard;
 }
 
-/** A problem whose stalls are still linked to their records, and so cannot leave the process. */
+/** A problem whose wait causes are still linked to their records, and so cannot leave the process. */
 export interface FoundProblem extends MeasuredProblem {
-  readonly evidence: Omit<Evidence, 'stalls' | 'causes'> & {
-    readonly stalls: readonly FoundStall[];
+  readonly evidence: Omit<Evidence, 'waitCauses' | 'causes'> & {
+    readonly waitCauses: readonly FoundWaitCause[];
     readonly causes: readonly TracedCause[];
   };
 }
 
-/** A problem with its messages and stalls, from which the rest of its evidence follows. */
+/** A problem with its messages and wait causes, from which the rest of its evidence follows. */
 export interface ProblemDraft extends MeasuredProblem, Partial<Pick<Evidence, 'groups' | 'laggingQueue'>> {
-  readonly stalls?: readonly FoundStall[];
+  readonly waitCauses?: readonly FoundWaitCause[];
 }
 
 export interface ProblemFacts

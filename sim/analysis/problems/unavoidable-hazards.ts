@@ -1,6 +1,6 @@
 /** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
-import type { WaitCause } from '../result/stall.ts';
+import type { WaitCause } from '../result/wait-cause.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
 import type { RunResult } from '../result/result.ts';
@@ -12,9 +12,9 @@ interface RunWithProblems {
   readonly problems: readonly RecordedProblem[];
 }
 
-/** A stall, or the messages of a problem, with the kinds of their recorded causes. */
+/** A wait cause, or the messages of a problem, with the kinds of their recorded causes. */
 interface LastingDamage {
-  readonly stall?: WaitCause;
+  readonly waitCause?: WaitCause;
   readonly causeKinds: readonly string[];
   readonly isStuck?: boolean;
 }
@@ -47,15 +47,16 @@ export const unavoidableHazards: Readonly<Record<UnavoidableHazardName, Unavoida
 /** The races that a pausing strategy or autoheal can lose. `ignore` does not try, so it is not among them. */
 const SPLIT_RACES: readonly CitedHazard[] = ['HAZ-60', 'HAZ-61', 'HAZ-64', 'HAZ-78'];
 
-function isUnhandledSplit({ stall }: LastingDamage): boolean {
+function isUnhandledSplit({ waitCause }: LastingDamage): boolean {
   return (
-    (stall?.kind === 'partitioned' || stall?.kind === 'cluster_split') && SPLIT_RACES.includes(stall.hazard)
+    (waitCause?.kind === 'partitioned' || waitCause?.kind === 'cluster_split') &&
+    SPLIT_RACES.includes(waitCause.hazard)
   );
 }
 
 /** The clients of a mirrored queue wait for the other side of such a split. */
 function isStrandedBySplit(damage: LastingDamage, { problems }: RunWithProblems): boolean {
-  const splits = listStalls(selectColumn(problems, 'ends')).filter(isUnhandledSplit);
+  const splits = listWaitCauses(selectColumn(problems, 'ends')).filter(isUnhandledSplit);
   const ofSplits = damage.isStuck ? splits.flatMap(({ causeKinds }) => causeKinds) : [];
   return splits.length > 0 && hasOnlyCauses(damage, ['onOtherSide', 'mirrorNeverConfirms', ...ofSplits]);
 }
@@ -98,29 +99,29 @@ function nameLosses({ problems, result }: RunWithProblems): readonly (Unavoidabl
   );
 }
 
-/** Empty for the columns that no stall explains. */
+/** Empty for the columns that no wait cause explains. */
 function listLastingDamage(
   { problems, result }: RunWithProblems,
   column: ScorecardColumn,
 ): readonly LastingDamage[] {
-  if (column === 'ends') return listStalls(selectColumn(problems, column));
+  if (column === 'ends') return listWaitCauses(selectColumn(problems, column));
   if (column === 'stuck' || column === 'unconfirmed')
     return selectColumn(problems, column).flatMap((problem) => {
       const { causes, lacksCause } = problem.evidence;
       const causeKinds = lacksCause ? [] : causes.map(({ kind }) => kind);
-      return [{ causeKinds, isStuck: column === 'stuck' }, ...listStalls([problem])];
+      return [{ causeKinds, isStuck: column === 'stuck' }, ...listWaitCauses([problem])];
     });
   const isOfClients =
     column === 'not_recovered' || (column === 'outage' && result.scorecard.outage.end === 'never');
-  return isOfClients ? listStalls(problems).filter(({ stall }) => outlastsClients(stall!)) : [];
+  return isOfClients ? listWaitCauses(problems).filter(({ waitCause }) => outlastsClients(waitCause!)) : [];
 }
 
-function listStalls(problems: readonly RecordedProblem[]): readonly LastingDamage[] {
+function listWaitCauses(problems: readonly RecordedProblem[]): readonly LastingDamage[] {
   return problems
-    .flatMap(({ evidence }) => evidence.stalls)
-    .map((stall) => ({
-      stall,
-      causeKinds: stall.reasonKind === undefined ? [] : [stall.reasonKind],
-      isStuck: stall.messages > 0,
+    .flatMap(({ evidence }) => evidence.waitCauses)
+    .map((waitCause) => ({
+      waitCause,
+      causeKinds: waitCause.reasonKind === undefined ? [] : [waitCause.reasonKind],
+      isStuck: waitCause.messages > 0,
     }));
 }

@@ -10,13 +10,13 @@ import {
 } from '../result/problems.ts';
 import { isLongWait } from '../result/service-tree.ts';
 import { type ServiceNode, listSourceQueues } from '../result/services.ts';
-import { getPeriod, lastsToEnd, listStalledWorkloads } from '../result/stall.ts';
+import { getPeriod, lastsToEnd, listWaitingWorkloads } from '../result/wait-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import type { WaitDivision, WaitPart } from '../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../result/waits.ts';
 import type { FurtherWait } from '../causes/chain/divided-waits.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
-import type { FoundStall } from '../causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { covers, holdsDamage, holdsOnlyMessages } from './evidence.ts';
 import { failsOn, listFailedWorkloads, failsOnLatency, failsOnWait } from './failed-checks.ts';
@@ -35,7 +35,11 @@ export function listWaitProblems(facts: ProblemFacts): readonly ProblemDraft[] {
       ...lister.listLateness(node),
     ]),
   );
-  return [...ofServices, ...listUnplacedStalls(ofServices, facts), ...listUnplacedBacklog(ofServices, facts)];
+  return [
+    ...ofServices,
+    ...listUnplacedWaitCauses(ofServices, facts),
+    ...listUnplacedBacklog(ofServices, facts),
+  ];
 }
 
 /** Adds to each problem its `heirs`: the other services whose waits or lateness follow from it. */
@@ -65,7 +69,7 @@ class WaitLister {
   private readonly longest: ServiceNode | undefined;
   private readonly latest: ServiceNode | undefined;
   private readonly unrecovered: ReadonlyMap<string, readonly string[]>;
-  private readonly stalls: ReadonlyMap<string, readonly { readonly stall: FoundStall }[]>;
+  private readonly waitCauses: ReadonlyMap<string, readonly { readonly waitCause: FoundWaitCause }[]>;
   private readonly backlog: LongBacklog | undefined;
   private readonly failedWaits: ReadonlySet<string | undefined>;
   private readonly failedLatencies: ReadonlySet<string | undefined>;
@@ -83,9 +87,9 @@ class WaitLister {
       ),
       findWorkloadName,
     );
-    this.stalls = groupBy(
-      listClientStalls(facts).flatMap((stall) =>
-        listStalledWorkloads(stall).map((client) => ({ stall, client })),
+    this.waitCauses = groupBy(
+      listClientWaitCauses(facts).flatMap((waitCause) =>
+        listWaitingWorkloads(waitCause).map((client) => ({ waitCause, client })),
       ),
       ({ client }) => findWorkloadName(client),
     );
@@ -130,7 +134,7 @@ class WaitLister {
           parts: divided.parts.map((part) => nameFault(part, this.facts.faults)),
           recorded_seconds: divided.recorded_seconds,
         }),
-        stalls: this.listStalls(node),
+        waitCauses: this.listWaitCauses(node),
       },
     ];
   }
@@ -152,7 +156,7 @@ class WaitLister {
         substantial: true,
         ...(wait?.end === 'never' && { follows: `wait:${name}` }),
         ...(failsOn(this.facts.checked, 'not_recovered', []) && { fails: true }),
-        stalls: this.listStalls(node).filter(outlastsClients),
+        waitCauses: this.listWaitCauses(node).filter(outlastsClients),
       },
     ];
   }
@@ -185,8 +189,12 @@ class WaitLister {
     ];
   }
 
-  private listStalls({ workloads }: ServiceNode): readonly FoundStall[] {
-    return [...new Set(workloads.flatMap((name) => this.stalls.get(name) ?? []).map(({ stall }) => stall))];
+  private listWaitCauses({ workloads }: ServiceNode): readonly FoundWaitCause[] {
+    return [
+      ...new Set(
+        workloads.flatMap((name) => this.waitCauses.get(name) ?? []).map(({ waitCause }) => waitCause),
+      ),
+    ];
   }
 }
 
@@ -253,40 +261,40 @@ function isPlanned(wait: LaneWait, { parts }: WaitDivision): boolean {
 }
 
 /** Those that are no bad ending of the cluster. */
-function listClientStalls({ stalls }: ProblemFacts): readonly FoundStall[] {
-  return stalls.filter((stall) => findEnding(stall) === undefined);
+function listClientWaitCauses({ waitCauses }: ProblemFacts): readonly FoundWaitCause[] {
+  return waitCauses.filter((waitCause) => findEnding(waitCause) === undefined);
 }
 
 /** The waits of those who are in no service: clients that only declare queues, shovels, and the cluster itself. */
-function listUnplacedStalls(
+function listUnplacedWaitCauses(
   ofServices: readonly ProblemDraft[],
   facts: ProblemFacts,
 ): readonly ProblemDraft[] {
-  const placed = new Set(ofServices.flatMap(({ stalls = [] }) => stalls));
+  const placed = new Set(ofServices.flatMap(({ waitCauses = [] }) => waitCauses));
   const services = new Set(facts.services.nodes.flatMap(({ workloads }) => workloads));
-  const owned = listClientStalls(facts).flatMap((stall) => {
-    const workloads = [...new Set(listStalledWorkloads(stall).map(findWorkloadName))];
+  const owned = listClientWaitCauses(facts).flatMap((waitCause) => {
+    const workloads = [...new Set(listWaitingWorkloads(waitCause).map(findWorkloadName))];
     const outside = workloads.filter((name) => !services.has(name));
     if (outside.length > 0)
-      return outside.map((service) => ({ stall, key: `wait:${service}`, service, queue: undefined }));
-    // Stuck messages say enough about the stall that holds them.
-    if (placed.has(stall) || holdsOnlyMessages(stall) || holdsDamage(stall, facts)) return [];
+      return outside.map((service) => ({ waitCause, key: `wait:${service}`, service, queue: undefined }));
+    // Stuck messages say enough about the wait cause that holds them.
+    if (placed.has(waitCause) || holdsOnlyMessages(waitCause) || holdsDamage(waitCause, facts)) return [];
     const [service = ''] = workloads;
-    const queue = service === '' ? stall.queues[0] : undefined;
+    const queue = service === '' ? waitCause.queues[0] : undefined;
     const key = ['wait', ...(queue === undefined ? [] : ['queue']), queue ?? service]
       .filter(Boolean)
       .join(':');
-    return [{ stall, key, service, queue }];
+    return [{ waitCause, key, service, queue }];
   });
-  const measure = (stall: FoundStall): number => {
-    const { from, until } = getPeriod(stall);
+  const measure = (waitCause: FoundWaitCause): number => {
+    const { from, until } = getPeriod(waitCause);
     return (until ?? facts.durationUs / SECOND_US) - from;
   };
   return [...groupBy(owned, ({ key }) => key).values()].map((own) => {
     const { key, service, queue } = own[0]!;
-    const stalls = own.map(({ stall }) => stall);
-    const endless = stalls.find(lastsToEnd);
-    const size = endless ? measure(endless) : Math.max(...stalls.map(measure));
+    const waitCauses = own.map(({ waitCause }) => waitCause);
+    const endless = waitCauses.find(lastsToEnd);
+    const size = endless ? measure(endless) : Math.max(...waitCauses.map(measure));
     return {
       key,
       kind: 'wait',
@@ -295,7 +303,7 @@ function listUnplacedStalls(
       size,
       ...(endless && { end: 'never' }),
       substantial: service !== '' || endless !== undefined || isSubstantial('outage', size),
-      stalls,
+      waitCauses,
     };
   });
 }
@@ -310,7 +318,7 @@ function findBacklog({
   durationUs,
   lateBacklog: late,
   slowQueues,
-  stalls,
+  waitCauses,
 }: ProblemFacts): LongBacklog | undefined {
   const groups = work.groups.filter(({ reason }) => reason === 'draining');
   const isShort =
@@ -319,7 +327,7 @@ function findBacklog({
   if (groups.length === 0 || work.time_to_drain === 0)
     return late ? { queues: [late.queue], laggingQueue: late.queue } : undefined;
   // A backlog does not drain once its consumers have stopped for good.
-  if (groups.every((group) => stalls.some((stall) => covers(stall, group)))) return undefined;
+  if (groups.every((group) => waitCauses.some((waitCause) => covers(waitCause, group)))) return undefined;
   return { queues: groups.map(({ queue }) => queue), groups };
 }
 

@@ -30,7 +30,7 @@ export interface Answer {
   readonly gravity: Rating;
   /** For one run: `sentence` in parts. The first is the headline. */
   readonly statements?: readonly AnswerStatement[];
-  /** For one run: the messages or the stall that `why` is about. Absent if it is about neither, as for redeliveries. */
+  /** For one run: the messages or the wait that `why` is about. Absent if it is about neither, as for redeliveries. */
   readonly lead?: AnswerLead;
   /** Effects on the service that the sentences above do not state. Absent if there are none. */
   readonly service_effects?: readonly ServiceEffect[];
@@ -42,7 +42,7 @@ export interface Answer {
   readonly is_uneventful?: true;
   /** For one run: what is still wrong when it ends. Absent if nothing is. */
   readonly at_end?: readonly FinalCondition[];
-  /** The causal chain that `why` shortens. Absent if there is no impact, and from answers about several runs. */
+  /** The causal chain that `why` shortens. Absent if there is no problem, and from answers about several runs. */
   readonly chain?: Chain;
   /** For one run: each kind of damage at the service where it begins, the worst first. */
   readonly problems?: readonly RunProblem[];
@@ -122,8 +122,8 @@ export interface AnswerLead {
   readonly kind: HeadlineKind;
   /** Absent for what the scorecard leaves out, such as a backlog that drains late. */
   readonly column?: ScorecardColumn;
-  /** For a stall: its index in `listStalls`. */
-  readonly stall?: number;
+  /** For a wait cause: its index in `listWaitCauses`. */
+  readonly waitCause?: number;
   /** For messages: their entries in `work.groups`. */
   readonly groups?: readonly JobGroup[];
   /** The number of messages in the headline, and the number that it compares them with. */

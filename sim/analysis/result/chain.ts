@@ -1,16 +1,16 @@
-/** The causal chain behind the worst impact of a run, as `answer.chain` has it. Types only. */
+/** The causal chain behind the worst problem of a run, as `answer.chain` has it. Types only. */
 import type { JobReason } from './work.ts';
 
 export interface Chain<Link extends LinkFacts = ChainLink> {
-  /** The whole chain in order of time, from its roots to the impact. */
+  /** The whole chain in order of time, from its roots to the problem. */
   readonly links: readonly Link[];
   /** False if the earliest link has a cause that no record shows. */
   readonly complete: boolean;
   /** True if reruns without each of its faults have checked which of them were needed. */
   readonly confirmed: boolean;
-  /** Present if the records omit a step that the impact needs, or lead to none and have no other explanation. */
+  /** Present if the records omit a step that the problem needs, or lead to none and have no other explanation. */
   readonly attribution?: Attribution;
-  /** How many of the impact's messages have this cause. Absent if the records do not tell them apart. */
+  /** How many of the problem's messages have this cause. Absent if the records do not tell them apart. */
   readonly share?: ChainShare;
   /** For a wait that is over: when it ended, in seconds. */
   readonly wait_ended?: number;
@@ -36,9 +36,9 @@ export interface ChainShare {
 
 export interface Attribution {
   /**
-   * `step`: the impact disappears without any one of `steps`. `setup`: it stays without all of them, or there are none.
-   * `several_steps`: it disappears without all of them, but with no single one. `unknown`: reruns were not made, or did
-   * not decide.
+   * `step`: the problem disappears without any one of `steps`. `setup`: it stays without all of them, or there are
+   * none. `several_steps`: it disappears without all of them, but with no single one. `unknown`: reruns were not made,
+   * or did not decide.
    */
   readonly cause: 'step' | 'setup' | 'several_steps' | 'unknown';
   readonly steps: readonly { readonly line: number; readonly time: number }[];
@@ -71,7 +71,7 @@ export interface LinkFacts {
   readonly role?: LinkRole;
   /**
    * `recorded`: the record of a later link names it as a cause, or it is the record of the affected messages.
-   * `inferred`: the analysis tied it to the impact. `rerun`: no record does, but the impact disappears without this
+   * `inferred`: the analysis tied it to the problem. `rerun`: no record does, but the problem disappears without this
    * step. Absent from results of earlier releases.
    */
   readonly basis?: 'recorded' | 'inferred' | 'rerun';

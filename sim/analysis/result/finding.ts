@@ -4,7 +4,7 @@ import type { AdviceDiff, AdviceLine } from './answer.ts';
 
 /**
  * `critical`: confirmed messages are lost, the cluster or a queue stays unavailable, or an upgrade is blocked.
- * `warning`: any other impact on messages or clients. `info`: worth knowing, but nothing breaks.
+ * `warning`: any other problem of messages or clients. `info`: worth knowing, but nothing breaks.
  */
 export type Severity = 'critical' | 'warning' | 'info';
 

@@ -23,7 +23,7 @@ type OutcomeKind =
   | 'nothing_published';
 
 /**
- * Kinds of stalls, from the worst down. The following kinds describe the end of the run. `cluster_down`: no node
+ * Kinds of wait causes, from the worst down. The following kinds describe the end of the run. `cluster_down`: no node
  * of a cluster serves. `queue_down`: a queue has no leader or no majority. `cluster_split`: running nodes are
  * partitioned and each side has messages of its own, or a node has founded a cluster of its own. `node_down`: a node
  * that was started, or that paused by itself, does not serve. `not_consumed`: messages wait, and the consumers that
@@ -33,7 +33,7 @@ type OutcomeKind =
  * The other kinds describe waits of clients. `not_published`: publishers could not send some of their messages for a
  * long time, or no longer get confirms. `long_wait`: clients waited for a long time, and were served again.
  */
-export type StallKind =
+export type WaitCauseKind =
   | 'cluster_down'
   | 'queue_down'
   | 'cluster_split'
@@ -45,10 +45,10 @@ export type StallKind =
   | 'long_wait';
 
 /**
- * The worst of a run: a fate of messages or jobs, or a stall. `parked`: jobs ended in a queue that nobody consumes.
+ * The worst of a run: a fate of messages or jobs, or a wait. `parked`: jobs ended in a queue that nobody consumes.
  * `refused`: messages were returned or never sent, or calls failed.
  */
-export type HeadlineKind = OutcomeKind | StallKind | 'parked' | 'refused';
+export type HeadlineKind = OutcomeKind | WaitCauseKind | 'parked' | 'refused';
 
 /**
  * The rating of an outcome. `bad`: the broker broke a promise, or nobody can use the cluster or a queue anymore.

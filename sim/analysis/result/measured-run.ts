@@ -30,7 +30,7 @@ export interface Scorecard extends Readonly<Record<CountColumn, number>> {
   readonly ends: readonly BadEnding[];
   /**
    * Members that the scenario itself leaves down or cut off, if `ends` is empty and there are any. The cluster then
-   * ends degraded, which is not healthy, but no impact either: no setting would bring them back.
+   * ends degraded, which is not healthy, but no problem either: no setting would bring them back.
    */
   readonly absentNodes?: readonly string[];
   /** The messages that the other side's winning a split-brain would have lost. Absent if there are none. */

@@ -1,7 +1,7 @@
-/** Classifies how jobs and stalls ended. */
+/** Classifies how jobs and waits ended. */
 import { compareLevels, type DamageLevel } from './damage-levels.ts';
-import type { StallKind } from './result.ts';
-import { type MeasuredWaitCause, lastsToEnd } from './stall.ts';
+import type { WaitCauseKind } from './result.ts';
+import { type MeasuredWaitCause, lastsToEnd } from './wait-cause.ts';
 import type { JobGroup } from './work.ts';
 
 export function isUnfinished({ state, reason }: JobGroup): boolean {
@@ -32,7 +32,7 @@ export function compareGroups(a: JobGroup, b: JobGroup): number {
   );
 }
 
-const STALL_LEVELS: Readonly<Record<StallKind, DamageLevel>> = {
+const WAIT_CAUSE_LEVELS: Readonly<Record<WaitCauseKind, DamageLevel>> = {
   cluster_down: 'unfinished',
   queue_down: 'unfinished',
   cluster_split: 'unfinished',
@@ -44,8 +44,10 @@ const STALL_LEVELS: Readonly<Record<StallKind, DamageLevel>> = {
   long_wait: 'delayed',
 };
 
-export function rateStall(stall: MeasuredWaitCause): DamageLevel {
-  return stall.kind === 'not_published' && lastsToEnd(stall) ? 'unfinished' : STALL_LEVELS[stall.kind];
+export function rateWaitCause(waitCause: MeasuredWaitCause): DamageLevel {
+  return waitCause.kind === 'not_published' && lastsToEnd(waitCause)
+    ? 'unfinished'
+    : WAIT_CAUSE_LEVELS[waitCause.kind];
 }
 
 /** Below this share of the jobs, unsent messages are part of a short delay: even a quick reconnect skips a turn. */

@@ -23,10 +23,10 @@ import type { RunProof } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { ServiceGraph } from './services.ts';
-import type { RunStalls } from './stall.ts';
+import type { RunWaitCauses } from './wait-cause.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
-import type { Rating, HeadlineKind, StallKind } from './headline-kind.ts';
+import type { Rating, HeadlineKind, WaitCauseKind } from './headline-kind.ts';
 import type { RunSeries } from './series.ts';
 
 /** The verdict on the expectations. `unknown` means that the run reached a limit before the answer was known. */
@@ -69,7 +69,7 @@ export interface UnconfirmedCounts {
   readonly unreachable: number;
 }
 
-/** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst stall. */
+/** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst wait. */
 export interface Headline {
   readonly kind: HeadlineKind;
   readonly gravity: Rating;
@@ -170,7 +170,7 @@ export interface TimelineEvent {
 }
 
 /** The result of one run, field by field. */
-export interface RunResult extends RunStalls {
+export interface RunResult extends RunWaitCauses {
   readonly answer: Answer;
   readonly scenario: string;
   /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
@@ -229,7 +229,7 @@ export interface RunResult extends RunStalls {
   readonly queue_risks?: QueueRisks;
   readonly causes: readonly CauseSummary[];
   readonly unroutable: readonly UnroutableSummary[];
-  /** Notes. Those that explain an impact come first. */
+  /** Notes. Those that explain a problem come first. */
   readonly notes: readonly NoteSummary[];
   /** The members of the cluster, as the metadata of each node lists them. */
   readonly members: Readonly<Record<string, readonly string[]>>;
@@ -255,7 +255,7 @@ export interface HandlerLogLine {
   readonly text: string;
 }
 
-export type { FastForwardSummary, Rating, HeadlineKind, RunSeries, StallKind };
+export type { FastForwardSummary, Rating, HeadlineKind, RunSeries, WaitCauseKind };
 export type { SeriesKind, SeriesPoint } from './series.ts';
 export type { NodeResources, ResourceSeries, UsageSeries } from '../../world/records/resource-metrics.ts';
 import type { ProtocolName } from '../../world/records/protocols.ts';

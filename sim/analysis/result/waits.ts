@@ -3,7 +3,7 @@ import { SECOND_US } from '../../time.ts';
 import type { LanePeriod, LaneWait } from './lanes.ts';
 import type { LongestOutage } from './measured-run.ts';
 import type { RunResult } from './result.ts';
-import { type RunStalls, listStalls, lastsToEnd } from './stall.ts';
+import { type RunWaitCauses, listWaitCauses, lastsToEnd } from './wait-cause.ts';
 import type { WaitedFor, ClientWait } from './wait.ts';
 
 /** One length describes waits of which the shorter has this share of the longer. */
@@ -80,8 +80,8 @@ export function measureWait(wait: LanePeriod | null | undefined): number {
 }
 
 /** True if a wait or an outage was still going on when its client stopped or the run ended. */
-export function hasOpenWait(result: WaitedResult & RunStalls): boolean {
-  return findLongestWait(result, 'confirm')?.end === 'cut_short' || listStalls(result).some(lastsToEnd);
+export function hasOpenWait(result: WaitedResult & RunWaitCauses): boolean {
+  return findLongestWait(result, 'confirm')?.end === 'cut_short' || listWaitCauses(result).some(lastsToEnd);
 }
 
 /**

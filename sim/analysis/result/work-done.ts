@@ -1,6 +1,6 @@
-import { isUnfinished, rateStall } from './ordering.ts';
+import { isUnfinished, rateWaitCause } from './ordering.ts';
 import type { RunResult } from './result.ts';
-import { type RunStalls, listStalls } from './stall.ts';
+import { type RunWaitCauses, listWaitCauses } from './wait-cause.ts';
 import type { JobGroup } from './work.ts';
 
 /** How much work a run had, and how much of it the run evaded. Comparisons use it to see through a false lead. */
@@ -19,13 +19,14 @@ export interface WorkDone {
   readonly backlog?: number;
 }
 
-export function measureWork(result: Pick<RunResult, 'work' | 'services'> & RunStalls): WorkDone {
+export function measureWork(result: Pick<RunResult, 'work' | 'services'> & RunWaitCauses): WorkDone {
   const { work } = result;
   return {
     jobs: countDistinctJobs(result),
     gone: work.gone,
     unfinished:
-      countStuck(result) + listStalls(result).filter((stall) => rateStall(stall) === 'unfinished').length,
+      countStuck(result) +
+      listWaitCauses(result).filter((waitCause) => rateWaitCause(waitCause) === 'unfinished').length,
     acknowledgedEarly: work.acknowledged_early,
     discarded: work.gone - sumJobs(work.groups.filter(hasVanished)),
   };

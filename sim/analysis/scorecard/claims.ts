@@ -3,7 +3,7 @@ import type { Claim, ClaimedMeasure, RunWithScorecard } from '../result/claim.ts
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { compareScorecards } from './compare-scorecards.ts';
 import { compareSeverity } from './run-order.ts';
-import { type Scorecard, type ScorecardColumn, hasImpact } from './scorecard.ts';
+import { type Scorecard, type ScorecardColumn, hasProblem } from './scorecard.ts';
 
 /** Infinity for an outage that never ends. */
 export function readMeasure(run: Scorecard, measure: ClaimedMeasure): number {
@@ -32,9 +32,9 @@ export function createClaim(
 
 /** The gravest column of `run`, if `own` has nothing as grave. More of the same is no other kind. */
 export function findWorseKind(run: Scorecard, own: Scorecard): ScorecardColumn | undefined {
-  const column = rankedColumns.find((each) => hasImpact(run, each) || hasImpact(own, each));
+  const column = rankedColumns.find((each) => hasProblem(run, each) || hasProblem(own, each));
   if (column === undefined || !compareScorecards([own], [run]).worse.includes(column)) return undefined;
-  if (!hasImpact(own, column)) return column;
+  if (!hasProblem(own, column)) return column;
   if (column === 'ends')
     return compareSeverity(run, own) > 0 && run.ends[0] !== own.ends[0] ? column : undefined;
   return column === 'outage' && run.outage.end === 'never' && own.outage.end !== 'never' ? column : undefined;

@@ -10,8 +10,8 @@ import {
 } from '../result/job-outcomes.ts';
 import { problemKinds } from '../result/problem-order.ts';
 import { isBadEnding } from '../result/problems.ts';
-import type { RunResult, StallKind } from '../result/result.ts';
-import { type MeasuredWaitCause, type MeasuredStandstill, isStandstill } from '../result/stall.ts';
+import type { RunResult, WaitCauseKind } from '../result/result.ts';
+import { type MeasuredWaitCause, type MeasuredDisruption, isDisruption } from '../result/wait-cause.ts';
 import {
   type CountColumn,
   countColumns,
@@ -34,7 +34,7 @@ export {
 /** Worst first. */
 export const badEndings: readonly BadEnding[] = problemKinds.filter(isBadEnding);
 
-const ENDINGS: Partial<Record<StallKind, BadEnding>> = {
+const ENDINGS: Partial<Record<WaitCauseKind, BadEnding>> = {
   cluster_down: 'cluster_down',
   queue_down: 'queue_down',
   cluster_split: 'partitioned',
@@ -48,9 +48,9 @@ export function findGroupColumn(group: JobGroup, messages: RoutingCounts): Count
   return outcome === null ? undefined : getColumn(outcome);
 }
 
-/** Undefined unless the stall lasts to the end, and is one of the cluster. */
-export function findEnding(stall: MeasuredWaitCause): BadEnding | undefined {
-  return isStandstill(stall) && stall.until === null ? ENDINGS[stall.kind] : undefined;
+/** Undefined unless the disruption lasts to the end, and is one of the cluster. */
+export function findEnding(waitCause: MeasuredWaitCause): BadEnding | undefined {
+  return isDisruption(waitCause) && waitCause.until === null ? ENDINGS[waitCause.kind] : undefined;
 }
 
 export type ClusterAtEnd = Pick<RunResult, 'nodes' | 'members' | 'running'>;
@@ -70,7 +70,7 @@ export function measureScorecard(
     WordedResult &
     ClusterAtEnd &
     Pick<RunResult, 'at_stake' | 'verdict' | 'clients'> & {
-      readonly standstills: readonly MeasuredStandstill[];
+      readonly disruptions: readonly MeasuredDisruption[];
     },
 ): Scorecard {
   const messages = countJobOutcomes(result, 'messages');
@@ -78,7 +78,7 @@ export function measureScorecard(
   for (const [outcome, count] of Object.entries(messages)) counts[getColumn(outcome as JobOutcome)] += count;
   counts.unroutable = result.work.unroutable ?? 0;
   const ends = badEndings.filter((ending) =>
-    result.standstills.some((stall) => findEnding(stall) === ending),
+    result.disruptions.some((waitCause) => findEnding(waitCause) === ending),
   );
   const atStake = result.at_stake?.reduce((sum, each) => sum + each.messages, 0);
   const isIncomplete = result.verdict === 'unknown';
@@ -125,7 +125,7 @@ export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
 }
 
 /** True if the run has anything to show in this column. */
-export function hasImpact(scorecard: Scorecard, column: ScorecardColumn): boolean {
+export function hasProblem(scorecard: Scorecard, column: ScorecardColumn): boolean {
   if (column === 'ends') return scorecard.ends.length > 0;
   // An outage without end already says that clients have not recovered.
   if (column === 'not_recovered' && scorecard.outage.end === 'never') return false;

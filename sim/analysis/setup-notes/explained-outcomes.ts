@@ -113,7 +113,7 @@ const OF_CONSUMERS: ReadonlySet<Note['kind']> = new Set([
   'calls_time_out',
 ]);
 
-/** Notes that explain a backlog, unless a stall has a recorded reason. */
+/** Notes that explain a backlog, unless a wait has a recorded reason. */
 const OF_PACE: ReadonlySet<Note['kind']> = new Set(['slow_consumers', 'never_acknowledged']);
 
 /** The effect in the headline, with its queues and clients, and the kind of its reason, as far as they are known. */
@@ -123,7 +123,7 @@ export interface HeadlineEffect {
   readonly clients: readonly string[];
   readonly reason: string | null;
   readonly hazard?: string;
-  /** What became of most of its jobs; absent for a stall. */
+  /** What became of most of its jobs; absent for a wait. */
   readonly jobReason?: JobReason | undefined;
   /** The publishers of its jobs. */
   readonly publishers: readonly string[];

@@ -11,7 +11,7 @@ import {
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
-import { listStalledWorkloads } from '../result/stall.ts';
+import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import type { PerformedChaos } from '../causes/chain/steps.ts';
 import type { StepFact } from '../facts/cluster/fact.ts';
 import type { History } from '../facts/cluster/history.ts';
@@ -81,10 +81,10 @@ function createTrafficView(
 ): TrafficView {
   const overUs = findEndOfTrafficUs(scenario, metrics);
   const findMiss = createMissFinder(scenario, performed, history);
-  const waits = metrics.stalls.filter((stall) => listStalledWorkloads(stall).length > 0);
+  const waits = metrics.waitCauses.filter((waitCause) => listWaitingWorkloads(waitCause).length > 0);
   if (waits.length === 0 && metrics.causes.length === 0 && metrics.work.gone === 0)
     return { overUs, findMiss };
-  // No miss is reported for a fault that may be behind the impact, or that only hit other nodes.
+  // No miss is reported for a fault that may be behind the problem, or that only hit other nodes.
   const causeLines = new Set([...waits, ...metrics.causes].map(({ fault }) => fault?.line));
   return {
     overUs,

@@ -11,7 +11,7 @@ import {
   isPublisher,
   isSubscriber,
 } from '../../scenario/workload-roles.ts';
-import { listStalledWorkloads, getPeriod } from '../result/stall.ts';
+import { listWaitingWorkloads, getPeriod } from '../result/wait-cause.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import { hasQuorumPriorities } from './no-effect.ts';
 import type { NoteMoments } from './moments.ts';
@@ -180,7 +180,7 @@ const MUCH_LONGER = 3;
 /** Notes on consumers in which most messages wait behind others. */
 function noteSlowWork(
   scenario: Scenario,
-  { byQueue, stalls }: LedgerMetrics,
+  { byQueue, waitCauses }: LedgerMetrics,
   history: History,
 ): readonly Note[] {
   const { workloads } = scenario;
@@ -196,9 +196,10 @@ function noteSlowWork(
     if (neededUs < SECOND_US) return [];
     const medianUs = (byQueue.get(queue)?.end_to_end_latency_p50 ?? 0) * SECOND_US;
     // Messages also wait while their consumer is frozen, or their queue unreachable. That wait is not slow work.
-    const outages = stalls.filter(
-      (stall) =>
-        stall.reason !== null && (stall.queues.includes(queue) || listStalledWorkloads(stall).includes(name)),
+    const outages = waitCauses.filter(
+      (waitCause) =>
+        waitCause.reason !== null &&
+        (waitCause.queues.includes(queue) || listWaitingWorkloads(waitCause).includes(name)),
     );
     const heldUpS = Math.max(
       0,
@@ -225,9 +226,9 @@ function noteSlowWork(
 /** Notes on consumers that leave messages unacknowledged, and get others all the same. */
 function noteNeverAcknowledged(
   { workloads }: Scenario,
-  { byWorkload, stalls, work }: LedgerMetrics,
+  { byWorkload, waitCauses, work }: LedgerMetrics,
 ): readonly Note[] {
-  const stuck = new Set(stalls.flatMap(listStalledWorkloads));
+  const stuck = new Set(waitCauses.flatMap(listWaitingWorkloads));
   return workloads.flatMap((workload): readonly Note[] => {
     if (!isFinalConsumer(workload)) return [];
     const { name, line, queue, ack, stopUs } = workload;

@@ -1,11 +1,11 @@
-/** The notes on a finished run. Notes that explain an impact come first. */
+/** The notes on a finished run. Notes that explain a problem come first. */
 import type { Observation } from '../../world/records/observation.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { LONG_WAIT_US } from '../facts/messages/accounts.ts';
-import { listStalledWorkloads } from '../result/stall.ts';
+import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { PerformedChaos } from '../causes/chain/steps.ts';
 import {
@@ -45,7 +45,7 @@ export function listRunNotes(
   performed: PerformedChaos & { readonly durationUs: number },
 ): readonly Note[] {
   const endUs = performed.durationUs;
-  // A queue that keeps its dead letters is reported as a stall.
+  // A queue that keeps its dead letters is reported as a disruption.
   const cycles = history.letterCircles
     .filter(({ keptIn }) => keptIn === null)
     .map(({ queue, messages }): Note => ({ kind: 'dead_letters_in_circles', queue, keptIn: null, messages }));
@@ -151,7 +151,7 @@ const DEATH_KINDS = [
 function isTrueOfRun(
   scenario: Scenario,
   note: Note,
-  { byQueue, causes, messages, stalls }: LedgerMetrics,
+  { byQueue, causes, messages, waitCauses }: LedgerMetrics,
   history: History,
 ): boolean {
   switch (note.kind) {
@@ -166,7 +166,7 @@ function isTrueOfRun(
         note.exchange === '' ||
         (causes.length === 0 &&
           (note.meant !== null || messages.returned > 0 || messages.unroutable >= messages.published)) ||
-        stalls.some(({ reason }) => reason?.kind === 'unbound')
+        waitCauses.some(({ reason }) => reason?.kind === 'unbound')
       );
     case 'dead_letters_lead_nowhere': {
       const counts = byQueue.get(note.queue);
@@ -253,14 +253,14 @@ const LATE_BACKLOG = 100;
 /** Notes on queues that grow, and on streams whose consumers fall behind, although the consumers work to the end. */
 function noteSlowConsumers(
   { workloads }: Scenario,
-  { byQueue, stalls, unread }: LedgerMetrics,
+  { byQueue, waitCauses, unread }: LedgerMetrics,
 ): readonly Note[] {
   const served = new Set(
     workloads.flatMap((each) =>
       isFinalConsumer(each) && each.stopUs === null ? getWorkloadQueues(each) : [],
     ),
   );
-  const stalledQueues = new Set(stalls.flatMap(({ queues }) => queues));
+  const stalledQueues = new Set(waitCauses.flatMap(({ queues }) => queues));
   return [...byQueue].flatMap(([queue, metrics]): readonly Note[] => {
     const taken = metrics.delivered_unique;
     const waiting = unread.get(queue) ?? metrics.drained;
@@ -312,14 +312,14 @@ function noteMinorityNodes(
 const NOTICED_WITHIN_US = 120_000_000;
 
 /** Notes on consumers that moved to another cluster and left messages behind. */
-function noteMovesTooEarly({ stalls }: Pick<LedgerMetrics, 'stalls'>): readonly Note[] {
-  return stalls.flatMap(({ kind, fault, waits, queues }): readonly Note[] =>
+function noteMovesTooEarly({ waitCauses }: Pick<LedgerMetrics, 'waitCauses'>): readonly Note[] {
+  return waitCauses.flatMap(({ kind, fault, waits, queues }): readonly Note[] =>
     kind === 'left_behind'
       ? [
           {
             kind: 'moved_too_early',
             line: fault?.line ?? 0,
-            clients: listStalledWorkloads({ waits }),
+            clients: listWaitingWorkloads({ waits }),
             queues,
           },
         ]

@@ -6,7 +6,7 @@ import { countEvaded } from '../result/work-done.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { readMeasure } from '../scorecard/claims.ts';
 import { findDecisiveColumn, seriousColumns } from '../scorecard/run-order.ts';
-import { type Scorecard, type ScorecardColumn, hasImpact, mergeScorecards } from '../scorecard/scorecard.ts';
+import { type Scorecard, type ScorecardColumn, hasProblem, mergeScorecards } from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { listOwnLiabilities } from './risk-order.ts';
 import { computeStatistics } from './statistics.ts';
@@ -59,7 +59,7 @@ function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): bool
 
 export const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
 
-/** On a map, the worst impact to which the two are not equally exposed. */
+/** On a map, the worst problem to which the two are not equally exposed. */
 export function findExposureGap({ exposure: own }: Contender, { exposure: rival }: Contender) {
   if (own === undefined || rival === undefined) return null;
   const nth = own.findIndex((each, at) => each !== rival[at]);
@@ -111,7 +111,7 @@ export function findMovedRace(own: Contender, rival: Contender): 'lower' | 'high
 function omitLostRaces(side: Contender): Contender {
   const races = seriousColumns.filter((_, nth) => side.exposure![nth] === 'sometimes');
   const scorecards = side.scorecards.filter(
-    (run) => !races.some((column) => hasImpact(weighStake(run), column)),
+    (run) => !races.some((column) => hasProblem(weighStake(run), column)),
   );
   return scorecards.length === 0 ? side : { ...side, scorecards, outage: mergeScorecards(scorecards).outage };
 }

@@ -99,7 +99,7 @@ function chartSavedResult(
       nodeLanes: [],
       lanes,
       ...sketchLanes(DRAWN_SERIES.map((name) => ({ kind: toTimelineKind(name), points: series[name] }))),
-      stalls: waits.map(({ service, from, until, text }) => {
+      waitBars: waits.map(({ service, from, until, text }) => {
         const sentence = `Service "${service}" waited ${text}.`;
         return {
           fromUs: from * SECOND_US,

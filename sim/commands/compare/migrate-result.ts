@@ -5,9 +5,9 @@ import { renameFormerMetrics, renameFormerMetricsOfEach } from '../../analysis/r
 import { getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JsonScorecard } from '../../analysis/result/json-result.ts';
-import type { HeadlineKind, RunResult, TimelineEvent, StallKind } from '../../analysis/result/result.ts';
+import type { HeadlineKind, RunResult, TimelineEvent, WaitCauseKind } from '../../analysis/result/result.ts';
 import { countColumns, getColumn } from '../../analysis/result/scorecard-columns.ts';
-import type { StallPeriod, RunStalls } from '../../analysis/result/stall.ts';
+import type { PeriodInSeconds, RunWaitCauses } from '../../analysis/result/wait-cause.ts';
 import type { WaitedFor, ClientWait } from '../../analysis/result/wait.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { writeProblems } from '../../output/document/json/write-answer.ts';
@@ -39,15 +39,15 @@ interface FormerWait {
 }
 
 /** Format 1 lists the waits of clients among its standstills. */
-interface FormerStall extends StallPeriod {
-  readonly kind: StallKind;
+interface FormerStall extends PeriodInSeconds {
+  readonly kind: WaitCauseKind;
   readonly longest_wait?: number;
   readonly waited_until_stop?: number;
   readonly unused?: true;
 }
 
 /** The standstills of format 1 that left the clients able to work. */
-const WITHOUT_OUTAGE: ReadonlySet<StallKind> = new Set([
+const WITHOUT_OUTAGE: ReadonlySet<WaitCauseKind> = new Set([
   'cluster_split',
   'partitioned',
   'node_down',
@@ -56,7 +56,7 @@ const WITHOUT_OUTAGE: ReadonlySet<StallKind> = new Set([
 
 /** Each release added fields, so all but those of the first can be absent. */
 type FormerResult = Pick<RunResult, FirstField> &
-  Partial<Omit<RunResult, 'answer' | keyof RunStalls>> & {
+  Partial<Omit<RunResult, 'answer' | keyof RunWaitCauses>> & {
     readonly outcome?: { readonly kind: HeadlineKind };
     readonly worst_clients?: Partial<
       Record<'without_confirm' | 'blocked' | 'with_backlog', FormerWait | null>
@@ -119,7 +119,7 @@ export function migrateResult(stored: object): SavedResult {
     unsettled: former.unsettled,
     handler_log: former.handler_log,
     trace_hash: former.trace_hash,
-    ...writeDetails({ ...former, answer: undefined, standstills: undefined }),
+    ...writeDetails({ ...former, answer: undefined }),
   };
 }
 
@@ -127,7 +127,11 @@ export function migrateResult(stored: object): SavedResult {
 function measureFormerScorecard(former: FormerResult): JsonScorecard | undefined {
   const { work, messages, standstills, worst_clients: worst } = former;
   if (work === undefined || standstills === undefined || worst === undefined) return undefined;
-  const result = { ...former, waits: listFormerWaits(former) } as unknown as RunResult;
+  const result = {
+    ...former,
+    disruptions: standstills,
+    waits: listFormerWaits(former),
+  } as unknown as RunResult;
   return writeScorecard({ work, messages, scorecard: measureScorecard(result) });
 }
 
@@ -141,7 +145,7 @@ function listFormerWaits(former: FormerResult): readonly ClientWait[] {
     const [fromUs, untilUs] = [Math.round(wait.from * SECOND_US), Math.round(wait.until * SECOND_US)];
     return [{ clients: [], awaited, fromUs, untilUs, end: wait.ongoing ? 'never' : end }];
   };
-  const ofStalls = standstills.flatMap((stall): FormerWait | readonly FormerWait[] => {
+  const ofStandstills = standstills.flatMap((stall): FormerWait | readonly FormerWait[] => {
     const { kind, from, until, longest_wait: longest, waited_until_stop: waited } = stall;
     if (waited !== undefined) return { from, until: from + waited, cut_short: true };
     if (until === null && !stall.unused && !WITHOUT_OUTAGE.has(kind))
@@ -153,7 +157,7 @@ function listFormerWaits(former: FormerResult): readonly ClientWait[] {
     ...convert('confirm', worst.without_confirm),
     ...convert('unblock', worst.blocked),
     ...[worst.with_backlog, ...ofQueues].flatMap((wait) => convert('delivery', wait)),
-    ...ofStalls.flatMap((wait) => convert('recovery', wait)),
+    ...ofStandstills.flatMap((wait) => convert('recovery', wait)),
   ];
 }
 

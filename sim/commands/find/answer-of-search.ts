@@ -1,18 +1,18 @@
 /** The answer of a search: the worst weakness, its fix, and the change that prevents the most weaknesses. */
 import type { BestRemedy, ClusterRemedy } from './cluster-remedies.ts';
-import { losses } from './impact-judge.ts';
+import { losses } from './problem-judge.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import { formatCounted, formatShortList, list, quote } from '../../output/words/phrases.ts';
 import {
-  impactWords,
+  problemWords,
   describePrice,
   describeUnfinished,
   formatWeakness,
   describeWhen,
-  nameImpact,
+  nameProblem,
 } from './wording.ts';
 import { countErrors } from './try-all.ts';
 import type { Weakness } from './weaknesses.ts';
@@ -30,18 +30,18 @@ export function buildSearchAnswer(
   const { findings } = found;
   const [worst, ...others] = findings;
   if (worst === undefined) return buildAnswerWithoutFindings(found, gaps);
-  const { impact } = worst;
-  const { label, severity } = impactWords[impact.kind];
+  const { impact: problem } = worst;
+  const { label, severity } = problemWords[problem.kind];
   const more = others.length === 0 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
   return {
     label,
     gravity: severity === 'critical' ? 'bad' : 'unsure',
     heading: `${formatWeakness(worst)}.`,
     sentence: `${formatWeakness(worst)}.${more}`,
-    ...(losses.has(impact.kind) && impact.messages > 0 && { tone: 'lost' }),
-    ...(impact.kind === 'duplicated' && { tone: 'duplicated' }),
-    why: impact.plainSentence ?? impact.sentence,
-    hazard: impact.hazard,
+    ...(losses.has(problem.kind) && problem.messages > 0 && { tone: 'lost' }),
+    ...(problem.kind === 'duplicated' && { tone: 'duplicated' }),
+    why: problem.plainSentence ?? problem.sentence,
+    hazard: problem.hazard,
     rule: '',
     do_this: ofWorst?.sentence ? addOtherRemedies(ofWorst, found) : buildAdvice(found, command),
     ...(others.length > 0 && { table: buildTable(found) }),
@@ -180,7 +180,9 @@ function buildTable({ findings, remedies }: SearchResult): AnswerTable {
 
 /** One fault can do the same damage to several queues, or in several ways. */
 function nameRows(findings: readonly Weakness[]): readonly string[] {
-  const names = findings.map(({ impact, placed }) => `${nameImpact(impact).label} ${describeWhen(placed)}`);
+  const names = findings.map(
+    ({ impact: problem, placed }) => `${nameProblem(problem).label} ${describeWhen(placed)}`,
+  );
   return names.map((name, nth) => {
     const { queues, hazard } = findings[nth]!.impact;
     const marks = [formatShortList(queues.map(quote), 1), hazard].filter((mark) => mark !== '');

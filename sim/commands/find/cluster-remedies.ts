@@ -12,7 +12,7 @@ import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { Weaknesses, type Weakness, describeFaults } from './weaknesses.ts';
-import { ImpactJudge, type JudgedImpact, type ImpactOptions } from './impact-judge.ts';
+import { ProblemJudge, type JudgedProblem, type JudgeOptions } from './problem-judge.ts';
 import type { Racks } from '../../faults/racks.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import { planSingleFaults } from './space.ts';
@@ -39,20 +39,20 @@ export function* testRemedies(
   scenario: Scenario,
   findings: readonly Weakness[],
   shares: readonly number[],
-  options: ImpactOptions,
+  options: JudgeOptions,
 ): Rounds<readonly ClusterRemedy[]> {
   const seeds = shares.map(countRunsToRuleOutChance);
   const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
   const unchanged = new Stage(scenario, faults);
   const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
-  const failures = findings.map(({ impact, placed }, nth) => ({
-    kind: `${impact.kind} ${impact.hazard}`,
+  const failures = findings.map(({ impact: problem, placed }, nth) => ({
+    kind: `${problem.kind} ${problem.hazard}`,
     changes: unchanged.changesFor(placed),
     seeds: seeds[nth]!,
   }));
   const createJudge = (fixed: Scenario): FailureJudge => {
     const stage = new Stage(fixed, faults);
-    const judge = new ImpactJudge(fixed, options);
+    const judge = new ProblemJudge(fixed, options);
     return {
       stage: (nth) => stage.with(findings[nth]!.placed),
       isPrevented: (nth, run) => isPrevented(findings[nth]!, beside[nth]!, judge, run),
@@ -62,16 +62,16 @@ export function* testRemedies(
   return fixes.map((fix) => describeRemedy(fix, before));
 }
 
-/** The results of each weakness's faults, and their impacts with other seeds, which must not be blamed on a change. */
+/** The results of each weakness's faults, and their problems with other seeds, which must not be blamed on a change. */
 function* runWithoutChange(
   stage: Stage,
   findings: readonly Weakness[],
   seeds: readonly number[],
-  options: ImpactOptions,
-): Rounds<{ readonly beside: readonly (readonly JudgedImpact[])[]; readonly before: readonly RunResult[] }> {
+  options: JudgeOptions,
+): Rounds<{ readonly beside: readonly (readonly JudgedProblem[])[]; readonly before: readonly RunResult[] }> {
   const { scenario } = stage;
-  const judge = new ImpactJudge(scenario, options);
-  const impacts = findings.map(({ beside }) => [...beside]);
+  const judge = new ProblemJudge(scenario, options);
+  const problems = findings.map(({ beside }) => [...beside]);
   const before: RunResult[] = [];
   const runs = seeds.flatMap((count, nth) =>
     Array.from({ length: count }, (_, more) => ({ nth, seed: scenario.seed + more })),
@@ -82,14 +82,14 @@ function* runWithoutChange(
       onRun: (place, run) => {
         const { nth, seed } = runs[place]!;
         if (run === null) return;
-        // Other impacts hide the failed expectations, which would look new once those are prevented.
-        impacts[nth]!.push(...judge.judgeExpectations(run.result));
+        // Other problems hide the failed expectations, which would look new once those are prevented.
+        problems[nth]!.push(...judge.judgeExpectations(run.result));
         // The scenario's own seed is the one with which each weakness was found.
         if (seed === scenario.seed) before.push(run.result);
-        else impacts[nth]!.push(...judge.listImpacts(run, findings[nth]!.placed));
+        else problems[nth]!.push(...judge.listProblems(run, findings[nth]!.placed));
       },
     };
-  return { beside: impacts, before };
+  return { beside: problems, before };
 }
 
 function describeRemedy(
@@ -115,22 +115,22 @@ function countRunsToRuleOutChance(share: number): number {
 
 const RUNS_MAX = 14;
 
-/** True if the impact is gone and no new one has appeared. */
+/** True if the problem is gone and no new one has appeared. */
 function isPrevented(
-  { impact, placed }: Weakness,
-  beside: readonly JudgedImpact[],
-  judge: ImpactJudge,
+  { impact: problem, placed }: Weakness,
+  beside: readonly JudgedProblem[],
+  judge: ProblemJudge,
   run: TriedRun,
 ): boolean {
-  const left = judge.listImpacts(run, placed);
+  const left = judge.listProblems(run, placed);
   return (
-    !left.some((each) => isLike(each, impact)) &&
+    !left.some((each) => isLike(each, problem)) &&
     left.every((each) => beside.some((old) => isLike(each, old)))
   );
 }
 
-/** True for the same kind of impact on the same queue. Queue classes and hazards can change with the settings. */
-function isLike(a: JudgedImpact, b: JudgedImpact): boolean {
+/** True for the same kind of problem on the same queue. Queue classes and hazards can change with the settings. */
+function isLike(a: JudgedProblem, b: JudgedProblem): boolean {
   if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
   const isSameQueue =
     a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));
@@ -160,13 +160,13 @@ export function* retestRemedy(
   scenario: Scenario,
   remedy: ClusterRemedy,
   known: readonly Weakness[],
-  options: ImpactOptions & { readonly racks?: Racks | null },
+  options: JudgeOptions & { readonly racks?: Racks | null },
 ): Rounds<BestRemedy | null> {
   const changed = applyChanges(scenario, remedy.changes);
   if (changed === null) return null;
   const faults = selectSearchFaults(changed, options.racks);
   const stage = new Stage(changed, faults);
-  const findings = new Weaknesses(new ImpactJudge(changed, options));
+  const findings = new Weaknesses(new ProblemJudge(changed, options));
   const experiments = planSingleFaults(faults, computeSettledUs(changed));
   yield {
     scenarios: experiments.map((placed) => stage.with(placed)),
@@ -181,9 +181,9 @@ export function* retestRemedy(
   return { ...remedy, prevents: prevented, tried: experiments.length, left, unseen };
 }
 
-/** True if the same faults had this impact before the change. */
-function existedBefore({ impact, shownBy }: Weakness, left: Weakness): boolean {
-  return isLike(left.impact, impact) && shownBy.has(describeFaults(left.placed));
+/** True if the same faults had this problem before the change. */
+function existedBefore({ impact: problem, shownBy }: Weakness, left: Weakness): boolean {
+  return isLike(left.impact, problem) && shownBy.has(describeFaults(left.placed));
 }
 
 /** Removes the claims of single changes that retesting the best remedy, which contains them, has disproved. */

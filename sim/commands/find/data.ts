@@ -35,13 +35,13 @@ export function findData(
   };
 }
 
-function summariseWeakness({ impact, placed, shown, likelihood }: Weakness) {
+function summariseWeakness({ impact: problem, placed, shown, likelihood }: Weakness) {
   return {
-    kind: impact.kind,
-    hazard: impact.hazard === '' ? null : impact.hazard,
-    sentence: impact.sentence,
-    messages: impact.messages,
-    queues: impact.queues,
+    kind: problem.kind,
+    hazard: problem.hazard === '' ? null : problem.hazard,
+    sentence: problem.sentence,
+    messages: problem.messages,
+    queues: problem.queues,
     faults: placed.map(({ fault, atUs }) => ({ what: fault.words, at: atUs / 1_000_000 })),
     experiments: shown,
     likelihood: Math.round(likelihood * 100) / 100,

@@ -44,7 +44,7 @@ import type { Weakness } from './weaknesses.ts';
 import {
   describeCoverage,
   describeTimedFaults,
-  impactWords,
+  problemWords,
   describeRemedy,
   significantSeconds,
   formatWeakness,
@@ -135,12 +135,12 @@ export function describeInterruptedSearch(findings: readonly Weakness[], files: 
   );
 }
 
-function describeWeakness({ impact, placed }: Weakness, nth: number, more: Blocks = null): Block {
-  const { label, severity } = impactWords[impact.kind];
+function describeWeakness({ impact: problem, placed }: Weakness, nth: number, more: Blocks = null): Block {
+  const { label, severity } = problemWords[problem.kind];
   const tag = { text: label, tone: severity === 'critical' ? 'bad' : 'unsure' } as const;
   return section(
     { id: `finding-${nth + 1}`, number: nth + 1, tag, title: describeTimedFaults(placed) },
-    paragraph(toExcerpt(impact.sentence, SENTENCE_CHARACTERS_MAX)),
+    paragraph(toExcerpt(problem.sentence, SENTENCE_CHARACTERS_MAX)),
     more,
   );
 }
@@ -150,7 +150,7 @@ function describeEvidence(
   remedy: string,
   written: string | null = null,
 ): Blocks {
-  const { shown, file, map, impact } = weakness;
+  const { shown, file, map, impact: problem } = weakness;
   const reproduced =
     file === null ? '' : ` The minimal scenario reproduces it with ${file.shown} of ${file.of} seeds.`;
   const events = (file?.story ?? []).map(({ timeUs, sentence }) => ({
@@ -159,7 +159,7 @@ function describeEvidence(
   }));
   return [
     paragraph(`Seen in ${formatCounted(shown, 'experiment')}.${reproduced}`),
-    impact.queues.length > QUEUES_NAMED_MAX && paragraph(`Queues: ${impact.queues.map(quote).join(', ')}`),
+    problem.queues.length > QUEUES_NAMED_MAX && paragraph(`Queues: ${problem.queues.map(quote).join(', ')}`),
     paragraph([{ text: toExcerpt(remedy, SENTENCE_CHARACTERS_MAX), style: 'lead' }]),
     pointToFile('File', written),
     only(

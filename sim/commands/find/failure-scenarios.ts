@@ -7,7 +7,7 @@ import { explore } from './search.ts';
 import type { TimedFault } from './stage.ts';
 
 /**
- * The cluster with each set of faults that has an impact on it, the worst first. Each scenario is named after its
+ * The cluster with each set of faults that causes it a problem, the worst first. Each scenario is named after its
  * faults, and the first of them begins at `beginsUs`.
  */
 export async function* findFailureScenarios(

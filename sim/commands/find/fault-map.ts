@@ -1,4 +1,4 @@
-/** Maps how an impact depends on the start time and the duration of its fault, using the minimal scenario. */
+/** Maps how a problem depends on the start time and the duration of its fault, using the minimal scenario. */
 import {
   isMap,
   readRows,
@@ -7,7 +7,7 @@ import {
   setKeys,
   type Draft,
 } from '../../fixes/edits/draft.ts';
-import { ImpactJudge, isContainedIn, type ImpactOptions } from './impact-judge.ts';
+import { ProblemJudge, isContainedIn, type JudgeOptions } from './problem-judge.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import { loadScenario, type Reproduction } from './shrink.ts';
 import type { TimedFault } from './stage.ts';
@@ -27,9 +27,9 @@ const STARTS_US = [0, 10, 250, 500, 1_000, 2_500, 5_000, 10_000].map((ms) => ms 
 
 /** Makes the map. Returns null unless the finding has a single fault with a duration. */
 export function* buildFaultMap(
-  { draft, impact }: Reproduction,
+  { draft, impact: problem }: Reproduction,
   placed: readonly TimedFault[],
-  options: ImpactOptions,
+  options: JudgeOptions,
 ): Rounds<FaultMapReport | null> {
   const fault = createFaultPlacer(draft);
   if (fault === null) return null;
@@ -43,8 +43,8 @@ export function* buildFaultMap(
     scenarios,
     onRun: (nth, run) => {
       const scenario = scenarios[nth]!;
-      const judge = new ImpactJudge(scenario, options);
-      const shown = run && judge.listImpacts(run, placed).find((each) => isContainedIn(each, impact));
+      const judge = new ProblemJudge(scenario, options);
+      const shown = run && judge.listProblems(run, placed).find((each) => isContainedIn(each, problem));
       if (shown) found.set(nth, shown.messages);
     },
   };

@@ -32,7 +32,7 @@ import {
   type SearchResult,
 } from './search.ts';
 import { Stage } from './stage.ts';
-import { impactWords, listGaps } from './wording.ts';
+import { problemWords, listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
@@ -283,7 +283,7 @@ function* findAdviceForWorst(
   if (scenario === null) return null;
   const { kind, hazard, messages } = worst.impact;
   // What a subscriber misses has no hazard in a finding, although the run may name one.
-  const isMissingWork = hazard === '' && messages > 0 && impactWords[kind].severity === 'critical';
+  const isMissingWork = hazard === '' && messages > 0 && problemWords[kind].severity === 'critical';
   const { do_this: advice } = yield* answerWithRemedies(scenario, {
     seed: cluster.seed,
     // The file has clients that the smaller cluster lacks, so no command repeats a trial on representatives.

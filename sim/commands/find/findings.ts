@@ -10,7 +10,7 @@ import { formatCounted } from '../../output/words/phrases.ts';
 import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import type { SearchPlan } from './search-plan.ts';
 import type { SearchResult } from './search.ts';
-import { describeCoverage, describeUnfinished, impactWords, formatWeakness } from './wording.ts';
+import { describeCoverage, describeUnfinished, problemWords, formatWeakness } from './wording.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { countLeftOut } from './try-all.ts';
 
@@ -27,7 +27,7 @@ export function listSearchFindings(
       feature: 'find',
       kind,
       status: 'failed',
-      severity: impactWords[kind].severity,
+      severity: problemWords[kind].severity,
       message: `${formatWeakness(weakness)}.`,
       location: locateDeclaration(queues, plan),
       hazard: isHazardId(hazard) ? hazard : null,

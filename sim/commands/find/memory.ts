@@ -1,13 +1,13 @@
 /** Results of experiments as plain data, which can be stored in a file. */
-import type { JudgedImpact } from './impact-judge.ts';
+import type { JudgedProblem } from './problem-judge.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 
-export interface ExperimentImpact {
+export interface RememberedProblem {
   /** Worst first. Kept searches store them under this name. */
-  readonly harms: readonly JudgedImpact[];
+  readonly harms: readonly JudgedProblem[];
 }
 
-export interface ExperimentResult extends ExperimentImpact {
+export interface ExperimentResult extends RememberedProblem {
   /** Rules and kinds of events that this run has and the run without faults does not have. */
   readonly reached: readonly string[];
 }

@@ -1,6 +1,6 @@
 /** Turns the result of a search on representatives into the result for the whole cluster. */
 import type { ClusterRemedy } from './cluster-remedies.ts';
-import { addQueues } from './impact-judge.ts';
+import { addQueues } from './problem-judge.ts';
 import type { SearchResult } from './search.ts';
 import type { Weakness } from './weaknesses.ts';
 import {
@@ -29,7 +29,7 @@ export function expandWeakness<Found extends Weakness>(
   representatives: Representatives,
   found: Found,
 ): Found {
-  const { impact } = found;
-  const queues = expandQueues(representatives, impact.queues);
-  return { ...found, impact: addQueues(impact, queues, 'identical queue') };
+  const { impact: problem } = found;
+  const queues = expandQueues(representatives, problem.queues);
+  return { ...found, impact: addQueues(problem, queues, 'identical queue') };
 }

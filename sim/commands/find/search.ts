@@ -18,7 +18,7 @@ import { type Draft, formatDraft, setKeys } from '../../fixes/edits/draft.ts';
 import { buildFaultMap, type FaultMapReport } from './fault-map.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { EXAMINED_MAX, type Weakness, Weaknesses } from './weaknesses.ts';
-import { type JudgedImpact, ImpactJudge, type ImpactOptions, isContainedIn } from './impact-judge.ts';
+import { type JudgedProblem, ProblemJudge, type JudgeOptions, isContainedIn } from './problem-judge.ts';
 import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
 import { createQueueClassifier } from './queue-classes.ts';
@@ -34,7 +34,7 @@ import { Supports } from './supports.ts';
 import { type SearchCoverage, type Effort, type Lab, type SearchPart, toUntried, tryAll } from './try-all.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 
-export interface SearchOptions extends ImpactOptions, Effort {
+export interface SearchOptions extends JudgeOptions, Effort {
   /** Nodes that fail together. If absent or null, the racks are taken from the scenario. */
   readonly racks?: Racks | null;
   /** The rows of `chaos` that were taken out of the scenario, to try first. */
@@ -159,7 +159,7 @@ export function* explore(scenario: Scenario, options: SearchOptions): Rounds<Exp
 function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOptions) {
   const stage = new Stage(scenario, faults);
   const classOf = createQueueClassifier(scenario);
-  const judge = new ImpactJudge(scenario, options, classOf);
+  const judge = new ProblemJudge(scenario, options, classOf);
   const findings = new Weaknesses(judge);
   const steadyUs = computeSettledUs(scenario);
   const untilUs = steadyUs + WATCHED_US;
@@ -217,13 +217,13 @@ function* tryOwnFaults(
 
 function* buildReproduction(
   stage: Stage,
-  { impact, placed, beside }: Weakness,
+  { impact: problem, placed, beside }: Weakness,
   name: string,
-  options: ImpactOptions,
+  options: JudgeOptions,
 ): Rounds<{ readonly reproduction: Reproduction; readonly file: ReproductionFile }> {
   const { draft: whole, events } = stage.buildDraft(placed);
-  const draft = impact.kind === 'expectation' ? whole : setKeys(whole, { expect: undefined });
-  const reproduction = yield* shrink({ draft, impact }, events, { placed, beside }, options);
+  const draft = problem.kind === 'expectation' ? whole : setKeys(whole, { expect: undefined });
+  const reproduction = yield* shrink({ draft, impact: problem }, events, { placed, beside }, options);
   return { reproduction, file: yield* buildReproductionFile(name, reproduction, placed, options) };
 }
 
@@ -239,7 +239,7 @@ export function draftUnminimisedFiles(
   scenario: Scenario,
   findings: readonly Weakness[],
 ): readonly FindingFile[] {
-  return findings.slice(0, EXAMINED_MAX).map(({ impact, placed }, nth) => {
+  return findings.slice(0, EXAMINED_MAX).map(({ impact: problem, placed }, nth) => {
     const name = nameFile(scenario, nth);
     const { draft } = new Stage(scenario, []).buildDraft(placed);
     const text = formatDraft(
@@ -248,7 +248,7 @@ export function draftUnminimisedFiles(
         seed: scenario.seed,
         seeds: 1,
         ...draft,
-        ...(impact.kind !== 'expectation' && { expect: { ...impact.expect, other_damage: 'any' } }),
+        ...(problem.kind !== 'expectation' && { expect: { ...problem.expect, other_damage: 'any' } }),
       },
       [
         describeOrigin(placed),
@@ -280,20 +280,21 @@ const SEEDS = 10;
 
 function* buildReproductionFile(
   name: string,
-  { draft, impact }: Reproduction,
+  { draft, impact: problem }: Reproduction,
   placed: readonly TimedFault[],
-  options: ImpactOptions,
+  options: JudgeOptions,
 ): Rounds<ReproductionFile> {
   const scenario = loadScenario(draft, options);
   if (scenario === null) throw new Error('the shrunken draft is not a valid scenario');
-  const judge = new ImpactJudge(scenario, options);
+  const judge = new ProblemJudge(scenario, options);
   let shown = 0;
   let seed: number | null = null;
   let keyEvents: ReproductionFile['story'] = [];
   yield {
     scenarios: Array.from({ length: SEEDS }, (_, nth) => ({ ...scenario, seed: scenario.seed + nth })),
     onRun: (nth, run) => {
-      if (run === null || !judge.listImpacts(run, placed).some((each) => isContainedIn(each, impact))) return;
+      if (run === null || !judge.listProblems(run, placed).some((each) => isContainedIn(each, problem)))
+        return;
       shown += 1;
       seed ??= scenario.seed + nth;
       if (shown === 1) keyEvents = run.story.map(({ timeUs, sentence }) => ({ timeUs, sentence }));
@@ -302,16 +303,16 @@ function* buildReproductionFile(
   const text = formatDraft(
     {
       name,
-      description: shortenSentence(impact.plainSentence ?? impact.sentence),
+      description: shortenSentence(problem.plainSentence ?? problem.sentence),
       ...draft,
-      ...draftExpectations(impact, shown),
+      ...draftExpectations(problem, shown),
     },
     [
       describeOrigin(placed),
       shown === SEEDS
         ? `Reproduced with all ${SEEDS} seeds tested.`
         : `Reproduced with ${shown} of ${SEEDS} seeds.`,
-      ...(impact.kind === 'expectation'
+      ...(problem.kind === 'expectation'
         ? ['The expectation comes from your scenario, and fails until this weakness is fixed.']
         : []),
     ],
@@ -319,8 +320,8 @@ function* buildReproductionFile(
   return { name, text: redactScenarioText(text), seed, story: keyEvents, shown, of: SEEDS };
 }
 
-/** The expectations that detect the impact. For a failed expectation, the draft already has them. */
-function draftExpectations({ kind, expect }: JudgedImpact, shown: number): Draft {
+/** The expectations that detect the problem. For a failed expectation, the draft already has them. */
+function draftExpectations({ kind, expect }: JudgedProblem, shown: number): Draft {
   if (kind === 'expectation') return shown === SEEDS ? {} : { seeds: SEEDS };
   // The scenario demonstrates this weakness, whatever else goes wrong in it.
   const rest = { other_damage: 'any' };

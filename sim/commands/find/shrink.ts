@@ -18,7 +18,13 @@ import {
   removeName,
   type Draft,
 } from '../../fixes/edits/draft.ts';
-import { ImpactJudge, isContainedIn, type JudgedImpact, type ImpactOptions, losses } from './impact-judge.ts';
+import {
+  ProblemJudge,
+  isContainedIn,
+  type JudgedProblem,
+  type JudgeOptions,
+  losses,
+} from './problem-judge.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import type { TimedFault } from './stage.ts';
@@ -45,7 +51,7 @@ const settings = ['config', 'advanced_config', 'disks', 'timings', 'net_ticktime
 
 export interface Reproduction {
   readonly draft: Draft;
-  readonly impact: JudgedImpact;
+  readonly impact: JudgedProblem;
 }
 
 /**
@@ -53,13 +59,13 @@ export interface Reproduction {
  * removed together: a kill without its restart would be a different fault.
  */
 export function* shrink(
-  { draft, impact }: Reproduction,
+  { draft, impact: problem }: Reproduction,
   events: readonly (readonly Data[])[],
   { placed, beside }: Pick<Weakness, 'placed' | 'beside'>,
-  options: ImpactOptions,
+  options: JudgeOptions,
 ): Rounds<Reproduction> {
-  const lab = new Shrinker(impact, beside, placed, options);
-  let best: Reproduction = { draft, impact };
+  const lab = new Shrinker(problem, beside, placed, options);
+  let best: Reproduction = { draft, impact: problem };
   for (const key of lists) best = yield* lab.without(best, listRowRemovals(best.draft, key));
   best = yield* lab.without(best, events.length < 2 ? [] : events.map(removeEvent));
   best = yield* lab.without(
@@ -76,17 +82,17 @@ export function* shrink(
 type ShrinkStep = (draft: Draft) => Draft;
 
 class Shrinker {
-  /** By the text of the draft; null if it does not reproduce the impact. Many cuts lead to the same draft. */
-  private readonly outcomes = new Map<string, JudgedImpact | null>();
+  /** By the text of the draft; null if it does not reproduce the problem. Many cuts lead to the same draft. */
+  private readonly outcomes = new Map<string, JudgedProblem | null>();
 
   constructor(
-    private readonly impact: JudgedImpact,
-    private readonly beside: readonly JudgedImpact[],
+    private readonly problem: JudgedProblem,
+    private readonly beside: readonly JudgedProblem[],
     private readonly placed: readonly TimedFault[],
-    private readonly options: ImpactOptions,
+    private readonly options: JudgeOptions,
   ) {}
 
-  /** Applies every cut that keeps the impact. */
+  /** Applies every cut that keeps the problem. */
   *without(reproduction: Reproduction, cuts: readonly ShrinkStep[]): Rounds<Reproduction> {
     if (cuts.length === 0) return reproduction;
     const all = yield* this.attempt([cuts.reduce((draft, cut) => cut(draft), reproduction.draft)]);
@@ -101,7 +107,7 @@ class Shrinker {
     return best;
   }
 
-  /** Runs the drafts. The result is null for each one that does not reproduce the impact. */
+  /** Runs the drafts. The result is null for each one that does not reproduce the problem. */
   private *attempt(drafts: readonly Draft[]): Rounds<readonly (Reproduction | null)[]> {
     const { outcomes } = this;
     const texts = drafts.map((draft) => formatDraft(draft));
@@ -120,25 +126,25 @@ class Shrinker {
         },
       };
     return drafts.map((draft, nth) => {
-      const impact = outcomes.get(texts[nth]!);
-      return impact ? { draft, impact } : null;
+      const problem = outcomes.get(texts[nth]!);
+      return problem ? { draft, impact: problem } : null;
     });
   }
 
-  private shownBy(scenario: Scenario, run: TriedRun): JudgedImpact | null {
-    const impacts = new ImpactJudge(scenario, this.options).listImpacts(run, this.placed);
-    if (impacts.some((each) => this.isNewLoss(each))) return null;
-    return impacts.find((each) => isContainedIn(each, this.impact)) ?? null;
+  private shownBy(scenario: Scenario, run: TriedRun): JudgedProblem | null {
+    const problems = new ProblemJudge(scenario, this.options).listProblems(run, this.placed);
+    if (problems.some((each) => this.isNewLoss(each))) return null;
+    return problems.find((each) => isContainedIn(each, this.problem)) ?? null;
   }
 
   /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the weakness prevents that. */
-  private isNewLoss({ kind, hazard }: JudgedImpact): boolean {
+  private isNewLoss({ kind, hazard }: JudgedProblem): boolean {
     return losses.has(kind) && !this.beside.some((each) => each.kind === kind && each.hazard === hazard);
   }
 }
 
 /** The scenario of a draft; null if it is not valid. */
-export function loadScenario(draft: Draft, { handlers = {} }: ImpactOptions): Scenario | null {
+export function loadScenario(draft: Draft, { handlers = {} }: JudgeOptions): Scenario | null {
   return tryIfValid(
     () => loadText('finding.yaml', formatDraft({ name: 'finding', ...draft }), { handlers })[0]!,
   );
@@ -155,7 +161,7 @@ function listRowRemovals(draft: Draft, key: string): readonly ShrinkStep[] {
   });
 }
 
-/** Expectations that hold are irrelevant to the impact. */
+/** Expectations that hold are irrelevant to the problem. */
 function listExpectationRemovals({ expect }: Draft): readonly ShrinkStep[] {
   return (isMap(expect) ? Object.keys(expect) : []).map(
     (key) => (from) =>

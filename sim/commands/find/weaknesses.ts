@@ -1,19 +1,19 @@
-/** Groups the impacts of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
+/** Groups the problems of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
-import { compareWeaknesses, toWeaknessKey, type JudgedImpact, type ImpactJudge } from './impact-judge.ts';
-import type { ExperimentImpact } from './memory.ts';
+import { compareWeaknesses, toWeaknessKey, type JudgedProblem, type ProblemJudge } from './problem-judge.ts';
+import type { RememberedProblem } from './memory.ts';
 import type { TimedFault } from './stage.ts';
 
 /** So many of the worst weaknesses get a file and a tested fix. Nobody reads more at once. */
 export const EXAMINED_MAX = 10;
 
 export interface Weakness {
-  readonly impact: JudgedImpact;
+  readonly impact: JudgedProblem;
   /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */
   readonly placed: readonly TimedFault[];
-  /** All impacts of that experiment. */
-  readonly beside: readonly JudgedImpact[];
+  /** All problems of that experiment. */
+  readonly beside: readonly JudgedProblem[];
   /** The number of experiments that reproduced it. */
   readonly shown: number;
   /** The faults of these experiments, in words. */
@@ -29,24 +29,24 @@ export class Weaknesses {
   /** Number of experiments with each set of faults, at any instants. */
   private readonly tries = new Map<string, number>();
 
-  constructor(private readonly judge: ImpactJudge) {}
+  constructor(private readonly judge: ProblemJudge) {}
 
   get count(): number {
     return this.occurrences.size;
   }
 
-  see(placed: readonly TimedFault[], run: TriedRun): ExperimentImpact {
-    return { harms: this.judge.listImpacts(run, placed) };
+  see(placed: readonly TimedFault[], run: TriedRun): RememberedProblem {
+    return { harms: this.judge.listProblems(run, placed) };
   }
 
-  add(placed: readonly TimedFault[], { harms: impacts }: ExperimentImpact): void {
+  add(placed: readonly TimedFault[], { harms: problems }: RememberedProblem): void {
     const faults = describeFaults(placed);
     this.tries.set(faults, (this.tries.get(faults) ?? 0) + 1);
-    for (const impact of impacts)
-      getOrInsert(this.occurrences, toWeaknessKey(impact), () => []).push({
-        impact,
+    for (const problem of problems)
+      getOrInsert(this.occurrences, toWeaknessKey(problem), () => []).push({
+        impact: problem,
         placed,
-        beside: impacts,
+        beside: problems,
       });
   }
 

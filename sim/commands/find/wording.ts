@@ -9,14 +9,14 @@ import {
 } from '../../output/words/phrases.ts';
 import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
-import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';
+import type { JudgedProblem, WeaknessKind } from './problem-judge.ts';
 import { type Severity } from '../../analysis/result/finding.ts';
 import { EXAMINED_MAX, type Weakness } from './weaknesses.ts';
 import { type TimedFault } from './stage.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import { type SearchCoverage, countLeftOut } from './try-all.ts';
 
-export const impactWords: {
+export const problemWords: {
   readonly [kind in WeaknessKind]: {
     readonly label: string;
     /** What happens, as a clause that "when ..." can follow. */
@@ -97,18 +97,18 @@ export const impactWords: {
 };
 
 /** `Confirmed messages are lost when rabbit1 is killed and restarted after 10 s`, without a full stop. */
-export function formatWeakness({ impact, placed }: Pick<Weakness, 'impact' | 'placed'>): string {
-  return `${nameImpact(impact).clause} ${describeWhen(placed)}`;
+export function formatWeakness({ impact: problem, placed }: Pick<Weakness, 'impact' | 'placed'>): string {
+  return `${nameProblem(problem).clause} ${describeWhen(placed)}`;
 }
 
 /** One fault can fail several expectations, each of which is a weakness. */
-export function nameImpact({ kind, subjects: [expected] }: JudgedImpact): {
+export function nameProblem({ kind, subjects: [expected] }: JudgedProblem): {
   readonly label: string;
   readonly clause: string;
 } {
   return kind === 'expectation'
     ? { label: `Expectation "${expected}" failed`, clause: `The expectation "${expected}" fails` }
-    : impactWords[kind];
+    : problemWords[kind];
 }
 
 export function describeWhen(placed: readonly TimedFault[]): string {

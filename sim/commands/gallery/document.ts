@@ -30,7 +30,7 @@ const IN_FULL_MAX = 3;
 const ID_CHARACTERS = 'HAZ4-Q-10'.length;
 
 /** The most severe first. */
-export const IMPACTS: Readonly<Record<Hazard['kind'], { readonly words: string; readonly tone: Tone }>> = {
+export const PROBLEMS: Readonly<Record<Hazard['kind'], { readonly words: string; readonly tone: Tone }>> = {
   loss: { words: 'confirmed messages lost', tone: 'lost' },
   'loss-by-design': { words: 'lost by design', tone: 'lost' },
   duplicate: { words: 'duplicates', tone: 'duplicated' },
@@ -62,7 +62,7 @@ export function describeGallery(report: GalleryReport): Document {
 
 function introduce({ demos, missing }: GalleryReport): Blocks {
   const wrong = demos.filter(({ held }) => !held).length + missing.length;
-  const impacts = Object.entries(IMPACTS).flatMap(([kind, { words }]) => {
+  const problems = Object.entries(PROBLEMS).flatMap(([kind, { words }]) => {
     const count = demos.filter(({ hazard }) => hazard.kind === kind).length;
     return count === 0 ? [] : [`${words} (${count})`];
   });
@@ -75,7 +75,7 @@ function introduce({ demos, missing }: GalleryReport): Blocks {
       tone: wrong > 0 ? 'bad' : 'fault',
       text: `${formatCounted(demos.length, 'way')} to lose, duplicate or delay messages.`,
     },
-    paragraph(`By impact: ${impacts.join(', ')}.`),
+    paragraph(`By impact: ${problems.join(', ')}.`),
     field(
       'Method',
       'Each hazard has a minimal scenario, which runs with and without the setting that prevents it.',

@@ -9,7 +9,7 @@ import { renderTableHead } from '../../../reports/page/table.ts';
 import { renderSketchPicture } from '../../../reports/sketch/draw-sketch.ts';
 import type { RunSketch } from '../../../reports/sketch/sketch.ts';
 import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/report-data/gallery.ts';
-import { formatMessageRange, IMPACTS } from './document.ts';
+import { formatMessageRange, PROBLEMS } from './document.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { renderRunCard, RUN_CARD_STYLE } from '../../../reports/sections/run-card.ts';
 import { packRows } from '../../../reports/data/rows.ts';
@@ -47,7 +47,7 @@ p.demo{padding:.5rem 1rem}.demo[open]{padding-bottom:.7rem}
 export type HazardSketches = Readonly<Record<string, RunSketch>>;
 
 export function drawGallery(report: GalleryReport, sketches: HazardSketches = {}): Drawings {
-  const demos = sortByImpact(report.demos);
+  const demos = sortWorstFirst(report.demos);
   const example = demos.find(({ hazard }) => hazard.id in sketches)?.hazard;
   const sketch = example && sketches[example.id]!;
   const hazards = html`<section id="demos">
@@ -80,7 +80,7 @@ export function drawGallery(report: GalleryReport, sketches: HazardSketches = {}
 
 /** The controls that filter the list. The controls are only visible if the script runs. */
 function renderFilters({ demos }: GalleryReport): Html {
-  const kinds = Object.entries(IMPACTS).filter(([kind]) => demos.some(({ hazard }) => hazard.kind === kind));
+  const kinds = Object.entries(PROBLEMS).filter(([kind]) => demos.some(({ hazard }) => hazard.kind === kind));
   const families = Object.entries(FAMILIES).filter(([family]) =>
     demos.some(({ hazard }) => findFamily(hazard.id) === family),
   );
@@ -104,8 +104,8 @@ function renderFilters({ demos }: GalleryReport): Html {
 }
 
 /** Most severe first. */
-function sortByImpact(demos: readonly HazardDemo[]): readonly HazardDemo[] {
-  const kinds = Object.keys(IMPACTS);
+function sortWorstFirst(demos: readonly HazardDemo[]): readonly HazardDemo[] {
+  const kinds = Object.keys(PROBLEMS);
   return demos.toSorted((a, b) => kinds.indexOf(a.hazard.kind) - kinds.indexOf(b.hazard.kind));
 }
 
@@ -133,7 +133,7 @@ function renderDemoCard({ hazard, description, cells, held, prevented, file }: H
     <summary>
       <span class="mark">${held ? '' : '✗'}</span> <span class="id">${id}</span>
       <h3>${renderProse(title)}</h3>
-      <b style="color:var(--${chooseTextColour(IMPACTS[kind].tone)})">${IMPACTS[kind].words}</b>
+      <b style="color:var(--${chooseTextColour(PROBLEMS[kind].tone)})">${PROBLEMS[kind].words}</b>
       <span class="prevented"
         >${prevented === null ? 'No setting prevents it. Mitigation: ' : 'Prevented by '}${renderProse(preventedBy)}</span
       >

@@ -25,7 +25,7 @@ export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFe
     small?.result.answer.chain?.confirmed === true &&
     listBlamedSteps(reduced, small).join() === blamed.join();
   if (!agrees) return yield* confirmBlame(scenario, run);
-  // An impact that takes many queues keeps the chain of its records, and is not called confirmed.
+  // A problem that takes many queues keeps the chain of its records, and is not called confirmed.
   if (small.result.headline.kind !== headline.kind) return run;
   const result = { ...run.result, answer: { ...answer, chain: { ...chain, confirmed: true } } };
   const { report } = run;

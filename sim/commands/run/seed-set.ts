@@ -178,12 +178,12 @@ export class SeedSet {
   }
 }
 
-export function listImpacts({ messages }: RunResult): readonly (readonly [MessageMetric, number])[] {
-  return impactMetrics.filter((metric) => messages[metric] > 0).map((metric) => [metric, messages[metric]]);
+export function listDamageCounts({ messages }: RunResult): readonly (readonly [MessageMetric, number])[] {
+  return problemMetrics.filter((metric) => messages[metric] > 0).map((metric) => [metric, messages[metric]]);
 }
 
 /** Metrics that count affected messages, worst first. */
-const impactMetrics = [
+const problemMetrics = [
   'confirmed_lost',
   'unconfirmed_lost',
   'unreachable',

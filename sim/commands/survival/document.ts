@@ -4,7 +4,7 @@ import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
 import {
   type Scorecard,
   type ScorecardColumn,
-  hasImpact,
+  hasProblem,
   mergeScorecards,
 } from '../../analysis/scorecard/scorecard.ts';
 import { type Blocks, column, paragraph, table, tint } from '../../output/document/blocks.ts';
@@ -62,7 +62,7 @@ function tabulateCells(cells: readonly CellOutcome[], toQuery?: CellQuery): Bloc
     const scorecards = own.flatMap(({ scorecard }) => scorecard ?? []);
     const worst = shown.map((each): Inline => {
       const { text } = formatScorecardCell(scorecards, each, formatInSeconds);
-      return scorecards.length > 0 && hasImpact(mergeScorecards(scorecards), each)
+      return scorecards.length > 0 && hasProblem(mergeScorecards(scorecards), each)
         ? text
         : [tint('muted', text)];
     });

@@ -4,7 +4,7 @@ import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import { findHazardsOfColumns } from '../../analysis/problems/unavoidable-hazards.ts';
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
-import { type Scorecard, type ScorecardColumn, hasImpact } from '../../analysis/scorecard/scorecard.ts';
+import { type Scorecard, type ScorecardColumn, hasProblem } from '../../analysis/scorecard/scorecard.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { MetricLimit } from '../../scenario/expect-model.ts';
@@ -119,7 +119,7 @@ export function judgeCellRun(
   // A client that does not fail over is damage, however short the outage is.
   const allowed = { ...allowRoutine(scenario, added.kind), ...(lacksFailover && { outage: -Infinity }) };
   const acceptedColumns = judgeDamage({ scorecard }, allowed)
-    .filter((column) => column === 'outage' || hasImpact(scorecard, column))
+    .filter((column) => column === 'outage' || hasProblem(scorecard, column))
     .filter((column) => !failures.some((each) => each.column === column));
   const withoutFailover = missing?.clients ?? failover?.waiting ?? [];
   const judged = { scorecard, outages, failures, withoutFailover, waived, exempt, acceptedColumns };

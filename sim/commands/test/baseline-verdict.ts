@@ -7,7 +7,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  hasImpact,
+  hasProblem,
 } from '../../analysis/scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
 
@@ -62,8 +62,8 @@ export function compareWithBaseline(
   // After a rename, differences count as noise, unless most seeds have grave damage that none had before. Names can
   // matter, as when autoheal breaks a tie, but a single seed cannot tell that from a race.
   const isNewInMost = (column: ScorecardColumn): boolean =>
-    !before.some((run) => hasImpact(run, column)) &&
-    2 * after.filter((run) => hasImpact(run, column)).length > after.length;
+    !before.some((run) => hasProblem(run, column)) &&
+    2 * after.filter((run) => hasProblem(run, column)).length > after.length;
   const isChance = isRenamed && !(pairs.length > 1 && GRAVE_COLUMNS.some(isNewInMost));
   const isOfPoison =
     setup.ignoresParkedPoison === true && pairs.flat().every((run) => !run.figures['work.parked_healthy']);
@@ -182,7 +182,7 @@ function formatChange(
   after: readonly Scorecard[],
 ): string {
   const describe = (runs: readonly Scorecard[]) => {
-    const affected = runs.filter((run) => hasImpact(run, column)).length;
+    const affected = runs.filter((run) => hasProblem(run, column)).length;
     const isPartial = column !== 'ends' && affected > 0 && affected < runs.length;
     return {
       ...formatScorecardCell(runs, column),

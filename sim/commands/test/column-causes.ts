@@ -5,7 +5,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  hasImpact,
+  hasProblem,
 } from '../../analysis/scorecard/scorecard.ts';
 import type { CaseReport } from './report.ts';
 import { formatMainCause } from '../../output/words/main-cause.ts';
@@ -18,7 +18,7 @@ export class ColumnCauses {
   add({ seed, answer }: RunResult, scorecard: Scorecard): void {
     for (const column of scorecardColumns) {
       const size = measureColumn(scorecard, column);
-      if (hasImpact(scorecard, column) && size > (this.worst.get(column)?.size ?? 0))
+      if (hasProblem(scorecard, column) && size > (this.worst.get(column)?.size ?? 0))
         this.worst.set(column, { size, cause: { column, seed, text: formatMainCause(answer, column) } });
     }
   }

@@ -207,7 +207,7 @@ function passCase(compared: ComparedCase): CaseReport {
 }
 
 /** Metrics that count affected messages. Reporters show only the first findings, so these come first. */
-const impacts = [
+const problems = [
   'confirmed_lost',
   'work.gone',
   'unreachable',
@@ -226,7 +226,7 @@ function toFindings(
 ): readonly TestFinding[] {
   const findings = new Map<string, TestFinding>();
   const rank = ({ figure: metric }: MovedMetric): number =>
-    impacts.includes(metric) ? impacts.indexOf(metric) : impacts.length;
+    problems.includes(metric) ? problems.indexOf(metric) : problems.length;
   for (const each of moved.toSorted((a, b) => rank(a) - rank(b) || measureMove(b) - measureMove(a))) {
     const { figure: metric, seed } = each;
     const cell = findGridMove(each, grid)?.cell;

@@ -1,7 +1,7 @@
 /** Which services have damage under the faults of `survives`, and which of them had none in a baseline. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
-import { hasImpact } from '../../analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../../analysis/scorecard/scorecard.ts';
 import { formatNumber, quote } from '../../output/words/phrases.ts';
 import { formatFaultId, type GridCell } from '../survival/index.ts';
 import { findTotal } from './problem-changes.ts';
@@ -26,7 +26,7 @@ export class DamagedServices {
       if (
         service !== '' &&
         scorecard &&
-        hasImpact(scorecard, column) &&
+        hasProblem(scorecard, column) &&
         size > (this.worst.get(key)?.size ?? 0)
       )
         this.worst.set(key, { service, column, size, fault: formatFaultId(added) });
@@ -55,7 +55,7 @@ export function listNewlyDamaged(
     damage
       .filter(
         ({ service, column }) =>
-          hasImpact(readScorecard(before), column) && !known.has(`${column} ${service}`),
+          hasProblem(readScorecard(before), column) && !known.has(`${column} ${service}`),
       )
       // Parked messages are skipped, because the comparison of routes covers where poison messages go.
       .filter(({ column }) => column !== 'parked')

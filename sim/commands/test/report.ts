@@ -243,13 +243,13 @@ const runSummary = z.strictObject({
     do_this: z.string(),
     /** `do_this` as steps with their figures, if a fix was tested. Absent in reports of earlier versions. */
     advice: wordedAdvice.optional(),
-    /** Present if `do_this` only lessens the impact, or leaves a value to the user. */
+    /** Present if `do_this` only lessens the problem, or leaves a value to the user. */
     advice_kind: z.enum(['mitigation', 'choice']).optional(),
   }),
   hit_services: hitServices,
   /** As in the result of a run. */
   problems: z.array(z.custom<JsonProblem>((each) => typeof each === 'object' && each !== null)).optional(),
-  /** Remarks on parts of the file that explain the impact, with their lines. Absent in reports of earlier versions. */
+  /** Remarks on parts of the file that explain the problem, with their lines. Absent in reports of earlier versions. */
   remarks: z.array(z.string()).optional(),
   /** The index of the remark that the answer gives as its reason. */
   why_remark: z.int().min(0).optional(),

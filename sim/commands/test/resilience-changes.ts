@@ -24,7 +24,7 @@ export function listResilienceShortfalls(
   const after = omitLaterRules(before, survival.resilience);
   const comparesCells = coversSeeds(before, after);
   return [
-    ...(comparesCells ? listNewImpacts(before, after, survival.cells) : []),
+    ...(comparesCells ? listNewProblems(before, after, survival.cells) : []),
     ...listNewRisks(before, after),
     ...listLostSafeguards(before, after),
     ...[
@@ -103,7 +103,7 @@ function findTellingCell(cells: SurvivalReport['cells'], column: CountColumn): B
   return { fault: formatFaultId({ kind: worst.fault, node: worst.node }), replay: worst.replay };
 }
 
-function listNewImpacts(
+function listNewProblems(
   before: Resilience,
   after: Resilience,
   cells: SurvivalReport['cells'],

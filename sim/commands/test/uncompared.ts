@@ -7,7 +7,7 @@ import type { CaseIdentity } from './case-identity.ts';
 import { coversSeeds, listComparableGrids } from './grid-moves.ts';
 import type { CaseReport } from './report.ts';
 import { readScorecard } from './stored-scorecard.ts';
-import { hasImpact } from '../../analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../../analysis/scorecard/scorecard.ts';
 
 /** For a case that has no entry. It names the entry that the case probably had before its file was moved. */
 export function describeMissingEntry(
@@ -41,7 +41,7 @@ export function describeUncompared(
   const seeds = new Set(runs.map(({ seed }) => seed));
   const scorecards = report.runs.filter(({ seed }) => seeds.has(seed)).map(readScorecard);
   const damage = unknown.columns
-    .filter((column) => scorecards.some((scorecard) => hasImpact(scorecard, column)))
+    .filter((column) => scorecards.some((scorecard) => hasProblem(scorecard, column)))
     .map((column) => formatColumn(scorecards, column));
   if (damage.length === 0) return [];
   return [`the release that wrote the baseline did not measure this, so it may be worse: ${list(damage)}`];

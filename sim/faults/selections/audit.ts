@@ -96,9 +96,9 @@ function hangBefore(consumers: Data, beforeS: number, then: TrialFailure): Trial
 }
 
 /** A crash rarely comes out of the blue: the process first runs out of memory or waits for a dependency. */
-export function consumerCrashes(consumers: Data, who = 'a consumer', stallS = LAG_S): TrialFailure {
-  const words = `${who} stalls for ${formatSeconds(stallS)} and then crashes`;
-  return hangBefore(consumers, stallS, addLabel(crashConsumers(consumers, 0), LABELS.consumer_crash, words));
+export function consumerCrashes(consumers: Data, who = 'a consumer', waitS = LAG_S): TrialFailure {
+  const words = `${who} stalls for ${formatSeconds(waitS)} and then crashes`;
+  return hangBefore(consumers, waitS, addLabel(crashConsumers(consumers, 0), LABELS.consumer_crash, words));
 }
 
 /** The same failure while the queue holds the messages of the last seconds. */

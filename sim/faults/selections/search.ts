@@ -1,6 +1,6 @@
 /**
  * The faults of `find`, whose search also chooses the incidents of `alerts`. They do not depend on the cluster's
- * settings: only a run shows whether a fault has an impact.
+ * settings: only a run shows whether a fault causes a problem.
  */
 import { findNextSeries } from '../../catalog/versions/upgrade-path.ts';
 import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';

@@ -10,8 +10,8 @@ import {
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
-import { listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
-import { findImpactLink } from '../../analysis/causes/chain/shorten.ts';
+import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
+import { findProblemLink } from '../../analysis/causes/chain/shorten.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -50,12 +50,12 @@ function listExplainedOutcomes({
   return [lead?.groups?.[0]?.reason, lead?.column].filter((outcome) => outcome !== undefined);
 }
 
-/** The instruction for the link with which "Why" reaches the impact, marked as untested. Empty if none applies. */
+/** The instruction for the link with which "Why" reaches the problem, marked as untested. Empty if none applies. */
 export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecovery = false): string {
   const { chain } = run.result.answer;
   const hazard = findExplainedHazard(run);
   const instruction = [
-    ...(linkInstructions[findImpactLink(chain?.links ?? [])?.kind ?? ''] ?? []),
+    ...(linkInstructions[findProblemLink(chain?.links ?? [])?.kind ?? ''] ?? []),
     ...(isHazardId(hazard) ? (hazardInstructions[hazard] ?? []) : []),
     ...listExplainedOutcomes(run).flatMap((outcome) => outcomeInstructions[outcome] ?? []),
   ].find(({ when }) => !(hasRecovery && when === 'unresolved') && applies(when, scenario, run.result));
@@ -88,10 +88,10 @@ export function prefersProcedure(scenario: Scenario, hazard: string): boolean {
 
 function applies(when: InstructionCondition, { chaos }: Scenario, result: RunResult): boolean {
   const { answer, causes } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   if (when === 'always') return true;
   if (when === 'unresolved')
-    return [...stalls.filter(lastsToEnd), ...causes.filter(({ outcome }) => outcome === 'stuck')].some(
+    return [...waitCauses.filter(lastsToEnd), ...causes.filter(({ outcome }) => outcome === 'stuck')].some(
       ({ hazard }) => hazard === answer.hazard,
     );
   const links = answer.chain?.links.filter(({ key }) => key) ?? [];

@@ -16,7 +16,7 @@ import { isBypass } from './bypasses.ts';
 /** Each candidate makes the same edit wherever that applies. */
 export interface Candidates {
   readonly preventions: readonly Edits[];
-  /** The nearest to the worst impact first. */
+  /** The nearest to the worst problem first. */
   readonly cited: readonly Edits[];
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../catalog/rules/practices.ts';
 import { type Repair, repairs } from '../../catalog/rules/repairs.ts';
 import { endsInSetting } from '../../catalog/rules/setting-purposes.ts';
-import { listStalls } from '../../analysis/result/stall.ts';
+import { listWaitCauses } from '../../analysis/result/wait-cause.ts';
 import { listLinkKinds, listOutcomes, listProblemCauses } from './causes.ts';
 import { findVersionHazard, hazards, listValidVersions } from '../../catalog/rules/registry.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
@@ -23,12 +23,12 @@ import type { TriedRun } from '../trials/trials.ts';
 /** Lesser hazards get their turn in a later step, if the fix of the worst ones leaves them. */
 const HAZARDS_MAX = 3;
 
-/** The hazards behind the headline, and then behind the other causes and stalls. */
+/** The hazards behind the headline, and then behind the other causes and wait causes. */
 function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
   const { answer } = run.result;
-  const stalls = listStalls(run.result);
+  const waitCauses = listWaitCauses(run.result);
 
-  const cited = [answer, ...listCausesToRemedy(run), ...stalls, ...listProblemCauses(answer)].map(
+  const cited = [answer, ...listCausesToRemedy(run), ...waitCauses, ...listProblemCauses(answer)].map(
     ({ hazard = '' }) => hazard,
   );
   return [...new Set(cited)].filter((id) => listPreventions(scenario, id).length > 0).slice(0, HAZARDS_MAX);

@@ -1,8 +1,8 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
-import { type WaitCause, listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
+import { type WaitCause, listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import { formatNounWithNames } from '../../output/words/phrases.ts';
-import type { NodeState, RunResult, StallKind } from '../../analysis/result/result.ts';
+import type { NodeState, RunResult, WaitCauseKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { findClusterKey } from '../../scenario/clusters.ts';
@@ -17,7 +17,7 @@ export interface EndState {
   readonly replicaGaps: readonly ReplicaGap[];
   readonly clients: ClientCopies;
   /** The user's clients that do not work. */
-  readonly stalledClients: readonly string[];
+  readonly waitingClients: readonly string[];
 }
 
 export type InventoryQueue = ClusterInventory['queues'][number];
@@ -36,7 +36,7 @@ export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
   return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
 }
 
-/** True if messages lost their route. That stalls nothing, so only a probe shows whether it is still missing. */
+/** True if messages lost their route. That makes no client wait, so only a probe shows whether it is still missing. */
 export function hasLostRoute({ verdict, work }: RunResult): boolean {
   return verdict !== 'unknown' && work.groups.some((group) => group.had_route);
 }
@@ -63,8 +63,10 @@ export function listNodesApart(state: EndState): readonly string[] {
   );
 }
 
-export function listLastingStalls({ result }: EndState, ...kinds: StallKind[]): readonly WaitCause[] {
-  return listStalls(result).filter((stall) => lastsToEnd(stall) && kinds.includes(stall.kind));
+export function listLastingWaitCauses({ result }: EndState, ...kinds: WaitCauseKind[]): readonly WaitCause[] {
+  return listWaitCauses(result).filter(
+    (waitCause) => lastsToEnd(waitCause) && kinds.includes(waitCause.kind),
+  );
 }
 
 /** For each side of a partition, the nodes outside it. Those of the largest side come first. */

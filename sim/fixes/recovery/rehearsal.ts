@@ -166,7 +166,7 @@ export class Rehearsals {
     const { scorecard, work, steps = [] } = result;
     const restarted = moves.flatMap(({ restartedClients = [] }) => restartedClients);
     // A stopped client keeps its last state, so it is not counted once the plan restarts it. Its probe is judged.
-    const stalledClients = clients.all.flatMap((workload) =>
+    const waitingClients = clients.all.flatMap((workload) =>
       getWorkloadClients(workload)
         .map(({ name }) => name)
         .filter((name) => result.clients?.[name] === 'not_recovered')
@@ -181,7 +181,7 @@ export class Rehearsals {
         (isPublisher(workload) && (count(name, 'published') === 0 || countLost(name) > 0)),
     );
     const losses = measureLosses({ ...written, result: before }, { inventory, result }, clients);
-    const state = { ...plan, ...losses, scenario, result, clients, stalledClients };
+    const state = { ...plan, ...losses, scenario, result, clients, waitingClients };
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
     // Mixed tables are a problem too: nodes that restart in turn can load those of different sides of a partition.
@@ -196,7 +196,7 @@ export class Rehearsals {
         ...(scorecard.absentNodes ?? []).map((node) => `absent ${node}`),
         ...listForgottenNodes(result).map((node) => `forgotten ${node}`),
         ...listNodesApart(state).map((node) => `apart ${node}`),
-        ...stalledClients.map((name) => `client ${name}`),
+        ...waitingClients.map((name) => `client ${name}`),
         ...failedProbes.map(([name]) => `probe ${name}`),
         ...new Set(waiting.map(({ queue }) => `stuck ${queue}`)),
         ...(hasMixedTables ? ['inconsistent'] : []),

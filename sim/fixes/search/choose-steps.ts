@@ -5,7 +5,7 @@
 import { practices } from '../../catalog/rules/practices.ts';
 import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';
 import { measureProblem } from '../../analysis/result/problems.ts';
-import { listStalls, listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { listWaitCauses, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
@@ -78,7 +78,7 @@ export class StepChooser {
         each === this.searcher.own || each.judge ? each.subject : null,
         findCauseKind(run.result, limit.measure),
         failureMeasures.includes(limit.measure) && this.steps.length,
-        limit.measure === 'outage' && listStalls(run.result).flatMap(listStalledWorkloads).toSorted(),
+        limit.measure === 'outage' && listWaitCauses(run.result).flatMap(listWaitingWorkloads).toSorted(),
       ]);
       if (this.exhausted.has(question)) continue;
       const step = yield* this.findStep(limit, each);

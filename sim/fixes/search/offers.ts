@@ -4,7 +4,7 @@ import { endsInSetting, isDeadline } from '../../catalog/rules/setting-purposes.
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
-import { divideStalls } from '../../analysis/result/stall.ts';
+import { divideWaitCauses } from '../../analysis/result/wait-cause.ts';
 import { listCauses, selectColumn } from '../../analysis/problems/problem.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -217,7 +217,11 @@ function focusOnDamage(run: TriedRun, measure: Measure): TriedRun {
     ...run,
     problems,
     causes: [...listCauses(problems), ...run.causes.filter(({ outcome }) => outcome === column)],
-    result: { ...result, answer, ...divideStalls(problems.flatMap(({ evidence }) => evidence.stalls)) },
+    result: {
+      ...result,
+      answer,
+      ...divideWaitCauses(problems.flatMap(({ evidence }) => evidence.waitCauses)),
+    },
   };
 }
 

@@ -16,7 +16,14 @@ import { findCauseKind } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** The damages of a client that cannot work. */
-const STALLS: readonly Measure[] = ['stuck', 'down', 'not_recovered', 'unconfirmed', 'outage', 'refused'];
+const WAIT_CAUSES: readonly Measure[] = [
+  'stuck',
+  'down',
+  'not_recovered',
+  'unconfirmed',
+  'outage',
+  'refused',
+];
 
 /** For each sign: the workloads that show it, or `true` if it concerns no particular ones. */
 export type DamageSigns = Readonly<Record<DamageSign, boolean | readonly string[]>>;
@@ -39,7 +46,7 @@ export function readSigns(
   // A client's scripted downtime is not treated as a failover, because no setup shortens it.
   const isFailover = isAboutFailover(scenario) && findCauseKind(result, measure) !== 'wait_process_restart';
   const isSilent = scenario.chaos.some(({ action }) => silencesClients(scenario, action));
-  const isStall = (isFailover || isSilent) && is(...STALLS);
+  const isWaitCause = (isFailover || isSilent) && is(...WAIT_CAUSES);
   const waiting = listHitServices(result, {
     measure: 'outage',
     isTolerated: measure === 'outage' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
@@ -48,7 +55,7 @@ export function readSigns(
   return {
     volume_lost:
       scenario.statefulSet?.volumes === 'emptyDir' &&
-      is('lost', ...STALLS) &&
+      is('lost', ...WAIT_CAUSES) &&
       result.timeline.some(({ event, state }) => event === 'pod_state' && state === 'gone'),
     split_brain:
       is('lost', 'split') &&
@@ -58,15 +65,15 @@ export function readSigns(
       isFailover &&
       (is('stuck', 'down', 'not_recovered', 'outage') ||
         (is('lost') && groups.some(({ confirmed }) => confirmed))),
-    client_stalled: isStall,
-    silent_peer: isStall && isSilent,
+    client_stalled: isWaitCause,
+    silent_peer: isWaitCause && isSilent,
     publish_failed: is('lost', 'unconfirmed', 'refused')
       ? listPublishers(
           ({ confirmed, reason, messages, delivered = 0 }) =>
             !confirmed && reason !== 'unsent' && delivered < messages,
         )
       : false,
-    publisher_stalled: isStall && [...waiting, ...(is('unconfirmed') ? listPublishers(() => true) : [])],
+    publisher_stalled: isWaitCause && [...waiting, ...(is('unconfirmed') ? listPublishers(() => true) : [])],
     never_sent: is('refused') && listPublishers(({ reason }) => reason === 'unsent'),
     work_interrupted: is('lost', 'stuck') && groups.flatMap(({ consumers, by = consumers }) => by),
     duplicates: repeating.flatMap(({ workloads }) => workloads),

@@ -3,7 +3,7 @@
  * and longer traffic. Each is a list of `--set` overrides, so anybody can repeat it.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { listStalls } from '../../analysis/result/stall.ts';
+import { listWaitCauses } from '../../analysis/result/wait-cause.ts';
 import {
   describeOwnRun,
   type FaultVariation,
@@ -48,10 +48,10 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
   ];
 }
 
-/** The line of the step that a run's impact comes from. */
+/** The line of the step that a run's problem comes from. */
 export function findBlamedLine({ result, causes }: TriedRun): number | undefined {
   const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
-  return (onChain ?? causes[0]?.fault ?? listStalls(result)[0]?.fault)?.line;
+  return (onChain ?? causes[0]?.fault ?? listWaitCauses(result)[0]?.fault)?.line;
 }
 
 function sortBlamedFirst(faults: readonly ChaosRow[], blamedLine: number | undefined): readonly ChaosRow[] {

@@ -4,7 +4,7 @@
  */
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import {
-  hasImpact,
+  hasProblem,
   mergeScorecards,
   type Scorecard,
   type ScorecardColumn,
@@ -29,7 +29,7 @@ export interface PassedRuns {
 /** The columns with damage in these runs. If the runs have passed, the scenario accepts it. */
 export function listDamageColumns(scorecards: readonly Scorecard[]): readonly ScorecardColumn[] {
   return rankedColumns.filter(
-    (column) => !COST_COLUMNS.includes(column) && scorecards.some((run) => hasImpact(run, column)),
+    (column) => !COST_COLUMNS.includes(column) && scorecards.some((run) => hasProblem(run, column)),
   );
 }
 
@@ -37,7 +37,7 @@ export function listDamageColumns(scorecards: readonly Scorecard[]): readonly Sc
 export function describePass({ scorecards, hazards = [], ignored = [] }: PassedRuns): readonly string[] {
   const worst = scorecards.length === 0 ? [] : [mergeScorecards(scorecards)];
   const costs = worst.flatMap((run) =>
-    COST_COLUMNS.filter((column) => hasImpact(run, column)).map((column) => formatCost(run, column)),
+    COST_COLUMNS.filter((column) => hasProblem(run, column)).map((column) => formatCost(run, column)),
   );
   const damage = listDamageColumns(worst).map((column) => formatColumn(worst, column));
   const accepted = [...new Set(hazards), ...damage];

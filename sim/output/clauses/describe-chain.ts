@@ -1,5 +1,5 @@
 /** Gives each link of a traced chain its sentence. */
-import type { TracedImpact } from '../../analysis/causes/chain/impact-tracer.ts';
+import type { TracedProblem } from '../../analysis/causes/chain/problem-tracer.ts';
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
 import type { TracedChain, TracedLink, LinkStatement } from '../../analysis/causes/chain/traced-chain.ts';
 import { describeStatedStep } from './step-clauses.ts';
@@ -7,11 +7,11 @@ import { describeRecord } from './record-clauses.ts';
 import { describeShortage } from './describe-shortage.ts';
 import { describeExplanation } from './describe-reason.ts';
 
-export interface DescribedImpact extends Omit<TracedImpact, 'chain'> {
+export interface DescribedProblem extends Omit<TracedProblem, 'chain'> {
   readonly chain: Chain | undefined;
 }
 
-export function describeTracedImpact(traced: TracedImpact): DescribedImpact {
+export function describeTracedProblem(traced: TracedProblem): DescribedProblem {
   return { ...traced, chain: traced.chain && describeChain(traced.chain) };
 }
 

@@ -25,7 +25,7 @@ export function describeReason(reason: Reason): string {
 
 /** The same without the record behind it. */
 export function describeWithoutLead({ source, remarks }: Reason): string {
-  // A stall states its length itself.
+  // A wait states its length itself.
   return describeExplanation({ source, remarks: remarks?.filter(({ kind }) => kind !== 'length') });
 }
 

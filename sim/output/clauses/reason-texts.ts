@@ -1,4 +1,4 @@
-/** Sentences that explain stalls. */
+/** Sentences that explain waits. */
 import { formatMissingRoute, missingRouteTexts } from './missing-route.ts';
 import type { NodeOutage } from '../../analysis/result/outage.ts';
 import type {

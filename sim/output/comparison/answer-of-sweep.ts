@@ -1,6 +1,6 @@
 /**
  * The answer of many runs. A comparison of configurations recommends one: "Use pause_minority." The runs of a single
- * configuration have the worst impact as their answer, and how often it occurred.
+ * configuration have the worst problem as their answer, and how often it occurred.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';

@@ -130,7 +130,7 @@ function mergeWaits(waits: readonly ClientWaitSpan[], clients = 1): readonly Cli
   const merged: (OpenSpan & { readonly parts: ClientWaitSpan[] })[] = [];
   for (const wait of waits.toSorted((a, b) => a.fromUs - b.fromUs)) {
     const last = merged.at(-1);
-    // A stall that begins as another ends follows a confirm or a delivery, so it is a wait of its own.
+    // A wait that begins as another ends follows a confirm or a delivery, so it is a wait of its own.
     const followsProgress =
       (wait.kind === 'stalled' || wait.kind === 'awaiting confirms') &&
       wait.fromUs === last?.toUs &&

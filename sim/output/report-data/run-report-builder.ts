@@ -115,7 +115,7 @@ export class RunReportBuilder {
       result,
       description: scenario.description,
       verdictSentence: result.answer.sentence,
-      causeSentences: listCauseSentences(metrics.groups, metrics.stalls, metrics.work.groups),
+      causeSentences: listCauseSentences(metrics.groups, metrics.waitCauses, metrics.work.groups),
       expectations: judgement.checked,
       scenarioPath: scenario.source.file,
       scenarioSource: source.text,

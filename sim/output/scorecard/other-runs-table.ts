@@ -5,7 +5,7 @@ import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { formatScorecardCell } from './scorecard-table.ts';
 import { formatLengths } from './scorecard-words.ts';
-import { type Scorecard, type ScorecardColumn, hasImpact } from '../../analysis/scorecard/scorecard.ts';
+import { type Scorecard, type ScorecardColumn, hasProblem } from '../../analysis/scorecard/scorecard.ts';
 
 const COUNTED: readonly (readonly [label: string, ...ScorecardColumn[]])[] = [
   ['lose messages', 'lost'],
@@ -47,7 +47,7 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
     [...before, ...after].some((card) =>
       columns.some(
         (column) =>
-          hasImpact(card, column) &&
+          hasProblem(card, column) &&
           (!MINOR.includes(column) || isSubstantial(column, readMeasure(card, column))),
       ),
     );
@@ -60,7 +60,7 @@ export function tabulateOtherRuns(runs: readonly OtherRun[], showsParked: boolea
 }
 
 function countRuns(cards: readonly Scorecard[], columns: readonly ScorecardColumn[]): OtherRunsRow['before'] {
-  const { length } = cards.filter((card) => columns.some((column) => hasImpact(card, column)));
+  const { length } = cards.filter((card) => columns.some((column) => hasProblem(card, column)));
   return { value: length, text: formatNumber(length) };
 }
 

@@ -3,7 +3,7 @@ import type { OtherRun, OtherRuns, OtherRunsRow } from '../../analysis/result/ot
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
-import { hasImpact, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
+import { hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { capitalise, formatCounted, formatInSeconds, formatNumber, list } from '../words/phrases.ts';
 import { formatScorecardCell } from './scorecard-table.ts';
 
@@ -56,7 +56,7 @@ function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly
   if (column === 'parked' && row === undefined) return [];
   const spreads = column !== 'outage' && row !== undefined && row.after.value! > row.before.value!;
   const isWorse = ({ before: { scorecard: before }, after: { scorecard: after } }: OtherRun): boolean =>
-    (spreads && hasImpact(after, column) && !hasImpact(before, column)) ||
+    (spreads && hasProblem(after, column) && !hasProblem(before, column)) ||
     (isSubstantial(column, readMeasure(after, column)) &&
       compareScorecards([before], [after]).worse.includes(column));
   const worse = runs.filter(isWorse).map(({ after }) => after.scorecard);

@@ -2,7 +2,7 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { RiskRange, Scorecard, TriedVariation } from '../../analysis/result/measured-run.ts';
 import { formatCounted } from '../words/phrases.ts';
-import { countImpacts, formatLengths } from './scorecard-words.ts';
+import { countProblems, formatLengths } from './scorecard-words.ts';
 import { isGrave } from '../../analysis/scorecard/scorecard.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';
 
@@ -62,7 +62,7 @@ function summariseRange(outcome: TriedOutcome, runs: readonly Scorecard[]): stri
   const all = formatCounted(runs.length, 'run');
   if (outcome === 'safe') return `nothing lost or stuck in ${all}`;
   if (outcome === 'unknown') return `stopped by a limit in ${runs.filter(SHOWS.unknown).length} of ${all}`;
-  const [worst, next] = countImpacts(runs);
+  const [worst, next] = countProblems(runs);
   return `${worst} of ${all}${next === undefined ? '' : `, ${next}`}`;
 }
 
@@ -94,6 +94,6 @@ export function describeWorstRange(tried: readonly MappedRun[]): string | null {
   const others = tried.filter((run) => !isWithin(run, worst));
   if (others.length === 0) return window;
   const lengths = formatLengths(others.map(({ faultSeconds }) => faultSeconds!));
-  const impacts = countImpacts(others.map(({ scorecard }) => scorecard));
-  return `${window}. ${formatCounted(others.length, 'other')}, ${lengths}: ${impacts.slice(0, 2).join(', ') || 'nothing lost'}`;
+  const problems = countProblems(others.map(({ scorecard }) => scorecard));
+  return `${window}. ${formatCounted(others.length, 'other')}, ${lengths}: ${problems.slice(0, 2).join(', ') || 'nothing lost'}`;
 }

@@ -9,7 +9,7 @@ import {
   scorecardColumns,
   listRefusals,
   mergeScorecards,
-  hasImpact,
+  hasProblem,
   type WithRefusals,
 } from '../../analysis/scorecard/scorecard.ts';
 import { formatOutage } from '../words/outages.ts';
@@ -125,7 +125,7 @@ export interface ScorecardRow
 
 /** The columns in which any run has something to show. If there is none, `lost` says so. */
 export function listShownColumns(runs: readonly Scorecard[]): readonly ScorecardColumn[] {
-  const shown = scorecardColumns.filter((column) => runs.some((run) => hasImpact(run, column)));
+  const shown = scorecardColumns.filter((column) => runs.some((run) => hasProblem(run, column)));
   return shown.length > 0 ? shown : ['lost'];
 }
 

@@ -16,7 +16,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  hasImpact,
+  hasProblem,
 } from '../../analysis/scorecard/scorecard.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
@@ -62,8 +62,8 @@ export function findWorstVariation(tried: readonly TriedVariation[]): TriedVaria
   return tried.toSorted((a, b) => compareSeverity(b.scorecard, a.scorecard))[0];
 }
 
-/** The most impacts that a sentence names, the worst first. A table has the others. */
-const IMPACTS_MAX = 3;
+/** The most problems that a sentence names, the worst first. A table has the others. */
+const PROBLEMS_MAX = 3;
 
 /** How the runs beside the scenario's own ended, without a full stop. As in the table, a run counts in each column. */
 export function describeOtherRuns(others: readonly TriedVariation[]): string {
@@ -73,16 +73,16 @@ export function describeOtherRuns(others: readonly TriedVariation[]): string {
   const subject = others.some(({ isResized }) => isResized)
     ? `${formatCounted(runs.length, 'run')}, ${describeFaultLengths(fault, lengths)}`
     : formatCounted(runs.length, 'other seed');
-  return `${subject}: ${countImpacts(runs).join(', ') || 'nothing lost'}`;
+  return `${subject}: ${countProblems(runs).join(', ') || 'nothing lost'}`;
 }
 
-/** `messages lost in 2`, `stuck in 1`: the worst impacts, each with its number of runs. */
-export function countImpacts(runs: readonly Scorecard[]): readonly string[] {
+/** `messages lost in 2`, `stuck in 1`: the worst problems, each with its number of runs. */
+export function countProblems(runs: readonly Scorecard[]): readonly string[] {
   const all = [
-    ...seriousColumns.flatMap((column) => listImpacts(runs, column)),
+    ...seriousColumns.flatMap((column) => listProblems(runs, column)),
     ...runs.flatMap(({ isIncomplete }) => (isIncomplete ? 'stopped by a limit' : [])),
   ];
-  const counts = [...groupBy(all, (words) => words)].slice(0, IMPACTS_MAX);
+  const counts = [...groupBy(all, (words) => words)].slice(0, PROBLEMS_MAX);
   // `6 lost messages` would read as a number of messages.
   return counts.map(([words, { length: count }], nth) => {
     const isOfMessages = countColumns.some((column) => column === words);
@@ -117,10 +117,10 @@ export function formatLengths(seconds: readonly number[], separator = ' to '): s
   return `${isInSeconds(least) && isInSeconds(most) ? roundLength(least) : from}${separator}${to}`;
 }
 
-/** A name for each run with this impact, in the words of the table: `lost`, `queue down`. The worst comes first. */
-function listImpacts(runs: readonly Scorecard[], column: ScorecardColumn): readonly string[] {
+/** A name for each run with this problem, in the words of the table: `lost`, `queue down`. The worst comes first. */
+function listProblems(runs: readonly Scorecard[], column: ScorecardColumn): readonly string[] {
   const words = column === 'not_recovered' ? 'clients not recovered' : column;
-  if (column !== 'ends') return runs.flatMap((run) => (hasImpact(run, column) ? words : []));
+  if (column !== 'ends') return runs.flatMap((run) => (hasProblem(run, column) ? words : []));
   return badEndings.flatMap((ending) =>
     runs.flatMap((run) => (run.ends.includes(ending) ? endingNames[ending] : [])),
   );
@@ -133,7 +133,7 @@ export function summariseWorst(
   columns: readonly ScorecardColumn[] = scorecardColumns,
 ): string {
   return columns
-    .filter((column) => hasImpact(run, column))
+    .filter((column) => hasProblem(run, column))
     .toSorted((a, b) => rankedColumns.indexOf(a) - rankedColumns.indexOf(b))
     .slice(0, most)
     .map((column) => formatColumn([run], column))

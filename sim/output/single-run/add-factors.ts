@@ -1,5 +1,5 @@
 /** Completes "Why" with the settings that decided the damage. */
-import { listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
@@ -17,24 +17,24 @@ export function addFactors(
   facts: DamageFacts,
   damages: readonly TracedDamage[],
 ): Chain {
-  const { groups: all = [], stall, row } = lead ?? {};
+  const { groups: all = [], waitCause, row } = lead ?? {};
   // Only the queues that the chain explains count. The headline may be about further ones.
   const explained = damages
     .flatMap(({ part, inChain }) => (inChain ? part.queues : []))
     .filter((queue) => !row || all.some((group) => group.queue === '' || group.queue === queue));
   const groups = all.filter(({ queue }) => queue === '' || explained.includes(queue));
   const consumed = scenario.workloads
-    .filter(({ name }) => stall !== undefined && listStalledWorkloads(stall).includes(name))
+    .filter(({ name }) => waitCause !== undefined && listWaitingWorkloads(waitCause).includes(name))
     .filter(isSubscriber)
     .flatMap(getWorkloadQueues);
-  const queues = [...(stall?.queues ?? []), ...consumed, ...explained];
+  const queues = [...(waitCause?.queues ?? []), ...consumed, ...explained];
   const factors = listFactors({
     scenario,
     history: facts.explainer.history,
     links: chain.links,
     groups,
     queues,
-    isLoop: stall?.isLoop === true,
+    isLoop: waitCause?.isLoop === true,
   });
   return factors.length === 0 ? chain : { ...chain, factors: factors.map(describeFactor) };
 }

@@ -1,6 +1,6 @@
 /** The answer of one run: its headline, its causes and its caveats. */
 import type { Chain } from '../../analysis/result/chain.ts';
-import { lastsToEnd, listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { lastsToEnd, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
 import { sortNotes } from '../notes/note-texts.ts';
 import type { Advice, Answer, ServiceEffect, AnswerLead } from '../../analysis/result/answer.ts';
@@ -41,14 +41,14 @@ const TYPOS_MAX = 2;
  */
 export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): Answer {
   const { headline, sentences } = facts;
-  const { lead: impact, cause, chain, note: reason, why, hazard, rule } = explained;
-  const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, impact);
-  const serviceEffects = chooseServiceEffects(facts, impact ?? sentences[0], minor, chain, reason);
+  const { lead: problem, cause, chain, note: reason, why, hazard, rule } = explained;
+  const { label, statesCrash = false, minor = [], ...summary } = summarise(facts, problem);
+  const serviceEffects = chooseServiceEffects(facts, problem ?? sentences[0], minor, chain, reason);
   const opening = { label: label ?? getHeadlineLabel(headline.kind), gravity: headline.gravity, ...summary };
   const shortage = facts.ofShortages && describeShortageLead(opening, cause, facts.ofShortages, statesCrash);
   const reasons = shortage?.why === undefined ? why : joinSentences(shortage.why, why);
   const isUneventful = reasons === '' && headline.gravity === 'good';
-  const unstated = facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, impact));
+  const unstated = facts.notes.filter((each) => each !== reason && !isSettledByChain(each, chain, problem));
   const rules = [cause, ...facts.causes].flatMap((link) => link?.rule ?? []);
   const caveats = [
     ...(facts.stepCaveats ?? []),
@@ -66,7 +66,7 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
   ];
   return {
     ...opening,
-    ...(impact && { lead: toAnswerLead(impact, facts) }),
+    ...(problem && { lead: toAnswerLead(problem, facts) }),
     ...(serviceEffects.length > 0 && { service_effects: serviceEffects }),
     why: isUneventful ? listPerformedFaults(facts) : reasons,
     ...(isUneventful && { is_uneventful: true }),
@@ -86,14 +86,14 @@ export function buildRunAnswer(facts: AnswerFacts, explained: LeadExplanation): 
 }
 
 function toAnswerLead(
-  { problem, kind, column, stall, groups, count, of, failsWorkload }: StatedProblem,
-  { stalls }: AnswerFacts,
+  { problem, kind, column, waitCause, groups, count, of, failsWorkload }: StatedProblem,
+  { waitCauses }: AnswerFacts,
 ): AnswerLead {
   return {
     problem: problem.key,
     kind,
     ...(column && { column }),
-    ...(stall && { stall: stalls.indexOf(stall) }),
+    ...(waitCause && { waitCause: waitCauses.indexOf(waitCause) }),
     ...(groups && { groups }),
     ...(count !== undefined && { count }),
     ...(of !== undefined && { of }),
@@ -116,11 +116,11 @@ function chooseServiceEffects(
   note: NoteSummary | undefined,
 ): readonly ServiceEffect[] {
   const lasting = minor.filter(
-    ({ stall }) =>
-      stall !== undefined &&
-      lastsToEnd(stall) &&
-      listStalledWorkloads(stall).length === 0 &&
-      stall.queues.length === 0,
+    ({ waitCause }) =>
+      waitCause !== undefined &&
+      lastsToEnd(waitCause) &&
+      listWaitingWorkloads(waitCause).length === 0 &&
+      waitCause.queues.length === 0,
   );
   const isStated = ({ kind, count }: ServiceEffect): boolean => {
     if (kind === 'locked_out') return count === 1 && note?.kind === 'consumer_away';
@@ -130,7 +130,7 @@ function chooseServiceEffects(
     return count === 1 && chain?.links.some((link) => link.key && link.kind === STATED_BY[kind]) === true;
   };
   return [
-    ...lasting.map((impact) => ({ kind: 'stall', count: 1, sentence: joinSentence(impact) }) as const),
+    ...lasting.map((problem) => ({ kind: 'stall', count: 1, sentence: joinSentence(problem) }) as const),
     ...serviceEffects.filter((each) => !isStated(each)),
   ];
 }
@@ -139,11 +139,11 @@ function chooseServiceEffects(
 function isSettledByChain(
   { kind, line }: NoteSummary,
   chain: Chain | undefined,
-  impact: StatedProblem | undefined,
+  problem: StatedProblem | undefined,
 ): boolean {
   if (kind === 'load_over')
     return (
-      impact?.groups !== undefined && chain?.links.some(({ fault }) => fault && fault.line >= line!) === true
+      problem?.groups !== undefined && chain?.links.some(({ fault }) => fault && fault.line >= line!) === true
     );
   const isUndetected = chain?.links.some((link) => link.key && link.kind === 'found_undetected') === true;
   return kind === 'strategy_not_triggered' && isUndetected;

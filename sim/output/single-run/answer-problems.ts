@@ -20,7 +20,7 @@ import { narrowToRow } from './explained-row.ts';
 import { stateProblemsOfRun } from './problem-sentences.ts';
 import { traceDamage } from './trace-damage.ts';
 import { traceDelays } from './trace-delays.ts';
-import type { DescribedImpact } from '../clauses/describe-chain.ts';
+import type { DescribedProblem } from '../clauses/describe-chain.ts';
 
 /** Takes a run from its facts to its answer: lists its problems, traces their causes, and words them. */
 
@@ -88,7 +88,7 @@ function traceCauses(
     count,
     state: facts.explainUnroutable,
   });
-  const traceOutage = (): DescribedImpact | undefined => {
+  const traceOutage = (): DescribedProblem | undefined => {
     const traced = facts.traceOutage();
     return traced && { ...traced, chain: traced.chain && citeTimers(traced.chain, problems) };
   };

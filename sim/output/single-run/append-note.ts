@@ -1,6 +1,6 @@
 /** Completes a causal chain with the note that explains the run. */
 import type { Chain } from '../../analysis/result/chain.ts';
-import { findImpactLink, shortenChain } from '../../analysis/causes/chain/shorten.ts';
+import { findProblemLink, shortenChain } from '../../analysis/causes/chain/shorten.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
 
 /** Notes that say what the chain says already if it is complete. */
@@ -32,7 +32,7 @@ export function appendNote(chain: Chain, { kind, sentence }: NoteSummary): Chain
   const { links } = chain;
   const hasFault = links.some(({ fault }) => fault !== undefined);
   if ((hasFault || isRecorded(chain)) && RESTATING_NOTES.has(kind)) return chain;
-  const last = findImpactLink(links);
+  const last = findProblemLink(links);
   const isTraced = last?.kind === 'copy_ended' && last.because.length > 0;
   if (isTraced && !CONTINUING_NOTES.has(kind)) return chain;
   // A note on slow consumers adds nothing to a chain, because the headline has the backlog's size.

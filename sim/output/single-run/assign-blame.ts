@@ -2,18 +2,18 @@
 import type { Chain, ChainLink } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import type { CauseSummary, RunResult } from '../../analysis/result/result.ts';
-import type { WaitCause } from '../../analysis/result/stall.ts';
+import type { WaitCause } from '../../analysis/result/wait-cause.ts';
 import { formatWhy } from '../words/why-lines.ts';
 import { attribute } from './attribution.ts';
-import { findImpactLink, listCauseLinks } from '../../analysis/causes/chain/shorten.ts';
+import { findProblemLink, listCauseLinks } from '../../analysis/causes/chain/shorten.ts';
 import type { RerunFinding, BlameClaim } from '../../analysis/causes/chain/blame.ts';
 
 export interface RerunEvidence {
   /** False if the budget ended before every fault was tested. */
   readonly confirmed: boolean;
-  /** Whether the headline's impact goes away without any faults. Only known if none on its chain was needed. */
+  /** Whether the headline's problem goes away without any faults. Only known if none on its chain was needed. */
   readonly needsFault?: boolean | undefined;
-  /** What the headline's impact is due to, and the lines of the steps in question. Present in the same case. */
+  /** What the headline's problem is due to, and the lines of the steps in question. Present in the same case. */
   readonly finding?: RerunFinding | undefined;
   readonly findChainWithout: (line: number) => Chain | undefined;
   /** The lines of the steps that the main causes of other problems need. */
@@ -38,7 +38,7 @@ export function assignBlame(
   const { answer } = result;
   const cleared = answer.chain &&
     lines && {
-      ...moveImpact(clearFaults(omitSideEffects(answer.chain, lines, findChainWithout), lines, needsFault)),
+      ...moveProblem(clearFaults(omitSideEffects(answer.chain, lines, findChainWithout), lines, needsFault)),
       confirmed,
     };
   const inQuestion = faults.filter(({ fault }) => finding?.lines.includes(fault!.line));
@@ -51,7 +51,7 @@ export function assignBlame(
     ...result,
     answer: { ...answer, ...(problems && { problems }), ...(chain && { why: formatWhy(chain), chain }) },
     causes: result.causes.map(blame),
-    standstills: result.standstills.map(blame),
+    disruptions: result.disruptions.map(blame),
     wait_causes: result.wait_causes.map(blame),
   };
 }
@@ -71,27 +71,27 @@ function attributeCause(
   return { ...cause, faults: [...kept, ...added].toSorted((a, b) => a.time - b.time) };
 }
 
-/** If the impact precedes all remaining faults, their first effect becomes the chain's impact instead. */
-function moveImpact(chain: Chain): Chain {
+/** If the problem precedes all remaining faults, their first effect becomes the chain's problem instead. */
+function moveProblem(chain: Chain): Chain {
   const { links } = chain;
-  const impact = findImpactLink(links);
+  const problem = findProblemLink(links);
   const faults = links.filter(({ key, fault }) => key && fault);
-  if (impact === undefined || faults.some(({ time }) => time <= impact.time)) return chain;
+  if (problem === undefined || faults.some(({ time }) => time <= problem.time)) return chain;
   const effects = links.filter(
     (link) => link.key && !link.fault && listCauseLinks(link, links).some((cause) => faults.includes(cause)),
   );
   const next = effects.find(({ role }) => role === undefined) ?? effects[0];
   if (next === undefined) return chain;
-  const { role: _impact, ...former } = impact;
+  const { role: _problem, ...former } = problem;
   const move = (link: ChainLink): ChainLink => {
-    if (link === impact) return { ...former, key: false };
+    if (link === problem) return { ...former, key: false };
     return link === next ? { ...link, role: 'impact' } : link;
   };
   const { share: _share, ...rest } = chain;
   return { ...rest, links: links.map(move) };
 }
 
-/** What followed from a cleared fault stays in "Why" only if it also leads to the impact without that fault. */
+/** What followed from a cleared fault stays in "Why" only if it also leads to the problem without that fault. */
 function omitSideEffects(
   chain: Chain,
   needed: readonly number[],
@@ -103,7 +103,7 @@ function omitSideEffects(
   const isSideEffect = (link: ChainLink): boolean => {
     const lines = listCauseLinks(link, links).flatMap(({ fault }) => fault?.line ?? []);
     const isRuledOut = (line: number): boolean =>
-      !needed.includes(line) && recurs(findImpactLink(links)!, line) && !recurs(link, line);
+      !needed.includes(line) && recurs(findProblemLink(links)!, line) && !recurs(link, line);
     return link.fault === undefined && lines.length > 0 && lines.every(isRuledOut);
   };
   return { ...chain, links: links.map((link) => (isSideEffect(link) ? { ...link, key: false } : link)) };
@@ -115,11 +115,7 @@ function clearFaults(chain: Chain, lines: readonly number[], needsFault: boolean
     const { fault, ...event } = link;
     if (fault === undefined || !link.key) return link;
     if ((link.repeated_at ?? [fault.line]).some((line) => lines.includes(line))) return link;
-    return {
-      ...event,
-      text: `${link.text} The impact also occurs without it, at least in part.`,
-      key: false,
-    };
+    return { ...event, key: false };
   });
   const isDecided =
     needsFault !== undefined && links.length > 0 && !links.some(({ key, fault }) => key && fault);

@@ -1,6 +1,6 @@
 /** Completes a chain with what reruns have shown about the steps of `chaos`. */
 import type { Attribution, Chain, ChainLink } from '../../analysis/result/chain.ts';
-import { findImpactLink, shortenChain } from '../../analysis/causes/chain/shorten.ts';
+import { findProblemLink, shortenChain } from '../../analysis/causes/chain/shorten.ts';
 
 /** What is known without reruns. `faults` are the links of all steps. */
 export function listSuspects(chain: Chain, faults: readonly ChainLink[]): Chain {
@@ -8,7 +8,7 @@ export function listSuspects(chain: Chain, faults: readonly ChainLink[]): Chain 
   return attribute(chain, faults.length === 0 ? 'setup' : 'unknown', faults);
 }
 
-/** `steps` are links of faults. Those that the impact needs join the chain, unless it has them already. */
+/** `steps` are links of faults. Those that the problem needs join the chain, unless it has them already. */
 export function attribute(chain: Chain, cause: Attribution['cause'], steps: readonly ChainLink[]): Chain {
   const firsts = steps.filter((step) => step === steps.find(({ fault }) => fault!.line === step.fault!.line));
   const isNew = ({ fault }: ChainLink): boolean =>
@@ -28,10 +28,10 @@ export function attribute(chain: Chain, cause: Attribution['cause'], steps: read
 function insertSteps(links: readonly ChainLink[], steps: readonly ChainLink[]): readonly ChainLink[] {
   const added = steps.map((step): ChainLink => ({ ...step, basis: 'rerun' }));
   const sorted = [...added, ...links].toSorted((a, b) => a.time - b.time);
-  const impact = findImpactLink(links);
+  const problem = findProblemLink(links);
   return shortenChain(
     sorted.map((link) => {
-      const causes = [...link.because.map((index) => links[index]!), ...(link === impact ? added : [])];
+      const causes = [...link.because.map((index) => links[index]!), ...(link === problem ? added : [])];
       return { ...link, because: causes.map((cause) => sorted.indexOf(cause)) };
     }),
   );

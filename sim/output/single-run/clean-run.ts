@@ -1,4 +1,4 @@
-/** What the JSON answer of a run without an impact has in place of a cause, and what such a run does not prove. */
+/** What the JSON answer of a run without a problem has in place of a cause, and what such a run does not prove. */
 import { hasHit } from '../../world/records/step-report.ts';
 import { isStaging } from '../../scenario/chaos/clients.ts';
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';

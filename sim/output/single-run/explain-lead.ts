@@ -1,7 +1,7 @@
 import type { Chain } from '../../analysis/result/chain.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import { listStalledWorkloads, lastsToEnd } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import { covers } from '../../analysis/problems/evidence.ts';
 import {
   failsOn,
@@ -14,7 +14,7 @@ import { sortNotes } from '../notes/note-texts.ts';
 import { listSuspects } from './attribution.ts';
 import type { TracedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { traceRedeliveries } from '../../analysis/causes/chain/damage-parts.ts';
-import { traceImpact } from '../../analysis/causes/chain/impact-tracer.ts';
+import { traceProblem } from '../../analysis/causes/chain/problem-tracer.ts';
 import { listFactors } from '../../analysis/causes/factors/list-factors.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
 import { formatWhy, listWhyLines } from '../words/why-lines.ts';
@@ -24,8 +24,8 @@ import type { StatedProblem } from './problem-sentences.ts';
 import { type SummaryFacts, findWholeLoss } from './what-happened.ts';
 import type { StatedCause } from './state-part.ts';
 import {
-  type DescribedImpact,
-  describeTracedImpact,
+  type DescribedProblem,
+  describeTracedProblem,
   describeChain,
   describeLink,
 } from '../clauses/describe-chain.ts';
@@ -37,7 +37,7 @@ export interface LeadFacts extends SummaryFacts, Pick<LedgerMetrics, 'seriesCell
   readonly notes: readonly NoteSummary[];
   /** The checks that count for this run. */
   readonly judged: readonly CheckedExpectation[];
-  readonly traceOutage: () => DescribedImpact | undefined;
+  readonly traceOutage: () => DescribedProblem | undefined;
   readonly explainUnroutable: () => StatedCause;
 }
 
@@ -62,7 +62,11 @@ export function explainLead(problems: readonly FoundProblem[], facts: LeadFacts)
     findFailingCause(judged, facts.causes) ??
     (isAboutRedeliveries ? facts.causes.find(({ outcome }) => outcome === 'duplicated') : undefined);
   if (cause !== undefined)
-    return complete(undefined, describeTracedImpact({ cause, chain: explainer?.explainCause(cause) }), facts);
+    return complete(
+      undefined,
+      describeTracedProblem({ cause, chain: explainer?.explainCause(cause) }),
+      facts,
+    );
   const outage = failsOnWait(judged) ? facts.traceOutage() : undefined;
   if (outage?.chain?.links.length)
     return complete(undefined, { ...outage, chain: { ...outage.chain, column: 'outage' } }, facts);
@@ -81,27 +85,28 @@ export function explainLead(problems: readonly FoundProblem[], facts: LeadFacts)
 
 /** The same kind of damage elsewhere is no reason for a workload's failure. */
 function failsCheck(
-  { failsWorkload, column, groups = [], stall, problem }: StatedProblem,
+  { failsWorkload, column, groups = [], waitCause, problem }: StatedProblem,
   judged: readonly CheckedExpectation[],
 ): boolean {
   const ofRun = judged.filter(({ service }) => service === undefined);
   if (failsWorkload) return true;
-  if (stall === undefined)
+  if (waitCause === undefined)
     return problem.kind === 'late'
       ? failsOnLatency(ofRun)
       : column !== undefined && failsOn(ofRun, column, groups);
-  if (!lastsToEnd(stall)) return failsOnWait(ofRun);
-  const held = problem.evidence.groups.filter((group) => covers(stall, group));
+  if (!lastsToEnd(waitCause)) return failsOnWait(ofRun);
+  const held = problem.evidence.groups.filter((group) => covers(waitCause, group));
   return (
     failsOn(ofRun, 'ends', []) ||
-    (listStalledWorkloads(stall).length > 0 && (failsOnWait(ofRun) || failsOn(ofRun, 'not_recovered', []))) ||
-    (stall.messages > 0 && failsOn(ofRun, 'stuck', held))
+    (listWaitingWorkloads(waitCause).length > 0 &&
+      (failsOnWait(ofRun) || failsOn(ofRun, 'not_recovered', []))) ||
+    (waitCause.messages > 0 && failsOn(ofRun, 'stuck', held))
   );
 }
 
 function explainSentence(lead: StatedProblem | undefined, facts: LeadFacts): LeadExplanation {
   const subject = narrowToRow(lead, facts.sentences, facts);
-  const traced = describeTracedImpact(traceImpact(facts, subject ?? {}));
+  const traced = describeTracedProblem(traceProblem(facts, subject ?? {}));
   const note = lead === facts.sentences[0] ? findExplainingNote(facts, traced.chain) : undefined;
   // The explanation of a shortage includes slow or absent consumers, but not what got past the alarm.
   const reason =
@@ -121,7 +126,7 @@ function explainSentence(lead: StatedProblem | undefined, facts: LeadFacts): Lea
 
 function complete(
   lead: StatedProblem | undefined,
-  { cause, chain: traced }: DescribedImpact,
+  { cause, chain: traced }: DescribedProblem,
   facts: LeadFacts,
   note?: NoteSummary,
 ): LeadExplanation {
@@ -132,9 +137,9 @@ function complete(
 }
 
 /** A headline of loss counts all lost messages, so its chain is measured against them too. */
-function matchShare(chain: Chain, impact: StatedProblem | undefined, facts: LeadFacts): Chain {
-  if (impact?.row) return countWithinRow(chain, impact);
-  const groups = impact && findWholeLoss(impact, facts.sentences);
+function matchShare(chain: Chain, problem: StatedProblem | undefined, facts: LeadFacts): Chain {
+  if (problem?.row) return countWithinRow(chain, problem);
+  const groups = problem && findWholeLoss(problem, facts.sentences);
   if (!groups || !chain.share) return chain;
   return { ...chain, share: { ...chain.share, of: facts.countMessages(groups) } };
 }

@@ -2,19 +2,19 @@ import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Chain } from '../../analysis/result/chain.ts';
 import { type ProblemCause, type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
 import { type ServiceNode, listSourceQueues } from '../../analysis/result/services.ts';
-import { listStalledWorkloads, lastsToEnd } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import { findProblemColumn, findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
 import type { FoundProblem } from '../../analysis/problems/problem.ts';
 import type { DamageFacts, DamagePart } from '../../analysis/causes/chain/damage-parts.ts';
-import { traceImpact } from '../../analysis/causes/chain/impact-tracer.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import { traceProblem } from '../../analysis/causes/chain/problem-tracer.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import { summariseChain } from '../words/main-cause.ts';
 import { type StatedProblem, isBacklog } from './problem-sentences.ts';
 import type { TracedDamage } from './trace-damage.ts';
 import type { TracedDelay } from './trace-delays.ts';
 import { findWorkloadName } from '../../analysis/result/client-names.ts';
-import { type DescribedImpact, describeTracedImpact } from '../clauses/describe-chain.ts';
-import { describeStallReason } from '../clauses/describe-found-stall.ts';
+import { type DescribedProblem, describeTracedProblem } from '../clauses/describe-chain.ts';
+import { describeWaitReason } from '../clauses/describe-wait-cause.ts';
 
 /** Gives the problems of a run their causes, and marks those that the chain of "Why" explains. */
 
@@ -23,7 +23,7 @@ export interface TracedCauses {
   readonly chain: Chain | undefined;
   readonly damages: readonly TracedDamage[];
   readonly delays: readonly TracedDelay[];
-  readonly traceOutage: () => DescribedImpact | undefined;
+  readonly traceOutage: () => DescribedProblem | undefined;
 }
 
 type ProblemExplanation = Pick<RunProblem, 'in_chain' | 'causes'>;
@@ -86,16 +86,16 @@ class ProblemExplainer {
     };
   }
 
-  private explainEnding({ evidence: { stalls } }: FoundProblem): ProblemExplanation {
+  private explainEnding({ evidence: { waitCauses } }: FoundProblem): ProblemExplanation {
     const { lead, chain } = this.traced;
-    const stall = stalls.find((each) => each === lead?.stall) ?? stalls[0]!;
+    const waitCause = waitCauses.find((each) => each === lead?.waitCause) ?? waitCauses[0]!;
     const traced =
-      stall === lead?.stall
+      waitCause === lead?.waitCause
         ? { chain, cause: undefined }
-        : describeTracedImpact(traceImpact(this.facts, { stall }));
-    const cause = (traced.chain && summariseChain(traced.chain)) ?? toPlainCause(stall);
-    const hazard = traced.cause?.hazard ?? stall.hazard;
-    const isInChain = stall === lead?.stall || this.isShown(cause);
+        : describeTracedProblem(traceProblem(this.facts, { waitCause }));
+    const cause = (traced.chain && summariseChain(traced.chain)) ?? toPlainCause(waitCause);
+    const hazard = traced.cause?.hazard ?? waitCause.hazard;
+    const isInChain = waitCause === lead?.waitCause || this.isShown(cause);
     return {
       ...(isInChain && { in_chain: true }),
       causes: [{ ...cause, hazard, ...(isInChain && { in_chain: true }) }],
@@ -129,22 +129,22 @@ class ProblemExplainer {
     const { lead, chain } = this.traced;
     const delay = this.findDelay(problem, outcomes);
     if (delay !== undefined && problem !== lead?.problem) return adopt(delay.cause);
-    const stall = lead?.stall;
+    const waitCause = lead?.waitCause;
     const isEndless = outcomes.includes('not_recovered');
     const workloads = this.listWorkloads(problem);
-    const stalled = stall === undefined ? [] : listStalledWorkloads(stall);
-    const isLasting = stall !== undefined && lastsToEnd(stall);
+    const stalled = waitCause === undefined ? [] : listWaitingWorkloads(waitCause);
+    const isLasting = waitCause !== undefined && lastsToEnd(waitCause);
     const isOfClient = stalled.some((client) => workloads.includes(findWorkloadName(client)));
     // One instance can give up for good while another one's wait ends.
-    const isOtherWait = !isEndless && isLasting && !problem.evidence.stalls.every(lastsToEnd);
-    // An endless stall without clients, such as a cluster that is down, explains every wait that has no end.
+    const isOtherWait = !isEndless && isLasting && !problem.evidence.waitCauses.every(lastsToEnd);
+    // An endless wait without clients, such as a cluster that is down, explains every wait that has no end.
     const isOfLead =
       problem === lead?.problem ||
       (isOfClient && !isOtherWait) ||
       (isEndless && isLasting && stalled.length === 0) ||
       (problem === this.longest && chain?.column === 'outage');
     if (isOfLead) return { in_chain: true, causes: [] };
-    const [own] = problem.evidence.stalls;
+    const [own] = problem.evidence.waitCauses;
     const cause =
       (isEndless ? this.findStrandingCause(problem) : undefined) ??
       (problem === this.longest ? this.traceOutage() : undefined) ??
@@ -194,8 +194,8 @@ function adopt(cause: ProblemCause): ProblemExplanation {
   return { ...(cause.in_chain && { in_chain: true }), causes: [cause] };
 }
 
-function toPlainCause(stall: FoundStall): ProblemCause {
-  const cause = describeStallReason(stall);
+function toPlainCause(waitCause: FoundWaitCause): ProblemCause {
+  const cause = describeWaitReason(waitCause);
   return { kind: '', text: cause && `${cause}.`, settings: [], faults: [] };
 }
 

@@ -24,7 +24,7 @@ import { SECOND_US } from '../../time.ts';
 import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
 import { sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { DamageSentence } from './problem-sentences.ts';
-import { type ImpactedRow, listImpactRows, listSharingRows } from './sentence-rows.ts';
+import { type AffectedRow, listAffectedRows, listSharingRows } from './sentence-rows.ts';
 import { formatDuplicateSize } from '../words/duplicate-size.ts';
 import type { CheckedDamage } from '../../analysis/problems/checked-damage.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
@@ -32,7 +32,7 @@ import type { WordedResult } from '../../analysis/result/dialects.ts';
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
   readonly byQueue?: LedgerMetrics['byQueue'];
-  /** Damage that broke a workload's limit. It gets its own impacts, so that the answer can focus on it. */
+  /** Damage that broke a workload's limit. It gets its own problems, so that the answer can focus on it. */
   readonly checkedDamage?: CheckedDamage;
   readonly confirmedCopies?: number;
   readonly measureFlow?: LedgerMetrics['measureFlow'];
@@ -47,7 +47,7 @@ export interface JobFacts
 type Phrases = ReturnType<typeof createPhrases>;
 type AdverseReason = Exclude<JobReason, 'draining' | 'not_due' | 'stored'>;
 
-/** The kind of an impact is that of its reason, or else that of its state. */
+/** The kind of a problem is that of its reason, or else that of its state. */
 const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
   lost: 'confirmed_lost',
   unroutable: 'unroutable',
@@ -139,7 +139,7 @@ export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): read
 
 /** One sentence for losses with and without a confirm. */
 export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
-  const rows = listImpactRows(groups, facts, false);
+  const rows = listAffectedRows(groups, facts, false);
   const sharing = listSharingRows(rows, facts.countMessages(groups));
   if (sharing.length > 0) {
     const { share, were } = createWholePhrases(groups, sharing, 'message', facts);
@@ -153,7 +153,7 @@ export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts):
   const own = row?.groups ?? groups;
   const ofConfirmed = own.filter((group) => group.confirmed);
   const confirmed = row
-    ? (listImpactRows(ofConfirmed, facts, false).find(({ node }) => node === row.node)?.count ?? 0)
+    ? (listAffectedRows(ofConfirmed, facts, false).find(({ node }) => node === row.node)?.count ?? 0)
     : facts.countMessages(ofConfirmed);
   const { count, of } = row ?? { count: facts.countMessages(groups), of: countComparable(groups, facts) };
   const { share, were, before } = createPhrases(own, count, of, 'message', facts);
@@ -163,7 +163,7 @@ export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts):
 /** Builds the phrases for damage in several rows. They state no total, because each row has its own. */
 function createWholePhrases(
   groups: readonly JobGroup[],
-  rows: readonly ImpactedRow[],
+  rows: readonly AffectedRow[],
   noun: string,
   facts: JobFacts,
 ): Phrases {
@@ -177,7 +177,7 @@ function createWholePhrases(
   return { ...phrases, share: phrases.some, before: '' };
 }
 
-function addPlaces(sentence: string, rows: readonly ImpactedRow[]): string {
+function addPlaces(sentence: string, rows: readonly AffectedRow[]): string {
   if (rows.length === 0) return sentence;
   const named = rows.slice(0, rows.length > NAMES_MAX ? NAMES_MAX - 1 : NAMES_MAX);
   const places = named.map(
@@ -208,7 +208,7 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): DamageSen
   const kind = chooseKind(KINDS[reason] ?? KINDS[first.state]!, first, facts);
   const describe =
     kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
-  const rows = listImpactRows(groups, facts, isOfConfirmed);
+  const rows = listAffectedRows(groups, facts, isOfConfirmed);
   const stated = rows.find(({ node }) => noun !== 'call' || node.kind === 'publisher') ?? {
     groups,
     count,
@@ -382,7 +382,7 @@ function addPoison(
   { countMessages, work }: JobFacts,
 ): Pick<DamageSentence, 'sentence' | 'detail'> {
   const extend = (clause: string) => ({ sentence: `${sentence.slice(0, -1)}, ${clause}.`, detail: '' });
-  // Parked poison is an impact of its own, but it is in the same queue and the same lane.
+  // Parked poison is a problem of its own, but it is in the same queue and the same lane.
   const isBeside = ({ poison, reason, queue }: JobGroup): boolean =>
     poison &&
     reason === 'set_aside' &&

@@ -3,9 +3,9 @@ import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 import { type DamageLevel, compareLevels } from '../../analysis/result/damage-levels.ts';
 import type { HeadlineKind } from '../../analysis/result/headline-kind.ts';
 import { compareKinds } from '../../analysis/result/headlines.ts';
-import { rateStall } from '../../analysis/result/ordering.ts';
+import { rateWaitCause } from '../../analysis/result/ordering.ts';
 import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
-import { getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
+import { getPeriod, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import {
   countUnbound,
@@ -17,14 +17,14 @@ import {
 import type { FoundProblem, ProblemFacts } from '../../analysis/problems/problem.ts';
 import { findEnding } from '../../analysis/scorecard/scorecard.ts';
 import { outlastsClients } from '../../analysis/causes/waits/client-endings.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import { describeStop } from '../words/early-end.ts';
 import { formatCounted, formatNounWithNames, formatNumber, toClause } from '../words/phrases.ts';
 import { type JobFacts, describeBacklog, describeJobs } from './message-sentences.ts';
-import type { ImpactedRow } from './sentence-rows.ts';
-import { describeStall } from '../clauses/stall-texts.ts';
+import type { AffectedRow } from './sentence-rows.ts';
+import { describeWaitCause } from '../clauses/wait-texts.ts';
 
-/** Words the problems of a run. A sentence is about a stall, or about all messages of the run that ended alike. */
+/** Words the problems of a run. A sentence is about a wait, or about all messages of the run that ended alike. */
 
 export interface DamageSentence {
   readonly kind: HeadlineKind;
@@ -40,12 +40,12 @@ export interface DamageSentence {
   /** The size of `count` within the whole run, from 0 to 1. The sentence may compare it with one publisher only. */
   readonly share?: number;
   readonly groups?: readonly JobGroup[];
-  readonly stall?: FoundStall;
+  readonly waitCause?: FoundWaitCause;
   readonly laggingQueue?: string;
   /** With several subscribers: the row of the service graph that the sentence is about. */
-  readonly row?: ImpactedRow;
+  readonly row?: AffectedRow;
   /** Present if the sentence counts several rows, of which `row` is the largest. */
-  readonly sharingRows?: readonly ImpactedRow[];
+  readonly sharingRows?: readonly AffectedRow[];
 }
 
 export interface StatedProblem extends DamageSentence {
@@ -73,9 +73,11 @@ export function stateProblemsOfRun(
   for (const problem of problems) {
     const own = listOwn(problem).toSorted(compareSentences);
     if (own[0] !== undefined) byProblem.set(problem, own[0]);
-    // Of a run that was cut short, only the stalls are known for sure.
-    for (const each of own.filter(({ kind, stall }) => !facts.brokenOff || stall || kind === 'undecided')) {
-      const records = { groups: each.groups, stalls: each.stall && [each.stall] };
+    // Of a run that was cut short, only the waits are known for sure.
+    for (const each of own.filter(
+      ({ kind, waitCause }) => !facts.brokenOff || waitCause || kind === 'undecided',
+    )) {
+      const records = { groups: each.groups, waitCauses: each.waitCause && [each.waitCause] };
       getOrInsert(stated, each, () => ({ ...each, problem, failsWorkload: failsWorkload(records, facts) }));
     }
   }
@@ -83,14 +85,14 @@ export function stateProblemsOfRun(
 }
 
 function createSentenceLookup(facts: SentenceFacts): (problem: FoundProblem) => readonly DamageSentence[] {
-  const { work, stalls, brokenOff } = facts;
-  const uncovered = work.groups.filter((group) => !stalls.some((stall) => covers(stall, group)));
+  const { work, waitCauses, brokenOff } = facts;
+  const uncovered = work.groups.filter((group) => !waitCauses.some((waitCause) => covers(waitCause, group)));
   const ofMessages = describeJobs(uncovered, facts);
   const byGroup = new Map(ofMessages.flatMap((each) => each.groups!.map((group) => [group, each])));
-  const byStall = new Map(
-    stalls
-      .filter((stall) => !isCountedInMessages(stall, work.groups))
-      .map((stall) => [stall, stateStallProblem(stall)]),
+  const byWaitCause = new Map(
+    waitCauses
+      .filter((waitCause) => !isCountedInMessages(waitCause, work.groups))
+      .map((waitCause) => [waitCause, stateWaitProblem(waitCause)]),
   );
   let backlog: DamageSentence | undefined;
   return ({ kind, size, evidence }) => {
@@ -101,7 +103,7 @@ function createSentenceLookup(facts: SentenceFacts): (problem: FoundProblem) => 
     if (kind === 'late') return [(backlog ??= describeBacklog(evidence, facts))];
     const own = [
       ...evidence.groups.map((group) => byGroup.get(group)),
-      ...evidence.stalls.map((stall) => byStall.get(stall)),
+      ...evidence.waitCauses.map((waitCause) => byWaitCause.get(waitCause)),
     ];
     return [...new Set(own)].filter((each) => each !== undefined);
   };
@@ -114,40 +116,40 @@ function compareSentences(a: DamageSentence, b: DamageSentence): number {
     Number(isSecondary(a)) - Number(isSecondary(b)) ||
     compareKinds(a.kind, b.kind) ||
     (b.count ?? 0) - (a.count ?? 0) ||
-    measureStallS(b.stall) - measureStallS(a.stall)
+    measureWaitS(b.waitCause) - measureWaitS(a.waitCause)
   );
 }
 
-/** A stall says more than the messages that it leaves waiting, or than those that got no confirm in it. */
-function isSecondary({ kind, level, stall }: DamageSentence): boolean {
+/** A wait says more than the messages that it leaves waiting, or than those that got no confirm in it. */
+function isSecondary({ kind, level, waitCause }: DamageSentence): boolean {
   if (kind === 'unconfirmed_lost') return level !== 'gone';
-  return kind === 'refused' || (kind === 'not_consumed' && stall === undefined);
+  return kind === 'refused' || (kind === 'not_consumed' && waitCause === undefined);
 }
 
-/** 0 for a stall without an end, whose size is in its messages. */
-function measureStallS(stall: FoundStall | undefined): number {
-  if (stall === undefined) return 0;
-  const { from, until } = getPeriod(stall);
+/** 0 for a wait without an end, whose size is in its messages. */
+function measureWaitS(waitCause: FoundWaitCause | undefined): number {
+  if (waitCause === undefined) return 0;
+  const { from, until } = getPeriod(waitCause);
   return until === null ? 0 : until - from;
 }
 
-function stateStallProblem(stall: FoundStall): DamageSentence {
-  const { sentence, detail = '' } = describeStall(stall.statement);
+function stateWaitProblem(waitCause: FoundWaitCause): DamageSentence {
+  const { sentence, detail = '' } = describeWaitCause(waitCause.statement);
   return {
-    kind: stall.kind,
-    level: rateStall(stall),
-    column: findStallColumn(stall),
+    kind: waitCause.kind,
+    level: rateWaitCause(waitCause),
+    column: findWaitCauseColumn(waitCause),
     sentence,
     detail,
-    ...(stall.messages > 0 && { count: stall.messages }),
-    stall,
+    ...(waitCause.messages > 0 && { count: waitCause.messages }),
+    waitCause,
   };
 }
 
-function findStallColumn(stall: FoundStall): ScorecardColumn {
-  if (findEnding(stall) !== undefined) return 'ends';
-  if (lastsToEnd(stall) && stall.kind !== 'not_published' && stall.messages > 0) return 'stuck';
-  return outlastsClients(stall) ? 'not_recovered' : 'outage';
+function findWaitCauseColumn(waitCause: FoundWaitCause): ScorecardColumn {
+  if (findEnding(waitCause) !== undefined) return 'ends';
+  if (lastsToEnd(waitCause) && waitCause.kind !== 'not_published' && waitCause.messages > 0) return 'stuck';
+  return outlastsClients(waitCause) ? 'not_recovered' : 'outage';
 }
 
 /** `known` is what had become of the messages by then. */

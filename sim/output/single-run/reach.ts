@@ -6,11 +6,11 @@ import {
   listSubscribers,
   type ServiceGraph,
 } from '../../analysis/result/services.ts';
-import { listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { StatedProblem } from './problem-sentences.ts';
-import type { ImpactedRow } from './sentence-rows.ts';
+import type { AffectedRow } from './sentence-rows.ts';
 import { countJobs } from './message-sentences.ts';
 import { formatCounted, formatNumber, formatSubject, quote } from '../words/phrases.ts';
 
@@ -18,7 +18,7 @@ import { formatCounted, formatNumber, formatSubject, quote } from '../words/phra
 const FURTHER_SHARE_MIN = 0.1;
 
 export function describeReach(
-  { row, sharingRows = [], count, level, stall, groups }: StatedProblem,
+  { row, sharingRows = [], count, level, waitCause, groups }: StatedProblem,
   graph: ServiceGraph | undefined,
   allGroups: readonly JobGroup[],
 ): { readonly total?: readonly string[]; readonly others?: readonly string[] } {
@@ -26,7 +26,7 @@ export function describeReach(
   const poison = allGroups.filter(
     (group) => group.poison && group.state === 'parked' && !groups?.includes(group),
   );
-  const isShortfall = stall === undefined && groups !== undefined && level !== 'repeated';
+  const isShortfall = waitCause === undefined && groups !== undefined && level !== 'repeated';
   if (!isSystem(graph)) {
     const [node] = listSubscribers(graph);
     // No total is given for a subscriber with several queues, which counts a message in each of them.
@@ -35,9 +35,9 @@ export function describeReach(
       groups.every(({ jobs, messages, consumers }) => jobs === messages && consumers.length > 0);
     return node && isComparable ? { total: describeTotal({ node, count: count! }, poison) } : {};
   }
-  // The sentence of a stall with several clients need not name them all.
+  // The sentence of a wait with several clients need not name them all.
   const ofRows = row && [row, ...sharingRows].flatMap(({ node }) => node.workloads);
-  const stalled = stall === undefined ? [] : listStalledWorkloads(stall);
+  const stalled = waitCause === undefined ? [] : listWaitingWorkloads(waitCause);
   const named = ofRows ?? (stalled.length === 1 ? stalled : []);
   const unnamed = graph.nodes.filter((node) => !node.workloads.some((name) => named.includes(name)));
   const others = unnamed.filter(wasHit);
@@ -68,7 +68,7 @@ export function describeDoubts(graph: ServiceGraph | undefined): readonly string
 
 /** Parked `poison` messages are where they belong, so they alone are no reason for a total. */
 function describeTotal(
-  { node, count }: Pick<ImpactedRow, 'node' | 'count'>,
+  { node, count }: Pick<AffectedRow, 'node' | 'count'>,
   poison: readonly JobGroup[],
 ): readonly string[] {
   const total = countUnprocessed(node);

@@ -3,7 +3,7 @@ import type { Observation } from '../../world/records/observation.ts';
 import type { LateBacklog, UnsettledEnd } from '../../world/records/pending-change.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
-import { divideStalls, listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { divideWaitCauses, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { Scenario, FieldValue } from '../../scenario/model.ts';
 import { countExpectations, type Judgement } from '../../analysis/checks/expectations.ts';
 import type { FoundProblem } from '../../analysis/problems/problem.ts';
@@ -68,8 +68,8 @@ import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 import { findWorstShortage } from './shortages.ts';
 import { explainUnroutable, traceOutage } from './trace-run-wide.ts';
 import { describeDivision } from '../clauses/wait-endings.ts';
-import { describeLink, describeTracedImpact } from '../clauses/describe-chain.ts';
-import { describeFoundStall } from '../clauses/describe-found-stall.ts';
+import { describeLink, describeTracedProblem } from '../clauses/describe-chain.ts';
+import { describeFoundWaitCause } from '../clauses/describe-wait-cause.ts';
 import { describeUnboundKey } from '../notes/unbound-key.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 
@@ -143,7 +143,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
   const protocols = listPublisherProtocols(parts);
   const hasSurvival = scenario.expect?.survival !== undefined;
   const ofSeeds = judgeSeeds(scenario.expect, [judgement]).length + Number(hasSurvival);
-  const { stalls, waits } = metrics;
+  const { waitCauses, waits } = metrics;
   const scorecard = measureLedger(metrics, observation, verdict, protocols);
   const services = weighLateness(metrics.services, judgement.checked);
   const usedRules = listExercisedRules(getVersion(scenario.rabbitmq).name, parts.exercised, metrics.causes);
@@ -186,7 +186,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
     by_queue: keyByName(metrics.byQueue),
     causes: metrics.causes,
     unroutable: metrics.unroutable,
-    ...divideStalls(stalls.map(describeFoundStall)),
+    ...divideWaitCauses(waitCauses.map(describeFoundWaitCause)),
     members: observation.members,
     running: observation.running,
     nodes: observation.nodes,
@@ -259,7 +259,7 @@ export function buildRunResult(parts: ResultParts): {
       outage: scorecard.outage,
       traceOutage: () => {
         const traced = traceOutage({ waits, scorecard, duration: parts.durationUs / 1_000_000 }, tracing);
-        return traced && describeTracedImpact(traced);
+        return traced && describeTracedProblem(traced);
       },
       explainUnroutable: () =>
         explainUnroutable(tracing, explainer && describeUnboundKey(explainer.scenario)),
@@ -366,24 +366,26 @@ function listTimingCaveats(
     scenario,
     byWorkload: metrics.byWorkload,
     // While a split-brain lasts, no side has been kept.
-    atStake: metrics.stalls.some((stall) => stall.kind === 'cluster_split') ? [] : metrics.atStake,
+    atStake: metrics.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split')
+      ? []
+      : metrics.atStake,
     hasUnconfirmedDeadLetters,
   });
 }
 
 function describeEffect(
   kind: HeadlineKind,
-  { stalls, groups }: Pick<LedgerMetrics, 'stalls' | 'groups'>,
+  { waitCauses, groups }: Pick<LedgerMetrics, 'waitCauses' | 'groups'>,
   jobs: readonly JobGroup[],
 ): HeadlineEffect {
   const ofJobs = { jobReason: jobs[0]?.reason, publishers: jobs.flatMap(({ publishers }) => publishers) };
-  const stall = stalls.find((each) => each.kind === kind);
-  if (stall !== undefined) {
-    const { queues, hazard, reason } = stall;
+  const waitCause = waitCauses.find((each) => each.kind === kind);
+  if (waitCause !== undefined) {
+    const { queues, hazard, reason } = waitCause;
     return {
       kind,
       queues,
-      clients: listStalledWorkloads(stall),
+      clients: listWaitingWorkloads(waitCause),
       hazard,
       reason: reason?.kind ?? null,
       ...ofJobs,

@@ -7,7 +7,7 @@ import { isSystem } from '../../analysis/result/service-tree.ts';
 import type { ServiceDamage, ServiceNode } from '../../analysis/result/services.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 
-export interface ImpactedRow {
+export interface AffectedRow {
   readonly node: ServiceNode;
   readonly groups: readonly JobGroup[];
   readonly count: number;
@@ -19,7 +19,7 @@ export interface ImpactedRow {
  * The rows among which a headline divides its messages, the largest first. Empty if that one has them all, or if the
  * others only add a few duplicates.
  */
-export function listSharingRows(rows: readonly ImpactedRow[], count: number): readonly ImpactedRow[] {
+export function listSharingRows(rows: readonly AffectedRow[], count: number): readonly AffectedRow[] {
   const [largest] = rows;
   if (largest === undefined || rows.every(({ node }) => node === largest.node)) return [];
   const rest = Math.min(count, sumCounts(rows)) - largest.count;
@@ -28,14 +28,14 @@ export function listSharingRows(rows: readonly ImpactedRow[], count: number): re
 }
 
 /** The largest first. Empty unless the run has several subscribers. */
-export function listImpactRows(
+export function listAffectedRows(
   groups: readonly JobGroup[],
   { services, damagedWork }: Partial<ServiceMetrics>,
   isOfConfirmed: boolean,
-): readonly ImpactedRow[] {
+): readonly AffectedRow[] {
   if (!isSystem(services) || damagedWork === undefined) return [];
   const wanted = new Set(groups);
-  const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly ImpactedRow[] => {
+  const listRows = (node: ServiceNode, damage: readonly ServiceDamage[]): readonly AffectedRow[] => {
     const byTotal = new Map<'published' | 'confirmed' | 'due', { groups: Set<JobGroup>; count: number }>();
     const ofInputs = isOfConfirmed ? 'confirmed' : 'due';
     for (const entry of damage)

@@ -1,4 +1,4 @@
-/** The impact on the service itself, which an answer shows whatever became of the messages. */
+/** The problems of the service itself, which an answer shows whatever became of the messages. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Observation, ObservedQueue } from '../../world/records/observation.ts';
 import type { Workload } from '../../scenario/model.ts';
@@ -169,7 +169,7 @@ function listDisconnections({ history, endUs }: ServiceFacts): readonly ServiceE
   return [{ kind: 'disconnections', count: worst.count, sentence }];
 }
 
-/** A client that waits for an exclusive queue or subscription may be a standby, so no stall reports it. */
+/** A client that waits for an exclusive queue or subscription may be a standby, so no wait cause reports it. */
 function listLockouts({ history }: ServiceFacts): readonly ServiceEffect[] {
   const names = history.clients.connected().filter((name) => {
     const refusal = history.client(name).lasting('channel_closed');

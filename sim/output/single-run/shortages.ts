@@ -49,7 +49,7 @@ export function describeShortageLead(
   };
 }
 
-/** Opens with the crash from which the impact follows. A loss of messages keeps the first place. */
+/** Opens with the crash from which the problem follows. A loss of messages keeps the first place. */
 function buildCrashHeadline(
   opening: HeadlineOfProblems,
   crash: Shortage,

@@ -11,7 +11,7 @@ import {
   type DamagePart,
   listDamageParts,
 } from '../../analysis/causes/chain/damage-parts.ts';
-import { loopsInQueue } from '../../analysis/causes/chain/impact-tracer.ts';
+import { loopsInQueue } from '../../analysis/causes/chain/problem-tracer.ts';
 import { addServices } from '../../analysis/causes/chain/damaged-services.ts';
 import type { StatedProblem } from './problem-sentences.ts';
 import { type StatedCause, statePart } from './state-part.ts';
@@ -144,11 +144,11 @@ function compareWithChain(
   if (isOfLead && (links.length > 0 || explainsAll)) return 'messages';
   if (isOfLead && count === chain?.share?.of) return 'some';
   if (outcome === 'unroutable' && lead?.column === outcome) return 'messages';
-  // The headline of a stall counts the messages that it holds up.
-  const stall = lead?.stall;
-  if (stall?.kind === 'not_published' && outcome === 'never sent' && count === stall.messages)
+  // The headline of a wait counts the messages that it holds up.
+  const waitCause = lead?.waitCause;
+  if (waitCause?.kind === 'not_published' && outcome === 'never sent' && count === waitCause.messages)
     return 'messages';
-  if (stall && outcome === 'circling' && queues.every((queue) => loopsInQueue(stall, queue)))
+  if (waitCause && outcome === 'circling' && queues.every((queue) => loopsInQueue(waitCause, queue)))
     return 'messages';
   if (!isStated) return undefined;
   // The chain does not explain the refusals of other publishers, because it cites its own ones' settings.
@@ -161,7 +161,7 @@ function compareWithChain(
     );
   if (isOfOthers) return undefined;
   const isStuck = outcome === 'stuck' || outcome === 'circling';
-  return isStuck && queues.every((queue) => stall?.queues.includes(queue)) ? 'messages' : 'cause';
+  return isStuck && queues.every((queue) => waitCause?.queues.includes(queue)) ? 'messages' : 'cause';
 }
 
 function listStepLines(links: readonly LinkFacts[]): readonly number[] {

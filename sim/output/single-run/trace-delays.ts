@@ -10,11 +10,11 @@ import {
   type ServiceNode,
   type ServiceSource,
 } from '../../analysis/result/services.ts';
-import { listStalledWorkloads, getPeriod } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads, getPeriod } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { findLatenessOrigin, listLateSources } from '../../analysis/problems/lateness-origin.ts';
 import type { DamageFacts } from '../../analysis/causes/chain/damage-parts.ts';
-import { traceImpact } from '../../analysis/causes/chain/impact-tracer.ts';
+import { traceProblem } from '../../analysis/causes/chain/problem-tracer.ts';
 import {
   findDecidingLink,
   findOutageCondition,
@@ -22,7 +22,7 @@ import {
 } from '../../analysis/causes/chain/shorten.ts';
 import { createLatestLookup } from '../../analysis/causes/chain/late-services.ts';
 import { outlastsClients } from '../../analysis/causes/waits/client-endings.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import { listShownSettings, listKeyFaults } from '../words/why-lines.ts';
 import { failsOnLatency, failsOnWait, listFailedWorkloads } from '../../analysis/problems/failed-checks.ts';
 import { type StatedProblem, isBacklog } from './problem-sentences.ts';
@@ -54,8 +54,8 @@ export function traceDelays(
   checked: readonly JudgedCheck[],
 ): readonly TracedDelay[] {
   const { services } = facts;
-  const stalls = sentences.flatMap(({ stall }) =>
-    stall && stall !== lead?.stall && listStalledWorkloads(stall).length > 0 ? stall : [],
+  const waitCauses = sentences.flatMap(({ waitCause }) =>
+    waitCause && waitCause !== lead?.waitCause && listWaitingWorkloads(waitCause).length > 0 ? waitCause : [],
   );
   const inSystem = isSystem(services);
   // The cause of a service's own damage is usually that of its wait too.
@@ -68,22 +68,25 @@ export function traceDelays(
   );
   const failedWaits = listFailedWorkloads(checked, failsOnWait);
   const isInherited = createInheritanceCheck(services);
-  const needsCause = (stall: FoundStall): boolean =>
+  const needsCause = (waitCause: FoundWaitCause): boolean =>
     failedWaits.size > 0 ||
-    (inSystem && !listStalledWorkloads(stall).some((name) => damaged.has(name)) && !isInherited(stall));
-  const ended = stalls.filter((stall) => !outlastsClients(stall) && needsCause(stall));
-  // A failed limit for the whole run marks the worst wait, unless "Why" is already about a stall.
-  const worst = failedWaits.has(undefined) && lead?.stall === undefined ? stalls[0] : undefined;
-  const toDelays = (outcome: Delay['outcome'], own: readonly FoundStall[]): readonly Delay[] =>
-    own.map((stall) => ({
+    (inSystem &&
+      !listWaitingWorkloads(waitCause).some((name) => damaged.has(name)) &&
+      !isInherited(waitCause));
+  const ended = waitCauses.filter((waitCause) => !outlastsClients(waitCause) && needsCause(waitCause));
+  // A failed limit for the whole run marks the worst wait, unless "Why" is already about a wait.
+  const worst = failedWaits.has(undefined) && lead?.waitCause === undefined ? waitCauses[0] : undefined;
+  const toDelays = (outcome: Delay['outcome'], own: readonly FoundWaitCause[]): readonly Delay[] =>
+    own.map((waitCause) => ({
       outcome,
-      clients: listStalledWorkloads(stall),
+      clients: listWaitingWorkloads(waitCause),
       hasFailed:
-        inSystem && (stall === worst || listStalledWorkloads(stall).some((name) => failedWaits.has(name))),
-      trace: () => traceImpact(facts, { stall }).chain,
+        inSystem &&
+        (waitCause === worst || listWaitingWorkloads(waitCause).some((name) => failedWaits.has(name))),
+      trace: () => traceProblem(facts, { waitCause }).chain,
     }));
   const byOutcome = [
-    toDelays('not_recovered', stalls.filter(outlastsClients)),
+    toDelays('not_recovered', waitCauses.filter(outlastsClients)),
     listLateness(lead, facts, listFailedWorkloads(checked, failsOnLatency)),
     toDelays('waited', ended),
   ];
@@ -97,19 +100,19 @@ export function traceDelays(
 }
 
 /** True for subscribers that had no trouble of their own, and only waited while one of their sources did. */
-function createInheritanceCheck({ nodes }: ServiceGraph): (stall: FoundStall) => boolean {
+function createInheritanceCheck({ nodes }: ServiceGraph): (waitCause: FoundWaitCause) => boolean {
   const waits = new Map(nodes.map(({ name, wait }) => [name, wait]));
   const sources = new Map(
     nodes.flatMap((node) => node.workloads.map((name) => [name, node.sources] as const)),
   );
-  return (stall) => {
-    const { from, until } = getPeriod(stall);
-    if (stall.reason?.isIndirect !== true || until === null) return false;
+  return (waitCause) => {
+    const { from, until } = getPeriod(waitCause);
+    if (waitCause.reason?.isIndirect !== true || until === null) return false;
     const coversMost = ({ name }: ServiceSource): boolean => {
       const wait = waits.get(name);
       return !!wait && Math.min(wait.until, until) - Math.max(wait.from, from) > (until - from) / 2;
     };
-    return listStalledWorkloads(stall).every((name) => sources.get(name)?.some(coversMost));
+    return listWaitingWorkloads(waitCause).every((name) => sources.get(name)?.some(coversMost));
   };
 }
 

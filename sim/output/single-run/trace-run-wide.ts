@@ -2,12 +2,12 @@ import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import { OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
-  type StallPeriod,
-  listStalledWorkloads,
+  type PeriodInSeconds,
+  listWaitingWorkloads,
   getPeriod,
   isEndlessOutage,
   isOutlived,
-} from '../../analysis/result/stall.ts';
+} from '../../analysis/result/wait-cause.ts';
 import {
   type WaitedResult,
   findLongestWait,
@@ -15,12 +15,12 @@ import {
   toLaneWait,
 } from '../../analysis/result/waits.ts';
 import {
-  type TracedImpact,
+  type TracedProblem,
   type TracingFacts,
-  traceImpact,
-} from '../../analysis/causes/chain/impact-tracer.ts';
+  traceProblem,
+} from '../../analysis/causes/chain/problem-tracer.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
 import type { StatedCause } from './state-part.ts';
 import { describeReason } from '../clauses/describe-reason.ts';
@@ -49,36 +49,39 @@ export function explainUnroutable(
   };
 }
 
-/** The stall behind the longest outage, or else the wait that was too short for one. */
+/** The cause of the longest outage, or else the wait that was too short to have one. */
 export function traceOutage(
   result: WaitedResult & Pick<RunResult, 'scorecard' | 'duration'>,
   facts: RunWideFacts,
-): TracedImpact | undefined {
+): TracedProblem | undefined {
   if (!isNoticeable(result.scorecard.outage)) return undefined;
   const { seconds, end } = result.scorecard.outage;
-  const { stalls, explainer, queuesByPublisher } = facts;
-  const isLongest = ({ from, until }: StallPeriod): boolean =>
+  const { waitCauses, explainer, queuesByPublisher } = facts;
+  const isLongest = ({ from, until }: PeriodInSeconds): boolean =>
     until !== null && until - from > seconds - OUTAGE_MIN_SECONDS;
-  const isWait = ({ kind }: FoundStall): boolean => kind === 'long_wait' || kind === 'not_published';
+  const isWait = ({ kind }: FoundWaitCause): boolean => kind === 'long_wait' || kind === 'not_published';
   // The wait of publishers that outlived its reason ends when they stop.
-  const closePeriod = (each: FoundStall): StallPeriod => {
+  const closePeriod = (each: FoundWaitCause): PeriodInSeconds => {
     const { from, until } = getPeriod(each);
     if (!isOutlived(each)) return { from, until: until ?? from };
-    const workloads = listStalledWorkloads(each);
+    const workloads = listWaitingWorkloads(each);
     const waits = result.waits.filter(
       (wait) =>
         wait.end === 'cut_short' && wait.clients.some((name) => workloads.includes(findWorkloadName(name))),
     );
     return { from, until: from + measureLongestWait({ waits }) };
   };
-  const [stall] =
+  const [waitCause] =
     end === 'never'
-      ? stalls.filter(isEndlessOutage).toSorted((a, b) => getPeriod(a).from - getPeriod(b).from)
-      : stalls.filter((each) => isWait(each) && isLongest(closePeriod(each)));
-  const reasonAt = (stall?.reason?.timeUs ?? 0) / 1_000_000;
-  const isOfNodes = stalls.some(({ kind, reason }) => kind === 'cluster_down' && reason === stall?.reason);
-  if (stall && isOfNodes && reasonAt - getPeriod(stall).from > result.duration - reasonAt) return undefined;
-  if (stall !== undefined) return traceImpact(facts, { stall });
+      ? waitCauses.filter(isEndlessOutage).toSorted((a, b) => getPeriod(a).from - getPeriod(b).from)
+      : waitCauses.filter((each) => isWait(each) && isLongest(closePeriod(each)));
+  const reasonAt = (waitCause?.reason?.timeUs ?? 0) / 1_000_000;
+  const isOfNodes = waitCauses.some(
+    ({ kind, reason }) => kind === 'cluster_down' && reason === waitCause?.reason,
+  );
+  if (waitCause && isOfNodes && reasonAt - getPeriod(waitCause).from > result.duration - reasonAt)
+    return undefined;
+  if (waitCause !== undefined) return traceProblem(facts, { waitCause });
   const wait = (['confirm', 'unblock', 'delivery'] as const)
     .map((awaited) => findLongestWait(result, awaited))
     .find((each) => each && isLongest(toLaneWait(each)));

@@ -1,11 +1,11 @@
 /** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
 import { compareLevels } from '../../analysis/result/damage-levels.ts';
-import { listStalledWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/stall.ts';
+import { listWaitingWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/causes/messages/causes-of-shortages.ts';
 import type { AvailabilityMetrics, Headline } from '../../analysis/result/result.ts';
 import type { Reason } from '../../analysis/causes/evidence/explanation.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import {
   capitalise,
   formatCounted,
@@ -29,14 +29,14 @@ import { hasFanOut } from '../words/job-table.ts';
 import { describeWholeLoss } from './message-sentences.ts';
 import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
 import { type SentenceFacts, type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
-import { listImpactRows, listSharingRows } from './sentence-rows.ts';
+import { listAffectedRows, listSharingRows } from './sentence-rows.ts';
 import { listDoubts } from '../../analysis/result/services.ts';
 import { isSameWorkDoubt } from '../../analysis/checks/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
 import { FEW_SHARE } from '../../analysis/result/substantial.ts';
 import { describeReason, describeWithoutLead } from '../clauses/describe-reason.ts';
 import { describeRecord } from '../clauses/record-clauses.ts';
-import { describeStall } from '../clauses/stall-texts.ts';
+import { describeWaitCause } from '../clauses/wait-texts.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 import { describeSameWorkDoubt } from '../checks/describe-doubt.ts';
@@ -60,35 +60,40 @@ type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
   readonly gravity?: Answer['gravity'];
   /** True if the sentence says that a node ran out of memory or disk space. */
   readonly statesCrash?: boolean;
-  /** The impacts that the sentence leaves out. */
+  /** The problems that the sentence leaves out. */
   readonly minor?: readonly StatedProblem[];
 };
 
-/** More impacts than this beside the headline would bury "Why". */
+/** More problems than this beside the headline would bury "Why". */
 const SERIOUS_MAX = 2;
 
-/** `explained` is the impact that "Why" is about, which is the headline however small it is. */
+/** `explained` is the problem that "Why" is about, which is the headline however small it is. */
 export function summarise(facts: SummaryFacts, explained?: StatedProblem): AnswerSummary {
   const lead = explained ?? facts.sentences[0];
   if (lead === undefined) return summariseSuccess(facts);
   const wholeLoss = findWholeLoss(lead, facts.sentences);
   const others = facts.sentences.filter(
-    (impact) => impact !== lead && !(wholeLoss && impact.column === 'lost'),
+    (problem) => problem !== lead && !(wholeLoss && problem.column === 'lost'),
   );
   const needed = new Set([facts.sentences[0], findLargerEffect(facts.sentences)]);
   const serious = others
-    .filter((impact) => needed.has(impact) || isSerious(impact, lead))
-    .filter((impact, _, all) => needed.has(impact) || all.find(({ kind }) => kind === impact.kind) === impact)
-    .filter((impact, index) => needed.has(impact) || index < SERIOUS_MAX);
-  const minor = others.filter((impact) => !serious.includes(impact));
-  const ownReason = findOwnReason(serious[0]?.stall, lead);
-  const state = (impact: StatedProblem, texts: readonly (string | undefined)[]): readonly AnswerStatement[] =>
-    texts.flatMap((text) => (text ? { text, problem: impact.problem.key } : []));
-  const more = serious.flatMap((impact, index) => {
-    const consequence = describeAsConsequence(impact.stall, lead);
-    if (consequence !== undefined) return state(impact, [consequence]);
-    const cause = index === 0 && ownReason !== null ? [stateReason(ownReason, impact.problem.key)] : [];
-    return [...state(impact, [impact.sentence, impact.detail]), ...cause];
+    .filter((problem) => needed.has(problem) || isSerious(problem, lead))
+    .filter(
+      (problem, _, all) => needed.has(problem) || all.find(({ kind }) => kind === problem.kind) === problem,
+    )
+    .filter((problem, index) => needed.has(problem) || index < SERIOUS_MAX);
+  const minor = others.filter((problem) => !serious.includes(problem));
+  const ownReason = findOwnReason(serious[0]?.waitCause, lead);
+  const state = (
+    problem: StatedProblem,
+    texts: readonly (string | undefined)[],
+  ): readonly AnswerStatement[] =>
+    texts.flatMap((text) => (text ? { text, problem: problem.problem.key } : []));
+  const more = serious.flatMap((problem, index) => {
+    const consequence = describeAsConsequence(problem.waitCause, lead);
+    if (consequence !== undefined) return state(problem, [consequence]);
+    const cause = index === 0 && ownReason !== null ? [stateReason(ownReason, problem.problem.key)] : [];
+    return [...state(problem, [problem.sentence, problem.detail]), ...cause];
   });
   const doubt = listDoubts(facts.services).find(isSameWorkDoubt);
   const [label, first, ...details] = (lead === facts.sentences[0] && doubt === undefined
@@ -113,7 +118,7 @@ export function summarise(facts: SummaryFacts, explained?: StatedProblem): Answe
       ...describeUnrecovered([lead, ...serious], facts),
     ]),
     statesCrash:
-      [lead, ...serious].some(({ stall }) => stall?.statesCrash === true) ||
+      [lead, ...serious].some(({ waitCause }) => waitCause?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
     minor,
     ...(count > 0 && level === 'gone' && column !== 'unroutable' && { tone: 'lost' }),
@@ -133,17 +138,17 @@ export function findWholeLoss(
 
 export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
 
-/** Widens the impact to all these groups of lost messages, for a headline that counts them together. */
+/** Widens the problem to all these groups of lost messages, for a headline that counts them together. */
 export function widenToLoss(
   lead: StatedProblem,
   groups: readonly JobGroup[],
   facts: JobRowFacts,
 ): StatedProblem {
-  const { row: _, ...impact } = lead;
-  const rows = listImpactRows(groups, facts, false);
+  const { row: _, ...problem } = lead;
+  const rows = listAffectedRows(groups, facts, false);
   const count = facts.countMessages(groups);
   return {
-    ...impact,
+    ...problem,
     groups,
     count,
     ...(rows[0] && { row: rows[0] }),
@@ -160,22 +165,24 @@ function stateReason(reason: Reason, problem: string): AnswerStatement {
   };
 }
 
-/** The clients that have not recovered, unless the sentence of an impact that is stated anyway names them. */
+/** The clients that have not recovered, unless the sentence of a problem that is stated anyway names them. */
 function describeUnrecovered(
   stated: readonly StatedProblem[],
-  { stalls }: SummaryFacts,
+  { waitCauses }: SummaryFacts,
 ): readonly AnswerStatement[] {
   const named = new Set(
-    stated.flatMap(({ stall }) =>
-      stall && outlastsClients(stall) ? [...listStalledWorkloads(stall), ...(stall.withoutBroker ?? [])] : [],
+    stated.flatMap(({ waitCause }) =>
+      waitCause && outlastsClients(waitCause)
+        ? [...listWaitingWorkloads(waitCause), ...(waitCause.withoutBroker ?? [])]
+        : [],
     ),
   );
-  const all = new Set(stalls.filter(outlastsClients).flatMap(listStalledWorkloads));
+  const all = new Set(waitCauses.filter(outlastsClients).flatMap(listWaitingWorkloads));
   const others = [...all].filter((name) => !named.has(name));
   return others.length === 0 ? [] : [{ text: `${formatSubject('client', others)} did not recover.` }];
 }
 
-/** The label and the opening if even the worst impact shows a setup that works: parked poison, or a quick failover. */
+/** The label and the opening if even the worst problem shows a setup that works: parked poison, or a quick failover. */
 function describeCoping(
   worst: StatedProblem,
   facts: SummaryFacts,
@@ -190,7 +197,7 @@ function describeCoping(
     return [SPECIFIC_LABELS.contained, joinClauses('Every healthy message was processed.', worst.sentence)];
   const isGap =
     worst.problem.kind === 'never sent' &&
-    worst.stall === undefined &&
+    worst.waitCause === undefined &&
     sentences.every((each) => each === worst || each.kind === 'duplicated');
   if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
   const { clients } = explainer.history;
@@ -206,27 +213,31 @@ function describeCoping(
   return [SPECIFIC_LABELS.recovered, `Clients were back at work within ${longest}.`, joinSentence(worst)];
 }
 
-/** Consumers that wait for the very messages of the worst impact need neither a count nor a cause of their own. */
-function describeAsConsequence(stall: FoundStall | undefined, worst: StatedProblem): string | undefined {
-  if (stall === undefined) return undefined;
+/** Consumers that wait for the very messages of the worst problem need neither a count nor a cause of their own. */
+function describeAsConsequence(
+  waitCause: FoundWaitCause | undefined,
+  worst: StatedProblem,
+): string | undefined {
+  if (waitCause === undefined) return undefined;
   const areStranded =
     worst.kind === 'confirmed_unreachable' &&
-    worst.groups?.some(({ queue }) => stall.queues.includes(queue)) === true;
-  const areOnOneSide = worst.kind === 'cluster_split' && stall.messages === worst.stall?.messages;
-  return areStranded || areOnOneSide ? describeStall(stall.statement).withoutCount : undefined;
+    worst.groups?.some(({ queue }) => waitCause.queues.includes(queue)) === true;
+  const areOnOneSide = worst.kind === 'cluster_split' && waitCause.messages === worst.waitCause?.messages;
+  return areStranded || areOnOneSide ? describeWaitCause(waitCause.statement).withoutCount : undefined;
 }
 
-/** A client that never recovers needs its cause even beside a worse impact, since "Why" is about that one. */
-function findOwnReason(stall: FoundStall | undefined, worst: StatedProblem): Reason | null {
+/** A client that never recovers needs its cause even beside a worse problem, since "Why" is about that one. */
+function findOwnReason(waitCause: FoundWaitCause | undefined, worst: StatedProblem): Reason | null {
   const isStuckClient =
-    stall !== undefined &&
-    lastsToEnd(stall) &&
-    listStalledWorkloads(stall).length > 0 &&
-    !stall.withoutBroker;
-  if (!isStuckClient || stall.reason === null || stall.reason.key === worst.stall?.reason?.key) return null;
-  if (worst.kind === 'queue_down' && stall.queues.some((name) => worst.stall?.queues.includes(name)))
+    waitCause !== undefined &&
+    lastsToEnd(waitCause) &&
+    listWaitingWorkloads(waitCause).length > 0 &&
+    !waitCause.withoutBroker;
+  if (!isStuckClient || waitCause.reason === null || waitCause.reason.key === worst.waitCause?.reason?.key)
     return null;
-  return stall.hazard !== '' && stall.hazard === worst.stall?.hazard ? null : stall.reason;
+  if (worst.kind === 'queue_down' && waitCause.queues.some((name) => worst.waitCause?.queues.includes(name)))
+    return null;
+  return waitCause.hazard !== '' && waitCause.hazard === worst.waitCause?.hazard ? null : waitCause.reason;
 }
 
 function summariseSuccess(facts: SummaryFacts): AnswerSummary {
@@ -255,7 +266,7 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
   return doubt ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' } : summary;
 }
 
-/** What became of the messages of a run without any adverse impact. */
+/** What became of the messages of a run without any problem. */
 function describeSuccess({ work, messages }: SummaryFacts): string {
   const { total, processed_once: processed, waiting, parked, intended } = work;
   if (total === 0) return '';
@@ -314,57 +325,60 @@ const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
   call_failed: SPECIFIC_LABELS.callsFailed,
 };
 
-/** True if the impact is that an alarm blocked publishers. */
-export function isBlocked({ kind, stall, groups: [group] = [] }: StatedProblem): boolean {
-  return group?.reason === 'blocked' || (stall?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
+/** True if the problem is that an alarm blocked publishers. */
+export function isBlocked({ kind, waitCause, groups: [group] = [] }: StatedProblem): boolean {
+  return group?.reason === 'blocked' || (waitCause?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
 }
 
-function chooseLabel(impact: StatedProblem, facts: WordedResult): string {
-  if (isBlocked(impact)) return SPECIFIC_LABELS.blocked;
-  if (impact.stall?.withoutBroker) return SPECIFIC_LABELS.outage;
-  if (isBacklog(impact)) return SPECIFIC_LABELS.backlog;
-  if (impact.groups?.every((group) => group.cut_off)) return SPECIFIC_LABELS.unfinished;
-  if (impact.column === 'not_recovered' && impact.kind === 'long_wait') return SPECIFIC_LABELS.notRecovered;
-  if (impact.column === 'unroutable') return SPECIFIC_LABELS.unroutable;
-  const { kind, level, groups: [group] = [] } = impact;
+function chooseLabel(problem: StatedProblem, facts: WordedResult): string {
+  if (isBlocked(problem)) return SPECIFIC_LABELS.blocked;
+  if (problem.waitCause?.withoutBroker) return SPECIFIC_LABELS.outage;
+  if (isBacklog(problem)) return SPECIFIC_LABELS.backlog;
+  if (problem.groups?.every((group) => group.cut_off)) return SPECIFIC_LABELS.unfinished;
+  if (problem.column === 'not_recovered' && problem.kind === 'long_wait') return SPECIFIC_LABELS.notRecovered;
+  if (problem.column === 'unroutable') return SPECIFIC_LABELS.unroutable;
+  const { kind, level, groups: [group] = [] } = problem;
   if (group?.reason === 'nacked') return capitalise(findPublisherWords(facts, group.publishers).nacked);
   const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';
   return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineLabel(isStranded ? 'queue_down' : kind);
 }
 
-/** False for what merely follows from the worst impact, and for a handful of messages that no promise covered. */
-function isSerious({ level, stall, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
+/** False for what merely follows from the worst problem, and for a handful of messages that no promise covered. */
+function isSerious({ level, waitCause, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
   if (level === 'contained') return false;
-  if (stall === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
-  const clients = listStalledWorkloads(stall);
-  if (worst.kind === 'cluster_down' && clients.length > 0 && stall.messages === 0) return false;
-  const isNamed = clients.length > 0 && clients.every((name) => worst.stall?.withoutBroker?.includes(name));
-  if (isNamed && stall.messages === 0) return false;
-  if (stall.kind === 'queue_down')
+  if (waitCause === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
+  const clients = listWaitingWorkloads(waitCause);
+  if (worst.kind === 'cluster_down' && clients.length > 0 && waitCause.messages === 0) return false;
+  const isNamed =
+    clients.length > 0 && clients.every((name) => worst.waitCause?.withoutBroker?.includes(name));
+  if (isNamed && waitCause.messages === 0) return false;
+  if (waitCause.kind === 'queue_down')
     return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
-  if (stall.kind === 'not_consumed' && worst.kind === 'held_back') return false;
-  return clients.length === 0 || stall.reason === null || stall.reason.key !== worst.stall?.reason?.key;
+  if (waitCause.kind === 'not_consumed' && worst.kind === 'held_back') return false;
+  return (
+    clients.length === 0 || waitCause.reason === null || waitCause.reason.key !== worst.waitCause?.reason?.key
+  );
 }
 
-/** In the headline, the sentence of a stall includes the messages that it leaves waiting. */
+/** In the headline, the sentence of a wait includes the messages that it leaves waiting. */
 function describeWorst(
-  { stall, sentence, detail = '' }: StatedProblem,
+  { waitCause, sentence, detail = '' }: StatedProblem,
   { work, countMessages }: SummaryFacts,
 ): readonly string[] {
-  if (stall === undefined) return [sentence, detail];
-  const { kind, queues, nodes } = stall;
-  const { from } = getPeriod(stall);
-  const isUncounted = kind === 'not_consumed' && stall.messages === 0;
+  if (waitCause === undefined) return [sentence, detail];
+  const { kind, queues, nodes } = waitCause;
+  const { from } = getPeriod(waitCause);
+  const isUncounted = kind === 'not_consumed' && waitCause.messages === 0;
   const stuck = work.groups.filter(
     ({ reason, queue }) => (reason === 'stalled' || reason === 'circling') && queues.includes(queue),
   );
-  // A stall does not count the messages that its consumers hold without processing them, or have failed to process.
-  const messages = Math.max(stall.messages, kind === 'not_consumed' ? countMessages(stuck) : 0);
+  // A wait does not count the messages that its consumers hold without processing them, or have failed to process.
+  const messages = Math.max(waitCause.messages, kind === 'not_consumed' ? countMessages(stuck) : 0);
   // With nodes, the queue is unavailable only to the clients of those nodes.
   const opening =
     kind === 'queue_down' && nodes.length === 0
       ? `${formatSubject('queue', queues)} ${chooseVerb(queues, 'has', 'have')} been unavailable since ${from < 1 ? 'the start of the run' : formatMoment(from)}.`
-      : describeStall(stall.statement).withoutCount;
+      : describeWaitCause(waitCause.statement).withoutCount;
   if (messages === 0 || (opening === undefined && !isUncounted))
     return opening === undefined ? [sentence, detail] : [opening];
   const waiting = `${formatCounted(messages, 'message')} ${messages === 1 ? 'is' : 'are'} waiting there.`;

@@ -7,7 +7,7 @@ import { describePreference } from './recommendation-words.ts';
 import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
-import { mergeScorecards, hasImpact } from '../../analysis/scorecard/scorecard.ts';
+import { mergeScorecards, hasProblem } from '../../analysis/scorecard/scorecard.ts';
 
 /** The seeds of one configuration with one length. */
 export interface LengthSample {
@@ -63,7 +63,7 @@ export function mapWrittenRuns(cells: readonly SweepCell[]): LengthMap {
 
 /**
  * Sums up a configuration for ranking. Amounts come from the longest fault, which all configurations notice.
- * Other lengths only add the kinds of impact, since their amounts mostly reflect the length or luck.
+ * Other lengths only add the kinds of problems, since their amounts mostly reflect the length or luck.
  */
 export function toMapContender(
   cell: SweepCell,
@@ -74,7 +74,7 @@ export function toMapContender(
   const all = ranked.flatMap(({ runs }) => runs);
   const longest = ranked.at(-1)!.runs;
   const exposure = seriousColumns.map((column): Exposure => {
-    const shows = ({ scorecard }: RankedRun): boolean => hasImpact(weighStake(scorecard), column);
+    const shows = ({ scorecard }: RankedRun): boolean => hasProblem(weighStake(scorecard), column);
     if (!all.some(shows)) return 'never';
     return longest.every(shows) ? 'always' : 'sometimes';
   });

@@ -5,7 +5,7 @@ import {
   type Scorecard,
   type ScorecardColumn,
   scorecardColumns,
-  hasImpact,
+  hasProblem,
   mergeScorecards,
 } from '../../analysis/scorecard/scorecard.ts';
 
@@ -20,7 +20,7 @@ export function describeOtherSeeds(
   const columns = scorecardColumns.filter(
     (column) =>
       column !== omitted &&
-      hasImpact(worst, column) &&
+      hasProblem(worst, column) &&
       formatScorecardCell([worst], column).text !== formatScorecardCell([drawn], column).text,
   );
   const metrics = columns.map((column) => formatColumn([worst], column));

@@ -8,7 +8,7 @@ import { formatColumn } from '../scorecard/scorecard-words.ts';
 import {
   type Scorecard,
   type ScorecardColumn,
-  hasImpact,
+  hasProblem,
   mergeScorecards,
 } from '../../analysis/scorecard/scorecard.ts';
 import { capitalise, formatNumber, formatSeconds, list, listFew } from '../words/phrases.ts';
@@ -31,7 +31,7 @@ function listMetrics(
 ): readonly string[] {
   const worst = mergeScorecards(runs);
   const shown = rankedColumns.filter(
-    (column) => hasImpact(worst, column) && (columns.includes(column) || seriousColumns.includes(column)),
+    (column) => hasProblem(worst, column) && (columns.includes(column) || seriousColumns.includes(column)),
   );
   const isLossless = worst.lost + worst.dropped === 0 && !worst.isIncomplete;
   return [

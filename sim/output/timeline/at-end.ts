@@ -3,7 +3,7 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { RunFacts } from '../../analysis/facts/gather-facts.ts';
 import type { FinalCondition } from '../../analysis/result/answer.ts';
 import { classifyGroup, countJobOutcomes } from '../../analysis/result/job-outcomes.ts';
-import { isEndlessOutage, listStalledWorkloads } from '../../analysis/result/stall.ts';
+import { isEndlessOutage, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { findEnding } from '../../analysis/scorecard/scorecard.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -20,7 +20,7 @@ import { listStuckGroups } from '../report-data/format/result-lanes.ts';
 export function listFinalConditions(result: RunResult, facts: RunFacts): readonly FinalCondition[] {
   // A run that a limit ended has no final state.
   const ofCluster = facts.atEnd === null ? [] : [...listNodes(result, facts), ...listQueues(result)];
-  return [...ofCluster, ...listOtherStalls(result), ...listClients(result), ...listMessages(result)];
+  return [...ofCluster, ...listOtherDisruptions(result), ...listClients(result), ...listMessages(result)];
 }
 
 const be = (subjects: readonly string[]): string => chooseVerb(subjects, 'is', 'are');
@@ -35,7 +35,7 @@ function state(
 }
 
 function listNodes(
-  { nodes, scorecard, standstills: stalls }: RunResult,
+  { nodes, scorecard, disruptions }: RunResult,
   { history, durationUs }: RunFacts,
 ): readonly FinalCondition[] {
   const names = Object.keys(nodes);
@@ -44,13 +44,13 @@ function listNodes(
     names.filter((name) => !isRunning(name)),
     (name) => nodes[name]!.state,
   );
-  // Stalls of nodes that run but do not serve, such as a pod that is not ready.
-  const unserving = stalls.filter(
-    (stall) => findEnding(stall) === 'node_down' && stall.nodes.every(isRunning),
+  // Disruptions of nodes that run but do not serve, such as a pod that is not ready.
+  const unserving = disruptions.filter(
+    (disruption) => findEnding(disruption) === 'node_down' && disruption.nodes.every(isRunning),
   );
   // Nobody reports a partition from a node that has formed its own cluster.
   const isReported = Object.values(nodes).some(({ partitions }) => partitions.length > 0);
-  const separate = isReported ? [] : stalls.filter(({ kind }) => kind === 'cluster_split');
+  const separate = isReported ? [] : disruptions.filter(({ kind }) => kind === 'cluster_split');
   const cutOff = (scorecard.absentNodes ?? []).filter(isRunning);
   const alarms = history.alarms.all.filter(
     ({ fromUs, untilUs }) => fromUs < durationUs && untilUs >= durationUs,
@@ -79,10 +79,10 @@ function listNodes(
   ];
 }
 
-function listQueues({ standstills: stalls }: RunResult): readonly FinalCondition[] {
-  const down = stalls.filter(({ kind, until }) => kind === 'queue_down' && until === null);
+function listQueues({ disruptions }: RunResult): readonly FinalCondition[] {
+  const down = disruptions.filter(({ kind, until }) => kind === 'queue_down' && until === null);
   return [...groupBy(down, ({ nodes }) => listFew(nodes, 'nodes'))].flatMap(([where, own]) => {
-    const queues = [...new Set(own.flatMap((stall) => stall.queues))];
+    const queues = [...new Set(own.flatMap((disruption) => disruption.queues))];
     return state(
       'queue',
       queues,
@@ -92,15 +92,17 @@ function listQueues({ standstills: stalls }: RunResult): readonly FinalCondition
 }
 
 /** An idle link or undeliverable dead letters make no client wait, so no lane shows them. */
-function listOtherStalls({ standstills: stalls, scorecard }: RunResult): readonly FinalCondition[] {
-  // If messages are stuck, their count is stated instead of these stalls.
+function listOtherDisruptions({ disruptions, scorecard }: RunResult): readonly FinalCondition[] {
+  // If messages are stuck, their count is stated instead of these conditions.
   if (scorecard.stuck > 0) return [];
-  const queues = stalls
+  const queues = disruptions
     .filter(
-      (stall) =>
-        isEndlessOutage(stall) && findEnding(stall) === undefined && listStalledWorkloads(stall).length === 0,
+      (disruption) =>
+        isEndlessOutage(disruption) &&
+        findEnding(disruption) === undefined &&
+        listWaitingWorkloads(disruption).length === 0,
     )
-    .flatMap((stall) => stall.queues);
+    .flatMap((disruption) => disruption.queues);
   const names = [...new Set(queues)];
   return state(
     'stalled',

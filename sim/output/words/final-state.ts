@@ -5,13 +5,13 @@ import type { RunResult } from '../../analysis/result/result.ts';
 import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import {
   type WaitCause,
-  type RunStalls,
-  listStalls,
-  listStalledWorkloads,
+  type RunWaitCauses,
+  listWaitCauses,
+  listWaitingWorkloads,
   lastsToEnd,
-} from '../../analysis/result/stall.ts';
+} from '../../analysis/result/wait-cause.ts';
 
-/** The conditions that the sentence of a lasting stall states for its own subjects. */
+/** The conditions that the sentence of a lasting wait states for its own subjects. */
 const STATED_BY: Readonly<Partial<Record<WaitCause['kind'], FinalCondition['kind']>>> = {
   cluster_down: 'node',
   node_down: 'node',
@@ -22,15 +22,15 @@ const STATED_BY: Readonly<Partial<Record<WaitCause['kind'], FinalCondition['kind
 
 /** The conditions that neither the headline nor a block of "Why" states. `stated` has the problems of those blocks. */
 export function listNewConditions(
-  result: Pick<RunResult, 'answer' | 'services'> & RunStalls,
+  result: Pick<RunResult, 'answer' | 'services'> & RunWaitCauses,
   stated: readonly RunProblem[],
 ): readonly FinalCondition[] {
   const { answer, services } = result;
   const { at_end: conditions = [], lead } = answer;
-  const stall = listStalls(result)[lead?.stall ?? -1];
-  const isLasting = stall !== undefined && lastsToEnd(stall);
-  const waiting = isLasting ? listStalledWorkloads(stall) : [];
-  // The sentence of a stall with several clients need not name them all.
+  const waitCause = listWaitCauses(result)[lead?.waitCause ?? -1];
+  const isLasting = waitCause !== undefined && lastsToEnd(waitCause);
+  const waiting = isLasting ? listWaitingWorkloads(waitCause) : [];
+  // The sentence of a wait with several clients need not name them all.
   const stalled = waiting.length === 1 ? waiting : [];
   const unrecovered = (services?.nodes ?? []).flatMap(({ name, workloads }) =>
     stated.some(({ service, kind, end }) => service === name && (kind === 'not_recovered' || end === 'never'))
@@ -50,9 +50,10 @@ export function listNewConditions(
     const down = kind === 'queue' ? listSubjects('queue_down') : listSubjects('node_down', 'cluster_down');
     if ((kind === 'queue' || kind === 'node') && subjects.every((name) => down.includes(name))) return false;
     if (count !== undefined) return lead?.column !== kind || (lead.count ?? 0) < count;
-    if (!isLasting || STATED_BY[stall.kind] !== kind) return true;
+    if (!isLasting || STATED_BY[waitCause.kind] !== kind) return true;
     return (
-      kind !== 'partitioned' && !subjects.every((name) => [...stall.nodes, ...stall.queues].includes(name))
+      kind !== 'partitioned' &&
+      !subjects.every((name) => [...waitCause.nodes, ...waitCause.queues].includes(name))
     );
   });
 }

@@ -31,7 +31,7 @@ export class NamedFaults {
     return claimed;
   }
 
-  /** Like `claim`, but skips the steps that reruns of the chain have shown to be unnecessary for its impact. */
+  /** Like `claim`, but skips the steps that reruns of the chain have shown to be unnecessary for its problem. */
   claimBeside(faults: readonly DamageFault[]): readonly DamageFault[] {
     const isCleared = ({ line, time }: DamageFault): boolean =>
       (this.chain?.links ?? []).some(

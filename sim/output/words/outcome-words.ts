@@ -4,7 +4,12 @@
  */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { getRating, headlineKinds, isLoss, findWorstKind } from '../../analysis/result/headlines.ts';
-import type { ExpectationCounts, HeadlineKind, StallKind, Verdict } from '../../analysis/result/result.ts';
+import type {
+  ExpectationCounts,
+  HeadlineKind,
+  WaitCauseKind,
+  Verdict,
+} from '../../analysis/result/result.ts';
 import { formatCounted } from './phrases.ts';
 import { getHeadlineLabel, getHeadlinePredicate } from './headline-labels.ts';
 
@@ -15,14 +20,14 @@ export const outcomeWords = Object.fromEntries(
   headlineKinds.map((kind) => [kind, getHeadlineLabel(kind)]),
 ) as OfHeadlines;
 
-/** These share the label `Outage`, which says too little for a bar among other stalls. */
-const OUTAGE_NAMES: Readonly<Partial<Record<StallKind, string>>> = {
+/** These share the label `Outage`, which says too little for a bar among other waits. */
+const OUTAGE_NAMES: Readonly<Partial<Record<WaitCauseKind, string>>> = {
   cluster_down: 'cluster down',
   queue_down: 'queue down',
   node_down: 'node down',
 };
 
-export function formatStallKind(kind: StallKind): string {
+export function formatWaitCauseKind(kind: WaitCauseKind): string {
   return OUTAGE_NAMES[kind] ?? getHeadlineLabel(kind).toLowerCase();
 }
 

@@ -4,7 +4,7 @@ import type { HeadlineKind } from '../../analysis/result/result.ts';
 import type { RecordedProblem } from '../../analysis/problems/problem.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 import { listLongestWaits, toLaneWait } from '../../analysis/result/waits.ts';
-import { type WaitCause, listStalls, getPeriod } from '../../analysis/result/stall.ts';
+import { type WaitCause, listWaitCauses, getPeriod } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 
@@ -19,7 +19,7 @@ export interface AlertableImpact {
   readonly queues: readonly string[];
 }
 
-/** The shortest stall that needs an alert. A stall that never ends always does. */
+/** The shortest wait that needs an alert. A wait that never ends always does. */
 export const ALERTABLE_STALL_S = 120;
 /** Impacts this close together are one failure to an operator. */
 const SAME_FAILURE_S = 60;
@@ -28,26 +28,27 @@ const SAME_FAILURE_S = 60;
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
   const worstFirst = run.problems.flatMap((problem) => {
     if (problem.kind === 'dropped') return listDrops(problem, run);
-    const { queues, stalls } = problem.evidence;
-    const ofStalls = stalls
-      .filter((stall) => {
-        const { from, until } = getPeriod(stall);
+    const { queues, waitCauses } = problem.evidence;
+    const ofWaits = waitCauses
+      .filter((waitCause) => {
+        const { from, until } = getPeriod(waitCause);
         return (until ?? Infinity) - from >= ALERTABLE_STALL_S;
       })
-      .map((stall) => ({
-        kind: stall.kind,
-        sentence: stall.sentence,
-        queues: stall.queues,
-        ...findStallPeriod(stall),
+      .map((waitCause) => ({
+        kind: waitCause.kind,
+        sentence: waitCause.sentence,
+        queues: waitCause.queues,
+        ...findStallPeriod(waitCause),
       }));
     const { headline } = run.result.answer.problems!.find(({ key }) => key === problem.key)!;
-    const period = headline && stalls.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
-    if (!headline || period === null) return ofStalls;
+    const period =
+      headline && waitCauses.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
+    if (!headline || period === null) return ofWaits;
     return [{ kind: headline.kind, sentence: headline.sentence, queues, ...period }];
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
-  // A stall that is too short to need an alert may still be how a failure began.
-  const periods = [...alertable, ...listStalls(run.result).map(findStallPeriod)];
+  // A wait that is too short to need an alert may still be how a failure began.
+  const periods = [...alertable, ...listWaitCauses(run.result).map(findStallPeriod)];
   return keepWorstOfEachFailure(alertable, periods).toSorted((a, b) => a.fromS - b.fromS);
 }
 
@@ -164,9 +165,9 @@ function findFaultPeriod(chaos: Scenario['chaos']): Period {
     : { fromS: Math.min(...times), untilS: Math.max(...times) };
 }
 
-function findStallPeriod(stall: WaitCause): Period {
-  const { from, until } = getPeriod(stall);
+function findStallPeriod(waitCause: WaitCause): Period {
+  const { from, until } = getPeriod(waitCause);
   // The first client notices the fault only with its next message.
-  const faultS = stall.fault?.time ?? from;
+  const faultS = waitCause.fault?.time ?? from;
   return { fromS: faultS < from && from - faultS < SAME_FAILURE_S ? faultS : from, untilS: until };
 }

@@ -2,7 +2,7 @@
 import type { Advice, AdviceLine, Answer, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
-import { listStalls, lastsToEnd } from '../../analysis/result/stall.ts';
+import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import {
   formatCounted,
   formatMoment,
@@ -190,7 +190,7 @@ function chooseHeadline(
 function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
   // A wait that is too short for a stall goes unmentioned.
   const measureWaitS = ({ result }: TriedIncident): number =>
-    listStalls(result).every(lastsToEnd) ? 0 : measureLongestWait(result);
+    listWaitCauses(result).every(lastsToEnd) ? 0 : measureLongestWait(result);
   const [worst] = runs
     .filter(({ result }) => result.headline.level !== 'none')
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));

@@ -75,7 +75,7 @@ export function describeAlerts(found: AlertsAnswer, options: AlertsDocumentOptio
       ),
       details(
         { title: 'Alerts for each failure', summary: formatCounted(impacts.length, 'failure') },
-        impacts.map((row, nth) => describeImpact(row, nth + 1, alerts)),
+        impacts.map((row, nth) => describeProblem(row, nth + 1, alerts)),
       ),
       list('False alarms', describeFalseAlarms(found)),
       list('Alerts that can never fire', never),
@@ -94,7 +94,7 @@ export function describeAlerts(found: AlertsAnswer, options: AlertsDocumentOptio
   };
 }
 
-function describeImpact(row: ImpactRow, number: number, alerts: AlertsAnswer['alerts']): Blocks {
+function describeProblem(row: ImpactRow, number: number, alerts: AlertsAnswer['alerts']): Blocks {
   const { incident, impact, status, alerts: fired, others } = row;
   return section(
     { number, title: [incident.name, tint('muted', ` at ${formatMoment(impact.fromS)}`)] },

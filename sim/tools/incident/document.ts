@@ -265,11 +265,11 @@ function describeOtherIncidents({ others }: LogReport): Blocks {
 
 function describeReplayedImpact(
   { impact, why, remedy, likeness, readings }: ReplayReport,
-  hasImpact: boolean,
+  hasProblem: boolean,
 ): Blocks {
   return section(
     'Replay of one possibility',
-    hasImpact && field('Messages', impact),
+    hasProblem && field('Messages', impact),
     field('Why', why),
     field('Tested', remedy),
     field('Match', likeness),

@@ -206,7 +206,7 @@ export function buildTable(
         role: chooseRole(trial, chosen),
         remark: [
           trial.kind === 'mistake' ? '' : capitalise(describeReplicaLoss(trial)),
-          describeImpact(trial) || (trial.kind === 'other' ? trial.lost_because : ''),
+          describeProblem(trial) || (trial.kind === 'other' ? trial.lost_because : ''),
         ]
           .filter((text) => text !== '')
           .join('. '),
@@ -249,14 +249,14 @@ export function listCostlyMistakes(trials: readonly Rehearsal[]): readonly Rehea
 export function describeMistake(mistake: Rehearsal): string {
   const { how, lost, instead } = mistake;
   const impact = [
-    describeImpact(mistake),
+    describeProblem(mistake),
     ...(lost === 0 ? [] : [`${formatCounted(lost, 'message')} lost`]),
   ].filter((text) => text !== '');
   return `${toSentence(`${how}: ${impact.join(', ')}`)} ${instead}`;
 }
 
 /** Impact that the numbers do not show: a node that fails to start, or a stall. */
-function describeImpact({ works, failed_step: step, refused, headline, lost, parked }: Rehearsal): string {
+function describeProblem({ works, failed_step: step, refused, headline, lost, parked }: Rehearsal): string {
   if (works || step === null) return parked === 0 ? '' : `${formatCounted(parked, 'message')} parked`;
   const [node] = Object.keys(refused);
   if (node !== undefined) return `${node} fails to start`;

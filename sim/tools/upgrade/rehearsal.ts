@@ -10,7 +10,7 @@ import type { JobGroup, JobReason, WorkCounts } from '../../analysis/result/work
 import { listCauses } from '../../analysis/problems/problem.ts';
 import { findSharedQueue, listLongestWaits, measureSeconds } from '../../analysis/result/waits.ts';
 import type { ScenarioRun } from '../../engine/scenario-run.ts';
-import { listStalls, getPeriod } from '../../analysis/result/stall.ts';
+import { listWaitCauses, getPeriod } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findTemporaryQueues } from '../../scenario/workload-clients.ts';
 import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
@@ -241,7 +241,7 @@ function listNodeVersions({ nodes, rabbitmq = DEFAULT_VERSION }: Scenario) {
 
 /** When the first permanent stall began; null if there is none. Stalls from before `beginsUs` are not the upgrade's. */
 function findStalledSinceUs(result: RunResult, beginsUs: number): number | null {
-  const since = listStalls(result)
+  const since = listWaitCauses(result)
     .map(getPeriod)
     .flatMap(({ from, until }) => (until === null ? [from * SECOND_US] : []))
     .filter((us) => us >= beginsUs);

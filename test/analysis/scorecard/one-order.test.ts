@@ -19,11 +19,11 @@ import { compareWithBaseline } from '../../../sim/commands/test/baseline-verdict
 import { storeScorecard } from '../../../sim/commands/test/stored-scorecard.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { ImpactJudge, rankWeakness } from '../../../sim/commands/find/impact-judge.ts';
+import { ProblemJudge, rankWeakness } from '../../../sim/commands/find/problem-judge.ts';
 import { isWorseRun } from '../../../sim/fixes/search/compare.ts';
 import { measureTotals } from '../../../sim/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../sim/tools/upgrade/answer.ts';
-import { hasImpact } from '../../../sim/analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../../../sim/analysis/scorecard/scorecard.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
 const PUBLISHERS = ['persistent: false', 'republish_unconfirmed: true'];
@@ -73,7 +73,7 @@ function isClear(a: RunResult, b: RunResult): boolean {
 
 test('the runs go wrong in many ways', () => {
   const columns = rankedColumns.filter((column) =>
-    runs.some(({ scorecard }) => hasImpact(scorecard, column)),
+    runs.some(({ scorecard }) => hasProblem(scorecard, column)),
   );
   expect(columns.length).toBeGreaterThanOrEqual(6);
 });
@@ -82,9 +82,9 @@ test('the impacts of a run account for its serious columns, and find ranks its w
   for (const { scenario, run } of simulated) {
     const columns = run.problems.map(({ kind }) => findProblemColumn(kind));
     for (const column of ['lost', 'dropped', 'unconfirmed', 'refused', 'duplicates', 'ends'] as const)
-      expect(columns.includes(column)).toBe(hasImpact(run.result.scorecard, column));
-    const tiers = new ImpactJudge(scenario, { maxOutage: null, duplicates: false })
-      .listImpacts(run, [])
+      expect(columns.includes(column)).toBe(hasProblem(run.result.scorecard, column));
+    const tiers = new ProblemJudge(scenario, { maxOutage: null, duplicates: false })
+      .listProblems(run, [])
       .map(rankWeakness);
     expect(tiers).toEqual(tiers.toSorted((a, b) => a - b));
     if (tiers.length > 0) expect(tiers[0]).toBe(findColumnTier(columns[0]!));

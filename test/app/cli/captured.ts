@@ -121,7 +121,7 @@ function fakeRun(
   const facts = {
     work,
     messages: counts,
-    stalls: [],
+    waitCauses: [],
     byWorkload: new Map(),
     durationUs: 60_000_000,
     publishingUs: 60_000_000,
@@ -185,7 +185,7 @@ function fakeRun(
     verdictSentence: 'A sentence about the verdict.',
     problems: problems.map(({ evidence, ...problem }) => ({
       ...problem,
-      evidence: { ...evidence, stalls: [], causes: run.causes ?? [] },
+      evidence: { ...evidence, waitCauses: [], causes: run.causes ?? [] },
     })),
     causeSentences: [],
     outcomes: Object.assign([], { series: {}, waits: [] }),

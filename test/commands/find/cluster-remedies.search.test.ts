@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { testRemedies } from '../../../sim/commands/find/cluster-remedies.ts';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { Weaknesses } from '../../../sim/commands/find/weaknesses.ts';
-import { ImpactJudge } from '../../../sim/commands/find/impact-judge.ts';
+import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { Stage } from '../../../sim/commands/find/stage.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
@@ -30,7 +30,7 @@ test('the search proposes quorum queues for a queue that a cut makes unavailable
   );
   const placed = [{ fault: fault!, atUs: 5_000_000 }];
   const options = { maxOutage: null, duplicates: false };
-  const findings = new Weaknesses(new ImpactJudge(scenario!, options));
+  const findings = new Weaknesses(new ProblemJudge(scenario!, options));
   findings.add(placed, findings.see(placed, simulate(new Stage(scenario!, [fault!]).with(placed))));
   const down = findings.ranked().filter(({ impact }) => impact.kind === 'queue_down');
   expect(down.map(({ impact }) => impact.queues)).toEqual([['invoices']]);

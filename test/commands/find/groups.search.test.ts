@@ -5,7 +5,7 @@ import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { groupQueues } from '../../../sim/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../sim/fixes/edits/representatives.ts';
-import { ImpactJudge } from '../../../sim/commands/find/impact-judge.ts';
+import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
 import { changePolicy } from '../../../sim/fixes/edits/policies.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
@@ -92,8 +92,8 @@ queues: [${rows((n) => `{ name: q.${n} }`)}]
 workloads: [${rows((n) => `{ name: p${n}, publish: { routing_key: q.${n}, messages: 2, persistent: false, confirms: ${n % 2 === 1} } }`)}]
 chaos: [{ at: 4s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]
 `);
-  const judge = new ImpactJudge(scenario, { maxOutage: null, duplicates: false });
-  const impacts = judge.listImpacts(simulate(scenario), []);
+  const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: false });
+  const impacts = judge.listProblems(simulate(scenario), []);
   expect(Object.fromEntries(impacts.map(({ kind, queues }) => [kind, queues.toSorted()]))).toEqual(expected);
 });
 

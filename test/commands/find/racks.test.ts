@@ -1,7 +1,7 @@
 // Promise: nodes in one rack fail together. The user names the racks, or the scenario shows them.
 import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
-import { ImpactJudge } from '../../../sim/commands/find/impact-judge.ts';
+import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import type { Racks } from '../../../sim/faults/racks.ts';
 import { computeSettledUs, Stage } from '../../../sim/commands/find/stage.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
@@ -16,10 +16,10 @@ function findRiskyRacks(text: string, racks: Racks | null): readonly (readonly s
   const [scenario] = parse(text);
   const faults = selectSearchFaults(scenario!, racks).filter(({ words }) => words.startsWith('the rack'));
   const stage = new Stage(scenario!, faults);
-  const judge = new ImpactJudge(scenario!, { maxOutage: null, duplicates: false });
+  const judge = new ProblemJudge(scenario!, { maxOutage: null, duplicates: false });
   return faults
     .map((fault) => [{ fault, atUs: computeSettledUs(scenario!) }])
-    .filter((each) => judge.listImpacts(simulate(stage.with(each)), each).length > 0)
+    .filter((each) => judge.listProblems(simulate(stage.with(each)), each).length > 0)
     .map(([each]) => each!.fault.gone);
 }
 

@@ -1,4 +1,4 @@
-/** What job-impacts.test.ts shares with affected-jobs.test.ts. */
+/** What job-problems.test.ts shares with affected-jobs.test.ts. */
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 

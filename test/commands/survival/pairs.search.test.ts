@@ -9,7 +9,7 @@ import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
 import { findColumnHazards } from '../../../sim/analysis/problems/unavoidable-hazards.ts';
 import { loadText } from '../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
-import { summariseStalls } from '../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 
 const PLAIN: Features = {
   queue: 'quorum',
@@ -129,7 +129,7 @@ test('a consumer waits because the first publishes of its service are nacked (QQ
   const listRules = (text: string) => {
     const grid = new SurvivalGrid(loadText('pair.yaml', text)[0]!);
     const { result } = simulate(grid.stageFault(grid.findFault('kill:core-0')));
-    return summariseStalls(result).map(({ rule }) => rule);
+    return summariseWaitCauses(result).map(({ rule }) => rule);
   };
   expect(listRules(sound)).toEqual([]);
   // The first batch now ends after the fault.

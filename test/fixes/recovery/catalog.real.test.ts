@@ -131,7 +131,7 @@ function listDrills(release: string, applies: (name: RecoveryMove['name']) => bo
       ),
       ...offer(faults.resumeHosts, { freeze: 'c' }),
       ...takeFirst(faults.endShortages(short)),
-      ...takeFirst(restartClients({ ...short, stalledClients: ['post'] })),
+      ...takeFirst(restartClients({ ...short, waitingClients: ['post'] })),
     ],
     reverse: offer(faults.reverseCommands, ...limits.map((rabbitmqctl) => ({ rabbitmqctl, on: 'b' })), {
       'rabbitmq-upgrade': 'drain',

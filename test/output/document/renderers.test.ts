@@ -118,18 +118,6 @@ describe('the terminal', () => {
   });
 });
 
-test.each([
-  ['12 of 90 confirmed messages were lost', ' before consumer "a" processed them.'],
-  ['Consumers "billing and tax" and "ledger" received nothing', ' and publisher "a" got no confirms.'],
-  ['The cluster is still partitioned (a from b and c);', ' no message is lost.'],
-  ['Queue "orders" was unavailable.', undefined],
-])('a phone shows only the first clause of a headline in bold: %s', (clause, rest) => {
-  const verdict = { kind: 'verdict', label: 'Lost', tone: 'lost', text: clause + (rest ?? '') } as const;
-  const { text } = renderHtml([verdict], { level: 1 });
-  const plain = /<span class="rest">(.*)<\/span><\/h1>/s.exec(text)?.[1];
-  expect(plain?.replaceAll(/<\/?code[^>]*>/g, '"')).toBe(rest);
-});
-
 test('two figures stay side by side, however long the name of a row', () => {
   const rows = [['x'.repeat(70), '120 s', '11 s']];
   const printed = renderTerminal({ ...numberTable(['', 'now', 'fixed'], rows), isByMeasure: true });

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulateResult } from '../../language/one-run.ts';
 import { listCauses } from '../../analysis/problem-causes.ts';
-import { summariseStalls } from '../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 
 const cluster = (version: string): string => `rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n`;
 
@@ -17,9 +17,9 @@ workloads:
   - { name: near, consume: { queue: feed, via: oak, prefetch: 10 } }
   - { name: far, consume: { queue: feed, via: ash, prefetch: 10 } }`);
     const { answer } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(answer.gravity).toBe('unsure');
-    expect(stalls).toMatchObject([{ kind: 'not_consumed', clients: ['far'] }]);
+    expect(waitCauses).toMatchObject([{ kind: 'not_consumed', clients: ['far'] }]);
     expect(answer.why).toContain('running replica on the local node');
   });
 
@@ -32,8 +32,8 @@ workloads:
   - { name: brittle, consume: { queue: jobs, via: ash, reconnect: never } }
 chaos: [{ at: 5.5s, kill: ash }]`);
     const { answer } = result;
-    const stalls = summariseStalls(result);
-    expect(stalls).toMatchObject([{ kind: 'long_wait', clients: ['brittle'], until: null }]);
+    const waitCauses = summariseWaitCauses(result);
+    expect(waitCauses).toMatchObject([{ kind: 'long_wait', clients: ['brittle'], until: null }]);
     expect(answer.why).toContain('never reconnects');
   });
 
@@ -68,10 +68,10 @@ workloads: [{ name: kiosk, consume: { queue: replies, via: [oak, elm], declare: 
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]
 settle: 10s`);
     const { answer } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(answer.sentence).toContain('"kiosk" could not subscribe');
     expect(answer.why).toContain('405 RESOURCE_LOCKED');
-    expect(stalls[0]!.fault!.time).toBe(5);
+    expect(waitCauses[0]!.fault!.time).toBe(5);
   });
 
   test('RPC calls time out', () => {
@@ -111,12 +111,12 @@ workloads:
   - { name: radio, consume: { queue: south, via: elm } }
 chaos: [{ at: 5s, kill: oak }, { at: 25s, start: oak }]`);
     const { answer, messages } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(answer.sentence).toContain('"tower" got nacks');
     expect(answer.sentence).toContain(`${messages.duplicated} of 39 messages were processed more than once`);
 
     expect(listCauses(answer, 'duplicates')).toMatchObject([{ kind: 'found_refused_by_another_queue' }]);
-    expect(stalls[0]!.cause).toContain('"north" is an unreplicated classic queue');
+    expect(waitCauses[0]!.cause).toContain('"north" is an unreplicated classic queue');
   });
 });
 
@@ -189,13 +189,13 @@ workloads:
 chaos: [{ at: 5s, freeze_client: clerk.3 }]
 settle: 20s`);
     const { answer } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(answer.sentence).toMatch(/^\d+ messages are stuck behind a frozen consumer of queue "jobs"\.$/);
     expect(answer.chain?.links.at(-1)).toMatchObject({
       kind: 'wait_frozen',
       timers: [{ key: 'heartbeat', value: '580s' }],
     });
-    expect(stalls[0]!.from).toBe(5);
+    expect(waitCauses[0]!.from).toBe(5);
   });
 
   test('a consumer missed its heartbeats, and its requeued message counts as waiting', () => {

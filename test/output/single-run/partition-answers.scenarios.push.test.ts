@@ -7,7 +7,7 @@ import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulateResult } from '../../language/one-run.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
-import { summariseStalls } from '../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 
 const MIRRORED = `rabbitmq: "3.13"
 nodes: [oak, elm, ash]
@@ -44,7 +44,7 @@ chaos: [{ at: 2s, cut: [oak, elm], for: 15s }]`);
 test('a split-brain counts its messages once, and not those that the end of the run overtook', () => {
   const partition = 'chaos: [{ at: 2s, partition: [oak], for: 15s }]';
   const apart = simulateResult(`${MIRRORED}\n${QUEUE}\n${clients('oak', 'elm')}\n${partition}`);
-  const count = summariseStalls(apart)[0]!.messages;
+  const count = summariseWaitCauses(apart)[0]!.messages;
   expect(apart.answer.label).toBe('Split-brain');
   expect(apart.answer.sentence.split(`${count} messages`)).toHaveLength(2);
 
@@ -153,8 +153,8 @@ test('persistent messages that a leader gives up in a split-brain are not called
 });
 
 test('a wait for confirms that is still open at the end is reported beside a longer one', () => {
-  const stalls = summariseStalls(simulate(parse(drawTextbookCase(51_277, 496).text)[0]!).result);
-  expect(stalls.map(({ kind, until }) => [kind, until === null])).toEqual([
+  const waitCauses = summariseWaitCauses(simulate(parse(drawTextbookCase(51_277, 496).text)[0]!).result);
+  expect(waitCauses.map(({ kind, until }) => [kind, until === null])).toEqual([
     ['not_published', true],
     ['long_wait', false],
   ]);

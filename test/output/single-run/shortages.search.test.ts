@@ -7,7 +7,7 @@ import { loadFile, loadText } from '../../../sim/scenario/load.ts';
 import { checkAnswer, checkRun } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
-import { summariseStalls } from '../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 
 const quorum = { queues: [{ name: 'jobs', type: 'quorum' }] };
 const classic = { queues: [{ name: 'jobs', durable: true }] };
@@ -78,7 +78,7 @@ describe('blame', () => {
       workloads: [shop({ via: 'mq1', stop: '50s' })],
       chaos: [{ at: '15s', kill: 'mq2' }],
     }).run;
-    expect(summariseStalls(result).map(({ fault }) => fault)).toEqual([undefined]);
+    expect(summariseWaitCauses(result).map(({ fault }) => fault)).toEqual([undefined]);
     expect(result.answer.why).toMatch(
       /^mq1 raised a disk alarm at 0:2\d, when less than 50 MB of its 500 MB/,
     );
@@ -156,7 +156,7 @@ describe('no false all-clear', () => {
     expect(result.answer.label).toBe('Outage');
     expect(result.answer.sentence).toMatch(/^mq1 ran out of disk space at 0:\d\d and crashed/);
     expect(
-      summariseStalls(result)
+      summariseWaitCauses(result)
         .map(({ sentence }) => sentence)
         .join(),
     ).not.toContain('blocked');

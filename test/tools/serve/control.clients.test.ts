@@ -147,9 +147,9 @@ chaos: [{ at: 3s, kill: mq2 }]
   const live = new LiveCluster(scenario!, options);
   const watch = new LiveWatch(live);
   live.broker.advance(30_000_000);
-  const { faults, stalls, counts } = watch.now().timeline;
+  const { faults, waitBars, counts } = watch.now().timeline;
   expect(faults).toMatchObject([{ fromUs: 3_000_000, label: 'kill mq2' }]);
-  expect(stalls.map(({ sentence }) => sentence)).toEqual(
+  expect(waitBars.map(({ sentence }) => sentence)).toEqual(
     expect.arrayContaining(['Client "worker" was disconnected.', 'Queue "mail" was unavailable.']),
   );
   const { duplicated, redelivered } = live.end().result.messages;

@@ -1,45 +1,45 @@
-/** What a result blames on faults, and how large each of these impacts is in a rerun. */
+/** What a result blames on faults, and how large each of these problems is in a rerun. */
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
 import type { CauseSummary, RunResult } from '../../result/result.ts';
 import {
   type WaitCause,
-  type StallPeriod,
-  listStalls,
-  listStalledWorkloads,
+  type PeriodInSeconds,
+  listWaitCauses,
+  listWaitingWorkloads,
   getPeriod,
   lastsToEnd,
   listConcerned,
-} from '../../result/stall.ts';
+} from '../../result/wait-cause.ts';
 import { listWaiting, toLaneWait } from '../../result/waits.ts';
 import type { JobGroup } from '../../result/work.ts';
 import { DECIDED_BY_LEDGER } from './jobs.ts';
-import { findImpactLink } from './shorten.ts';
+import { findProblemLink } from './shorten.ts';
 import { findWorkloadName } from '../../result/client-names.ts';
 
-/** An impact that a result attributes to steps of `chaos`. */
+/** A problem that a result attributes to steps of `chaos`. */
 export interface BlameClaim {
-  /** The entry of the result; null for an impact that only the headline has. */
+  /** The entry of the result; null for a problem that only the headline has. */
   readonly entry: CauseSummary | WaitCause | null;
   readonly isOfHeadline: boolean;
   /** The lines of the steps that the records lead to. */
   readonly lines: readonly number[];
-  /** The size of this very impact in a run. */
-  readonly measure: ImpactMeasure;
-  /** The size of all impacts of its sort. If this stays the same without a step, the step only moved the impact. */
-  readonly measureAlike: ImpactMeasure;
+  /** The size of this very problem in a run. */
+  readonly measure: ProblemMeasure;
+  /** The size of all problems of its sort. If this stays the same without a step, the step only moved the problem. */
+  readonly measureAlike: ProblemMeasure;
 }
 
-export type ImpactMeasure = (result: RunResult) => number;
+export type ProblemMeasure = (result: RunResult) => number;
 
-/** The claims about the headline, the worst cause and the worst stall. */
+/** The claims about the headline, the worst cause and the worst wait cause. */
 export function listClaims(result: RunResult, workloads: readonly Workload[]): readonly BlameClaim[] {
   const { answer, causes } = result;
   const { chain } = answer;
   const ofHeadline = findHeadlineEntry(result);
   const entries = new Set([
     ...(chain ? [ofHeadline] : []),
-    ...[causes[0], listStalls(result)[0]].filter((each) => each?.fault),
+    ...[causes[0], listWaitCauses(result)[0]].filter((each) => each?.fault),
   ]);
   return [...entries].map((entry = null) => {
     const isOfHeadline = chain !== undefined && entry === ofHeadline;
@@ -49,11 +49,13 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
   });
 }
 
-/** The stall or the cause that the headline is about; null if it is about jobs for which the ledger has no cause. */
+/**
+ * The wait cause or the cause that the headline is about; null if it is about jobs for which the ledger has no cause.
+ */
 export function findHeadlineEntry(result: RunResult): BlameClaim['entry'] {
   const { answer, causes } = result;
-  const { stall, groups = [], fails_workload: failsWorkload } = answer.lead ?? {};
-  if (stall !== undefined) return listStalls(result)[stall]!;
+  const { waitCause, groups = [], fails_workload: failsWorkload } = answer.lead ?? {};
+  if (waitCause !== undefined) return listWaitCauses(result)[waitCause]!;
   // The damage of one workload has no entry, because a cause counts the messages of all services.
   if (failsWorkload) return null;
   if (answer.chain?.column !== undefined || !groups.every(({ reason }) => DECIDED_BY_LEDGER.has(reason)))
@@ -92,11 +94,11 @@ function chooseMeasures(
   // A blocked publisher goes on writing to its socket, so unsent messages are no measure of an alarm.
   const isBlocked =
     entry === findHeadlineEntry(original) &&
-    findImpactLink(original.answer.chain?.links ?? [])?.kind === 'alarm_set';
+    findProblemLink(original.answer.chain?.links ?? [])?.kind === 'alarm_set';
   if (entry.kind === 'not_published' && entry.messages > 0 && !isBlocked) {
     const countPublished = ({ by_workload: byWorkload }: RunResult): number =>
-      listStalledWorkloads(entry).reduce((sum, name) => sum + (byWorkload[name]?.published ?? 0), 0);
-    const measure: ImpactMeasure = (result) =>
+      listWaitingWorkloads(entry).reduce((sum, name) => sum + (byWorkload[name]?.published ?? 0), 0);
+    const measure: ProblemMeasure = (result) =>
       entry.messages + countPublished(original) - countPublished(result);
     return { measure, measureAlike: measure };
   }
@@ -104,19 +106,21 @@ function chooseMeasures(
   const period = getPeriod(entry);
   const until = stop === null ? period.until : Math.min(stop, period.until ?? stop);
   return {
-    measure: (result) => measureStall(result, entry, { from: period.from, until }),
-    measureAlike: (result) => measureStall(result, entry, { from: 0, until: stop }),
+    measure: (result) => measureWait(result, entry, { from: period.from, until }),
+    measureAlike: (result) => measureWait(result, entry, { from: 0, until: stop }),
   };
 }
 
-/** When the clients of a stall stop, if they do during it. A wait that goes on afterwards holds up no further work. */
-function findStop(stall: WaitCause, workloads: readonly Workload[]): number | null {
-  const clients = listStalledWorkloads(stall);
+/**
+ * When the clients of a wait cause stop, if they do during it. A wait that goes on afterwards holds up no further work.
+ */
+function findStop(waitCause: WaitCause, workloads: readonly Workload[]): number | null {
+  const clients = listWaitingWorkloads(waitCause);
   const stopsUs = workloads
     .filter(({ name }) => clients.includes(name))
     .map(({ stopUs }) => stopUs ?? Infinity);
   const stop = Math.max(...stopsUs) / 1_000_000;
-  return Number.isFinite(stop) && stop > getPeriod(stall).from ? stop : null;
+  return Number.isFinite(stop) && stop > getPeriod(waitCause).from ? stop : null;
 }
 
 /** True if the outcomes are equal. Stuck and lost count as equal, because neither is better. */
@@ -124,10 +128,10 @@ function isAsBad(a: CauseSummary['outcome'], b: CauseSummary['outcome']): boolea
   return a === b || [a, b].every((outcome) => outcome === 'stuck' || outcome === 'lost');
 }
 
-const measureOutage: ImpactMeasure = ({ scorecard }) => scorecard.outage.seconds;
+const measureOutage: ProblemMeasure = ({ scorecard }) => scorecard.outage.seconds;
 
 /** A chain that is about no messages, wait or cause explains redeliveries. */
-const countRedeliveries: ImpactMeasure = ({ messages }) => messages.redelivered;
+const countRedeliveries: ProblemMeasure = ({ messages }) => messages.redelivered;
 
 function measureJobs(isMeant: (group: JobGroup) => boolean): Pick<BlameClaim, 'measure' | 'measureAlike'> {
   const measure = ({ work }: RunResult): number =>
@@ -152,19 +156,20 @@ const SPLITS: ReadonlySet<WaitCause['kind']> = new Set(['cluster_split', 'partit
 const PARTS_OF_CLUSTER: ReadonlySet<WaitCause['kind']> = new Set(['queue_down', 'node_down']);
 
 /** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
-function measureStall(result: RunResult, like: WaitCause, period: StallPeriod): number {
+function measureWait(result: RunResult, like: WaitCause, period: PeriodInSeconds): number {
   const { waits, duration } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   const names = new Set(listConcerned(like));
-  const related = stalls.filter((stall) => listConcerned(stall).some((name) => names.has(name)));
+  const related = waitCauses.filter((waitCause) => listConcerned(waitCause).some((name) => names.has(name)));
   if (!WAITS.has(like.kind)) {
     // The outage of a whole cluster is reported instead of those of its queues and nodes.
-    const isIncluded = PARTS_OF_CLUSTER.has(like.kind) && stalls.some(({ kind }) => kind === 'cluster_down');
+    const isIncluded =
+      PARTS_OF_CLUSTER.has(like.kind) && waitCauses.some(({ kind }) => kind === 'cluster_down');
     const isAlike = ({ kind }: WaitCause): boolean =>
       kind === like.kind || (SPLITS.has(kind) && SPLITS.has(like.kind));
     return Number(isIncluded || related.some(isAlike));
   }
-  // A wait that has shrunk a little may be too short for a stall.
+  // A wait that has shrunk a little may be too short to have a cause of its own.
   const shorter = waits
     .filter(
       (wait) =>
@@ -172,10 +177,10 @@ function measureStall(result: RunResult, like: WaitCause, period: StallPeriod): 
     )
     .map(toLaneWait);
   // The outage of a cluster or a queue is reported instead of the waits that it implies.
-  const alike = stalls.filter(
-    (stall) =>
-      stall.kind === 'cluster_down' ||
-      (related.includes(stall) && (WAITS.has(stall.kind) || stall.kind === 'queue_down')),
+  const alike = waitCauses.filter(
+    (waitCause) =>
+      waitCause.kind === 'cluster_down' ||
+      (related.includes(waitCause) && (WAITS.has(waitCause.kind) || waitCause.kind === 'queue_down')),
   );
   const overlaps = [...alike.map(getPeriod), ...shorter].map(
     ({ from, until }) => Math.min(until ?? duration, period.until ?? duration) - Math.max(from, period.from),

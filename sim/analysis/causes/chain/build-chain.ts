@@ -1,10 +1,10 @@
 /**
- * Turns the records behind an impact into the links of a chain. For example, a power failure loses the transient
+ * Turns the records behind a problem into the links of a chain. For example, a power failure loses the transient
  * messages of a classic queue:
  *
  *   record 7    fault_began                  link 0, key    the step of `chaos`
  *   record 8    outage_began, because of 7   link 1         the node went down, which the step has said already
- *   the end     the loss, because of 8       link 2, key    the impact
+ *   the end     the loss, because of 8       link 2, key    the problem
  *
  * 1. Follow `because` back from the end, to records 8 and 7. If a partition is involved, add its `acts`: the records of
  *    its course, such as its detection and what the strategy did.
@@ -87,7 +87,7 @@ export function buildChain(
     ...ancestors
       .flatMap((record) => draftRecord(record, ends[0] && findCoveredEvent(ends[0].source), context) ?? [])
       // Of a side branch, "Why" names only the fault and conditions, or its origin if no fault is involved. A fault
-      // that only shaped the course of a partition is not behind the impact.
+      // that only shaped the course of a partition is not behind the problem.
       .map((draft) =>
         (draft.fault !== undefined && behindEnds.has(draft.record!)) ||
         main.has(draft.record!) ||
@@ -103,7 +103,7 @@ export function buildChain(
           context,
         ),
       ),
-    // A condition comes before an impact of the same moment.
+    // A condition comes before a problem of the same moment.
     ...ends
       .map((end, index) => ({
         ...draftEnd(end, context),

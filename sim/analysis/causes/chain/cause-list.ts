@@ -1,25 +1,25 @@
-/** Lists the causes of a run: each cause that affects messages, and each reason of a stall. */
+/** Lists the causes of a run: each cause that affects messages, and each reason of a wait. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { listStalledWorkloads } from '../../result/stall.ts';
+import { listWaitingWorkloads } from '../../result/wait-cause.ts';
 import type { CauseShare } from '../messages/cause-index.ts';
-import { compareByImpact, type CauseGroup } from '../messages/cause-tally.ts';
+import { compareCauseGroups, type CauseGroup } from '../messages/cause-tally.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
-import type { FoundStall } from '../waits/stalls.ts';
+import type { FoundWaitCause } from '../waits/wait-causes.ts';
 import type { Cause, CauseDecision } from '../messages/cause.ts';
 import { compareKinds } from '../../result/headlines.ts';
-import type { HeadlineKind, MessageOutcome, StallKind } from '../../result/result.ts';
+import type { HeadlineKind, MessageOutcome, WaitCauseKind } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
 
-/** The `outcome` of a cause that explains a stall instead of the fate of messages. */
-const STALL_OUTCOME = 'stood_still';
+/** The `outcome` of a cause that explains a wait instead of the fate of messages. */
+const WAIT_CAUSE_OUTCOME = 'stood_still';
 
 /** A cause with the queues and clients concerned. */
 export interface RecordedCause {
-  /** The kind of the cause, such as `autoheal`, or of the reason of a stall, such as `alarm`. */
+  /** The kind of the cause, such as `autoheal`, or of the reason of a wait, such as `alarm`. */
   readonly kind: string;
   /** `key` identifies the cause within a run. `ofAnyQueue` is also equal for the same cause in another queue. */
   readonly key: string;
@@ -35,9 +35,9 @@ export interface RecordedCause {
   readonly decision?: CauseDecision;
   /** Absent unless the cause goes back to a node that ran short of memory or disk. */
   readonly shortage?: Shortage;
-  readonly outcome: MessageOutcome | typeof STALL_OUTCOME;
-  /** The kind of the stall; absent for impact on messages. */
-  readonly standstill?: StallKind;
+  readonly outcome: MessageOutcome | typeof WAIT_CAUSE_OUTCOME;
+  /** The kind of the wait cause; absent for a cause that affects messages. */
+  readonly disruption?: WaitCauseKind;
   /** The kind of headline that this cause explains. */
   readonly effect: HeadlineKind;
   readonly messages: number;
@@ -48,7 +48,7 @@ export interface RecordedCause {
 
 /** A cause as the user reads it. */
 export interface DescribedCause extends RecordedCause {
-  /** The cause, its impact and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
+  /** The cause, its problem and its references: `Autoheal restarted rabbit1: 3 confirmed messages lost (HAZ-8, …).` */
   readonly sentence: string;
   /** The sentence without its reference, for places where nobody can look up a code. */
   readonly plainSentence: string;
@@ -60,10 +60,10 @@ export interface DescribedCause extends RecordedCause {
 
 /** A cause that is still linked to its records, and so cannot leave the process. */
 export interface TracedCause extends RecordedCause {
-  /** The messages that have it, or the stall that it explains. */
-  readonly basis: CauseAcrossQueues | FoundStall;
+  /** The messages that have it, or the wait cause that it explains. */
+  readonly basis: CauseAcrossQueues | FoundWaitCause;
   readonly parts?: readonly TracedCause[];
-  /** Absent for the reason of a stall, which is explained with the stall. */
+  /** Absent for the reason of a wait cause, which is explained with the wait cause. */
   readonly explanation?: Explanation;
 }
 
@@ -73,17 +73,17 @@ export interface TracedCause extends RecordedCause {
  */
 export function traceCauses(
   groups: readonly CauseGroup[],
-  stalls: readonly FoundStall[] = [],
+  waitCauses: readonly FoundWaitCause[] = [],
   jobs?: readonly JobGroup[],
 ): TracedCause[] {
   const ofMessages = joinAcrossQueues(groups);
   const known = new Set(ofMessages.map(({ cause }) => cause.key));
   const causes = ofMessages.map(traceGroup);
-  for (const stall of stalls) {
-    const { reason } = stall;
+  for (const waitCause of waitCauses) {
+    const { reason } = waitCause;
     if (reason === null || known.has(reason.key)) continue;
     known.add(reason.key);
-    causes.push(traceStallCause(stall, reason));
+    causes.push(traceWaitCause(waitCause, reason));
   }
   // Unconfirmed messages rank as a loss only if their publishers were not notified. Otherwise they were refused.
   const areRefused = jobs?.some(({ state, confirmed }) => state === 'gone' && !confirmed) === false;
@@ -130,26 +130,26 @@ function traceGroup(group: CauseAcrossQueues): TracedCause {
   };
 }
 
-export function traceStallCause(stall: FoundStall, reason: Reason): TracedCause {
-  const { kind, hazard, rule, fault, messages, queues } = stall;
+export function traceWaitCause(waitCause: FoundWaitCause, reason: Reason): TracedCause {
+  const { kind, hazard, rule, fault, messages, queues } = waitCause;
   return {
     kind: reason.kind,
     key: reason.key,
-    basis: stall,
+    basis: waitCause,
     hazard,
     rule,
     fault: fault === undefined ? null : { line: fault.line, timeUs: Math.round(fault.time * 1_000_000) },
     ...(reason.shortage && { shortage: reason.shortage }),
-    outcome: STALL_OUTCOME,
-    standstill: kind,
+    outcome: WAIT_CAUSE_OUTCOME,
+    disruption: kind,
     effect: kind,
     messages,
     queues,
-    publishers: listStalledWorkloads(stall),
+    publishers: listWaitingWorkloads(waitCause),
   };
 }
 
-/** The kind of headline that matches the impact of a group. Causes are ordered by it. */
+/** The kind of headline that matches the problem of a group. Causes are ordered by it. */
 function toHeadlineKind({ cause, confirmed }: CauseGroup): HeadlineKind {
   switch (cause.outcome) {
     case 'lost':
@@ -190,7 +190,7 @@ function joinIfManyQueues(
 ): readonly CauseAcrossQueues[] {
   return [...groupBy(groups, ({ cause }) => getKey(cause)).values()]
     .flatMap((alike) => (alike.length > QUEUES_NAMED_MAX ? [joinGroups(alike)] : alike))
-    .toSorted(compareByImpact);
+    .toSorted(compareCauseGroups);
 }
 
 /** Joins at least one group into a single group, which keeps the cause of the first. */

@@ -17,7 +17,7 @@ export function createConclusion({ finding, ...conclusion }: Conclusion): Explan
   return { source: { type: 'conclusion', finding }, rule: '', record: null, causes: [], ...conclusion };
 }
 
-/** Returns a conclusion about a lasting state, such as a shared connection, that made an impact possible. */
+/** Returns a conclusion about a lasting state, such as a shared connection, that made a problem possible. */
 export function createCondition(conclusion: Conclusion): Explanation {
   return createConclusion({ ...conclusion, role: 'condition' });
 }

@@ -1,4 +1,4 @@
-/** The conditions behind an impact that are no events, and so have no record: a saturated link, a shared connection. */
+/** The conditions behind a problem that are no events, and so have no record: a saturated link, a shared connection. */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';
@@ -11,7 +11,7 @@ import type { LostPeer } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
-import type { ImpactPeriod } from './partition-course.ts';
+import type { ProblemPeriod } from './partition-course.ts';
 import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../waits/obstacles/queue-obstacles.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
@@ -32,7 +32,7 @@ const NEVER_CONFIRMED: ReadonlySet<string> = new Set<ReasonKind>([
   'writerMoved',
 ]);
 
-/** A stall that ends within this time of a reconnection was ended by it. */
+/** A wait that ends within this time of a reconnection was ended by it. */
 const RESUMING_US = 1_000_000;
 
 export class Conditions {
@@ -44,7 +44,7 @@ export class Conditions {
 
   list(
     ends: readonly Explanation[],
-    { queues, clients = [], isLasting, untilUs }: ImpactPeriod,
+    { queues, clients = [], isLasting, untilUs }: ProblemPeriod,
   ): readonly Explanation[] {
     const known = listAncestors(ends.flatMap(listRecords));
     const period = { fromUs: Math.min(ends[0]!.timeUs, untilUs), untilUs };
@@ -122,7 +122,7 @@ export class Conditions {
     });
   }
 
-  /** The watchdog that ended a stall, and so decided its length. */
+  /** The watchdog that ended a wait, and so decided its length. */
   findEscape(clients: readonly string[], fromUs: number, untilUs: number): readonly Explanation[] {
     const { history } = this;
     for (const workload of this.scenario.workloads) {
@@ -187,19 +187,19 @@ export class Conditions {
   }
 
   /** One missing confirm only stops a publisher that limits its unconfirmed messages and never gives up on them. */
-  private findEndlessWait(impact: Explanation, clients: readonly string[]): readonly Explanation[] {
+  private findEndlessWait(problem: Explanation, clients: readonly string[]): readonly Explanation[] {
     const publisher = this.scenario.workloads
       .filter(isPublisher)
       .find(
         ({ name, maxInFlight, confirmTimeoutUs }) =>
           clients.includes(name) && maxInFlight !== null && confirmTimeoutUs === null,
       );
-    if (publisher === undefined || !NEVER_CONFIRMED.has(impact.kind)) return [];
+    if (publisher === undefined || !NEVER_CONFIRMED.has(problem.kind)) return [];
     const { name } = publisher;
     return [
       createCondition({
         kind: 'no_confirm_timeout',
-        timeUs: impact.timeUs,
+        timeUs: problem.timeUs,
         finding: conclude('noConfirmTimeout', name),
         actor: name,
         written: listKeys([name], ['max_in_flight']),
@@ -293,17 +293,17 @@ export class Conditions {
 
   /**
    * Packet loss under `links` is no step, so nothing records it as a cause. This is the last timeout on such a link
-   * before the impact, whichever connection the chain names: nodes answer a timeout by closing others too.
+   * before the problem, whichever connection the chain names: nodes answer a timeout by closing others too.
    */
   private findLossyLink(
-    [impact]: readonly Explanation[],
+    [problem]: readonly Explanation[],
     known: readonly LoggedRecord[],
   ): readonly Explanation[] {
     const { history } = this;
-    if (impact === undefined || known.some(({ type }) => type === faultBegan)) return [];
+    if (problem === undefined || known.some(({ type }) => type === faultBegan)) return [];
     const peerLoss = known.findLast(({ number }) => history.at(number)?.kind === 'lost_peer');
-    if (peerLoss === undefined && !lacksLeader(impact, history)) return [];
-    const { timeUs } = peerLoss ?? impact;
+    if (peerLoss === undefined && !lacksLeader(problem, history)) return [];
+    const { timeUs } = peerLoss ?? problem;
     const timeouts = history.peers.all.filter(
       ({ reason, number }) => reason === 'net_tick_timeout' && history.behind(number, 'step') === null,
     );
@@ -326,10 +326,10 @@ export class Conditions {
   }
 
   /** The link on which messages still waited when they were counted as never having arrived. */
-  private findBottleneck([impact]: readonly Explanation[], queue: string): readonly Explanation[] {
-    if (impact?.chain?.condition !== 'bottleneck') return [];
+  private findBottleneck([problem]: readonly Explanation[], queue: string): readonly Explanation[] {
+    if (problem?.chain?.condition !== 'bottleneck') return [];
     const [longest] = this.history.saturations
-      .filter(({ fromUs, untilUs }) => fromUs <= impact.timeUs && untilUs >= impact.timeUs)
+      .filter(({ fromUs, untilUs }) => fromUs <= problem.timeUs && untilUs >= problem.timeUs)
       .filter(({ to: node }) => this.identity?.admits(queue, { node }))
       .toSorted((a, b) => a.fromUs - b.fromUs);
     return longest === undefined ? [] : [explainSaturation(longest, this.history)];
@@ -340,19 +340,19 @@ export class Conditions {
    * that the faults which took its hosts have together taken the majority.
    */
   private findLostQuorum(
-    [impact]: readonly Explanation[],
+    [problem]: readonly Explanation[],
     [queue]: readonly string[],
     known: readonly LoggedRecord[],
   ): readonly Explanation[] {
     const { history } = this;
-    const isOffline = nameLinkKind(impact!, history) === 'wait_server';
+    const isOffline = nameLinkKind(problem!, history) === 'wait_server';
     if (queue === undefined || history.queue(queue).type !== 'quorum') return [];
-    const { timeUs, chain } = impact!;
+    const { timeUs, chain } = problem!;
     const outage =
       chain?.condition === 'earlier_lost_quorum'
         ? history.queue(queue).outages.findLast(({ untilUs }) => untilUs < timeUs)
         : undefined;
-    if (!isOffline && outage === undefined && !lacksLeader(impact!, history)) return [];
+    if (!isOffline && outage === undefined && !lacksLeader(problem!, history)) return [];
     const moment = outage ?? { fromUs: timeUs - 1, untilUs: timeUs };
     const period = { ...moment, queue, workloads: [], wants: 'confirm', isLasting: false } as const;
     return new QueueObstacles(history)
@@ -429,12 +429,12 @@ export class Conditions {
 }
 
 /** True if a channel may have failed to find the leader of a quorum queue. */
-function lacksLeader(impact: Explanation, history: History): boolean {
-  const kind = nameLinkKind(impact, history);
-  return impact.chain?.condition === 'lost_quorum' || kind === 'publish_dropped' || kind === 'nacked';
+function lacksLeader(problem: Explanation, history: History): boolean {
+  const kind = nameLinkKind(problem, history);
+  return problem.chain?.condition === 'lost_quorum' || kind === 'publish_dropped' || kind === 'nacked';
 }
 
-/** True if it takes several faults, all of which are behind the impact anyway. */
+/** True if it takes several faults, all of which are behind the problem anyway. */
 function combinesFaults(condition: Explanation, known: readonly LoggedRecord[]): boolean {
   const faults = listAncestors(listRecords(condition)).filter(({ type }) => type === faultBegan);
   return faults.length > 1 && faults.every((fault) => known.includes(fault));

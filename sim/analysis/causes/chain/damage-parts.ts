@@ -11,13 +11,13 @@ import type { Cause } from '../messages/cause.ts';
 import { traceShares, widenToQueues } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import {
-  type TracedImpact,
-  traceImpact,
+  type TracedProblem,
+  traceProblem,
   traceJobs,
   type TracingFacts,
   listShares,
   sumMessages,
-} from './impact-tracer.ts';
+} from './problem-tracer.ts';
 import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
 import type { TracedChain } from './traced-chain.ts';
 import type { ChainSetting } from '../../result/chain.ts';
@@ -97,7 +97,7 @@ function splitJobs(
   const { countMessages } = facts;
   const countShares = (shares: readonly CauseShare[]): number =>
     countDistinct(shares.flatMap(({ ranges }) => ranges));
-  const create = (own: readonly JobGroup[], count: number, trace: () => TracedImpact): DamagePart => ({
+  const create = (own: readonly JobGroup[], count: number, trace: () => TracedProblem): DamagePart => ({
     outcome,
     count,
     ...(outcome === 'lost' &&
@@ -134,7 +134,7 @@ function splitJobs(
     const messages = countMessages(own) - explained;
     const trace = () =>
       explained === 0
-        ? traceImpact(facts, { groups: own })
+        ? traceProblem(facts, { groups: own })
         : traceJobs(facts, { group: own[0]!, alike: [], messages });
     return messages > 0 ? create(own, messages, trace) : [];
   });

@@ -10,7 +10,7 @@ import { listClientNames } from '../../facts/messages/availability.ts';
 import { mergeWindows } from '../../facts/messages/gap-meter.ts';
 import type { LanePeriod, LaneWait } from '../../result/lanes.ts';
 import type { ServiceNode } from '../../result/services.ts';
-import { listStalledWorkloads, lastsToEnd } from '../../result/stall.ts';
+import { listWaitingWorkloads, lastsToEnd } from '../../result/wait-cause.ts';
 import type { WaitDivision, WaitRecurrence } from '../../result/wait-parts.ts';
 import { compareWaits, listWaiting, measureWait, selectWaits, toLaneWait } from '../../result/waits.ts';
 import type { LedgerMetrics } from '../ledger.ts';
@@ -26,7 +26,7 @@ const ROUNDS_MAX = 100;
 
 export type DividedMetrics = Pick<
   LedgerMetrics,
-  'services' | 'waits' | 'waitsByWorkload' | 'queuesByPublisher' | 'stalls'
+  'services' | 'waits' | 'waitsByWorkload' | 'queuesByPublisher' | 'waitCauses'
 >;
 
 type WaitPeriod = Pick<LaneWait, 'from' | 'until' | 'end'>;
@@ -129,7 +129,7 @@ export class WaitDivider {
   }
 
   /**
-   * Gives the unexplained end of an endless wait the reason of the service's stall. No wait is recorded for a
+   * Gives the unexplained end of an endless wait the reason of the service's wait cause. No wait is recorded for a
    * redelivery loop or a consumer that has left its queue behind, because nothing blocks them.
    */
   private completeEndless(
@@ -139,11 +139,11 @@ export class WaitDivider {
     const last = pieces.at(-1)!;
     if (wait!.end !== 'never' || last.reason !== null) return pieces;
     const { reason = null } =
-      this.metrics.stalls.find(
-        (stall) =>
-          lastsToEnd(stall) &&
-          stall.reason?.endedUs === undefined &&
-          listStalledWorkloads(stall).some((name) => workloads.includes(name)),
+      this.metrics.waitCauses.find(
+        (waitCause) =>
+          lastsToEnd(waitCause) &&
+          waitCause.reason?.endedUs === undefined &&
+          listWaitingWorkloads(waitCause).some((name) => workloads.includes(name)),
       ) ?? {};
     return [...pieces.slice(0, -1), { ...last, reason }];
   }

@@ -1,5 +1,5 @@
-/** Explains the impacts of a finished run, each with its causal chain. */
-import { listStalledWorkloads, getPeriod } from '../../result/stall.ts';
+/** Explains the problems of a finished run, each with its causal chain. */
+import { listWaitingWorkloads, getPeriod } from '../../result/wait-cause.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { findBufferDrop } from './buffers.ts';
 import type { Scenario } from '../../../scenario/model.ts';
@@ -10,7 +10,7 @@ import type { StepFact } from '../../facts/cluster/fact.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { Reasons } from '../waits/reasons.ts';
-import type { FoundStall } from '../waits/stalls.ts';
+import type { FoundWaitCause } from '../waits/wait-causes.ts';
 import type { TracedCause } from './cause-list.ts';
 import type { JobSources } from '../../facts/jobs/job-sources.ts';
 import type { JobGroup } from '../../result/work.ts';
@@ -23,7 +23,7 @@ import { DECIDED_BY_LEDGER, type JobLeads, JobTracer } from './jobs.ts';
 import { listKeys } from './conclusions.ts';
 import { HoldUpTracer } from './hold-ups.ts';
 import { explainLineageBreak } from './lineage-breaks.ts';
-import { type ImpactPeriod, PartitionTracer } from './partition-course.ts';
+import { type ProblemPeriod, PartitionTracer } from './partition-course.ts';
 import { type PerformedChaos, StepIndex } from './steps.ts';
 import { type Explanation, getCauses, listEntryRecords, type Reason } from '../evidence/explanation.ts';
 import { listOutages } from '../evidence/explanation-source.ts';
@@ -42,7 +42,7 @@ import type { TracedChain, TracedLink } from './traced-chain.ts';
 import { explainFailingHandlers, explainRecord } from '../waits/resolve-reason.ts';
 import type { ShortageFacts } from './explain-shortage.ts';
 
-/** The chain of an impact about which the journal has nothing. */
+/** The chain of a problem about which the journal has nothing. */
 const NO_CHAIN: TracedChain = { links: [], complete: false, confirmed: false };
 
 export interface RecurringDisconnects {
@@ -102,11 +102,11 @@ export class Explainer {
       .filter(({ line }) => line !== null);
   }
 
-  /** `conditions` are other stalls that keep this one from ending. */
-  explainStall(stall: FoundStall, conditions: readonly FoundStall[] = []): TracedChain {
-    const { kind, reason, queues } = stall;
-    const { from, until } = getPeriod(stall);
-    const clients = listStalledWorkloads(stall);
+  /** `conditions` are other waits that keep this one from ending. */
+  explainWaitCause(waitCause: FoundWaitCause, conditions: readonly FoundWaitCause[] = []): TracedChain {
+    const { kind, reason, queues } = waitCause;
+    const { from, until } = getPeriod(waitCause);
+    const clients = listWaitingWorkloads(waitCause);
     if (reason === null) {
       const workloads = this.scenario.workloads.filter(({ name }) => clients.includes(name));
       const period = { fromUs: from * SECOND_US, untilUs: (until ?? from) * SECOND_US };
@@ -125,7 +125,7 @@ export class Explainer {
       kind === 'cluster_split' || kind === 'partitioned'
         ? all.all.map(({ name }) => name).filter((name) => all.listRivalLeaders(name).length > 0)
         : [];
-    // What happens after a lasting stall has set in does not explain it.
+    // What happens after a lasting wait has set in does not explain it.
     const records = listAncestors(ends.flatMap(getCauses));
     const setInUs = [
       ...ends.map(({ timeUs, record }) => Math.max(timeUs, record?.untilUs ?? 0)),
@@ -156,12 +156,12 @@ export class Explainer {
   }
 
   /** The record of a message that was dropped unconfirmed does not say what had held up its confirm. */
-  explainUnconfirmed(end: Explanation, stall: Explanation, queues: readonly string[]): TracedChain {
-    const causes = [...getCauses(end), ...listEntryRecords(stall)];
+  explainUnconfirmed(end: Explanation, waitCause: Explanation, queues: readonly string[]): TracedChain {
+    const causes = [...getCauses(end), ...listEntryRecords(waitCause)];
     return this.build(
       [
         { ...end, causes },
-        { ...stall, role: 'condition' },
+        { ...waitCause, role: 'condition' },
       ],
       { queues, untilUs: end.timeUs },
     );
@@ -224,9 +224,9 @@ export class Explainer {
 
   /**
    * The reason for unsent messages that were due while their publisher had no connection; otherwise null. It
-   * can differ from the stall's reason, because a stall can have several parts.
+   * can differ from the wait cause's reason, because a wait cause can have several parts.
    */
-  findOfflineReason(group: JobGroup, leads: JobLeads, { reason }: FoundStall): Reason | null {
+  findOfflineReason(group: JobGroup, leads: JobLeads, { reason }: FoundWaitCause): Reason | null {
     if (group.reason !== 'unsent' || leads.episode === undefined || reason?.kind.startsWith('wait_'))
       return null;
     const own = this.holdUps.findUnsent(group, leads);
@@ -268,7 +268,10 @@ export class Explainer {
     };
   }
 
-  /** The chain behind a wait that is too short for a stall. `queue` is that of a publisher, and null for a consumer. */
+  /**
+   * The chain behind a wait that is too short to have a cause of its own. `queue` is that of a publisher, and null for
+   * a consumer.
+   */
   explainWait(wait: ClientWait, queue: string | null): TracedChain {
     const end = this.holdUps.findWait(wait, queue);
     return withholdTimers(this.buildFrom(end, end?.queue ? [end.queue] : []));
@@ -407,15 +410,15 @@ export class Explainer {
     return end === null ? NO_CHAIN : this.build([end], { queues, untilUs: end.timeUs });
   }
 
-  private build(explanations: readonly Explanation[], impact: ImpactPeriod): TracedChain {
+  private build(explanations: readonly Explanation[], problem: ProblemPeriod): TracedChain {
     const ends = explanations.map((end) => ({
       ...end,
       areOutagesLinked: areOutagesLinked(end, this.history),
     }));
     for (const end of ends) this.backlogs?.extend(end);
-    const { acts, findings } = this.partitions.trace(ends, impact);
+    const { acts, findings } = this.partitions.trace(ends, problem);
     const chain = buildChain(
-      [...ends, ...findings, ...this.conditions.list(ends, impact)],
+      [...ends, ...findings, ...this.conditions.list(ends, problem)],
       acts,
       this.context,
     );

@@ -1,6 +1,6 @@
 /**
  * Adds the course of a partition to a chain: who declared whom down, which replica took over, and what the partition
- * handling strategy did. The record of an impact often names the fault directly, and skips these acts.
+ * handling strategy did. The record of a problem often names the fault directly, and skips these acts.
  */
 import type { Scenario } from '../../../scenario/model.ts';
 import {
@@ -40,8 +40,8 @@ export interface PartitionCourse {
   readonly findings: readonly Explanation[];
 }
 
-/** The impact that a chain explains. */
-export interface ImpactPeriod {
+/** The problem that a chain explains. */
+export interface ProblemPeriod {
   readonly queues: readonly string[];
   /** The workloads that waited. */
   readonly clients?: readonly string[];
@@ -57,14 +57,14 @@ export class PartitionTracer {
     private readonly endUs: number,
   ) {}
 
-  trace(ends: readonly Explanation[], impact: ImpactPeriod): PartitionCourse {
+  trace(ends: readonly Explanation[], problem: ProblemPeriod): PartitionCourse {
     const { history } = this;
     const known = listAncestors(ends.flatMap(listRecords));
     const steps = known.flatMap((each) =>
       each.type === faultBegan ? (history.behind(each.number, 'step') ?? []) : [],
     );
     const silences = this.listSilences(steps);
-    const untilUs = Math.min(impact.untilUs, this.endUs);
+    const untilUs = Math.min(problem.untilUs, this.endUs);
     const isKnown = ({ number }: { readonly number: number }): boolean =>
       known.some((each) => each.number === number);
     const follows = (number: number): boolean =>
@@ -82,7 +82,7 @@ export class PartitionTracer {
       silences.length === 0
         ? undefined
         : this.findFailover(
-            impact.queues,
+            problem.queues,
             losses,
             isKnown,
             ({ number, timeUs }) => timeUs <= untilUs && follows(number),

@@ -1,4 +1,4 @@
-/** What kept a queue or a cluster down during an impact. The records of the impact only name how the outage began. */
+/** What kept a queue or a cluster down during a problem. The records of the problem only name how the outage began. */
 import { faultBegan, outageBegan } from '../../../world/records/cluster.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
@@ -13,7 +13,7 @@ import { createConclusion } from './conclusions.ts';
 import { explainRecord } from '../waits/resolve-reason.ts';
 import { conclude } from '../evidence/chain-finding.ts';
 
-/** `period` is that of the impact that `ends` explain. */
+/** `period` is that of the problem that `ends` explain. */
 export function listOutageConditions(
   history: History,
   scenario: Scenario,

@@ -14,7 +14,7 @@ const ROLE_RANKS: Readonly<Record<LinkRole, number>> = {
 };
 
 /**
- * Unmarks key links until five are left. The impact and the link that decided it always stay. Then come the faults,
+ * Unmarks key links until five are left. The problem and the link that decided it always stay. Then come the faults,
  * the mechanism, and links with a setting.
  */
 export function shortenChain<Link extends LinkFacts>(links: readonly Link[]): readonly Link[] {
@@ -31,9 +31,9 @@ export function shortenChain<Link extends LinkFacts>(links: readonly Link[]): re
   return links.map((link) => (link.key && !kept.has(link) ? { ...link, key: false } : link));
 }
 
-/** The nearest key link among the main causes of the impact. */
+/** The nearest key link among the main causes of the problem. */
 export function findDecidingLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
-  const line = new Set(findImpactLink(links)?.because.slice(0, 1));
+  const line = new Set(findProblemLink(links)?.because.slice(0, 1));
   for (const index of line) for (const cause of links[index]!.because.slice(0, 1)) line.add(cause);
   return [...line].map((index) => links[index]!).find(({ key }) => key);
 }
@@ -47,27 +47,27 @@ const OF_OUTAGES: ReadonlySet<string> = new Set([
   'found_paused_pod_blocks',
 ]);
 
-/** What kept a queue or the cluster down during the impact, if the chain has that as a condition. */
+/** What kept a queue or the cluster down during the problem, if the chain has that as a condition. */
 export function findOutageCondition<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   return links.find(({ key, role, kind }) => key && role === 'condition' && OF_OUTAGES.has(kind));
 }
 
-/** The link that a chain explains. Later links only say how the impact ended. */
-export function findImpactLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
+/** The link that a chain explains. Later links only say how the problem ended. */
+export function findProblemLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
   return links.findLast(({ role }) => role === 'impact') ?? links.at(-1);
 }
 
 /**
- * The link that states the impact: its own, or the one before it if the impact is a mere detail. Links that only tell
- * the course of a partition are skipped, unless the impact follows from them.
+ * The link that states the problem: its own, or the one before it if the problem is a mere detail. Links that only tell
+ * the course of a partition are skipped, unless the problem follows from them.
  */
 export function findStatedLink<Link extends LinkFacts>(links: readonly Link[]): Link | undefined {
-  const found = findImpactLink(links);
+  const found = findProblemLink(links);
   if (found === undefined || found.key) return found;
   const causes = listCauseLinks(found, links);
-  const bearsOnImpact = (link: Link): boolean =>
+  const bearsOnProblem = (link: Link): boolean =>
     link.role === undefined || link.role === 'condition' || causes.includes(link);
-  return links.findLast((link) => link.key && !link.fault && bearsOnImpact(link)) ?? found;
+  return links.findLast((link) => link.key && !link.fault && bearsOnProblem(link)) ?? found;
 }
 
 /** The links from which this one follows, directly or not. */

@@ -25,7 +25,7 @@ function isTimer({ key, value }: ChainSetting): boolean {
   return TIMER_KEY.test(key) && /^\d/.test(value);
 }
 
-/** For a chain whose impact is a wait. */
+/** For a chain whose problem is a wait. */
 export function withholdTimers(chain: TracedChain): TracedChain {
   const links = chain.links.map((link) => {
     const { kind, settings, because } = link;

@@ -1,4 +1,4 @@
-/** The shape that the causes of messages, the reasons for stalls and the ends of chains share. */
+/** The shape that the causes of messages, the reasons for waits and the ends of chains share. */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { LinkRole } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
@@ -44,9 +44,9 @@ export interface Explanation {
   readonly written?: readonly SettingCitation[];
   /** Like `written`, but cited with these values if the scenario does not set them. */
   readonly defaults?: readonly SettingCitation[];
-  /** Like `written`, for settings that only decide how large the impact is. */
+  /** Like `written`, for settings that only decide how large the problem is. */
   readonly sizedBy?: readonly SettingCitation[];
-  /** The key of a setting that the record cites, but that had no part in this impact. */
+  /** The key of a setting that the record cites, but that had no part in this problem. */
   readonly despite?: string;
   /** A state that it presupposes, and that the clauses of its causes leave out. */
   readonly condition?: Explanation;
@@ -58,7 +58,7 @@ export interface Explanation {
   readonly affected?: MessageSet | undefined;
 }
 
-/** An explanation under which impacts are grouped and reported. */
+/** An explanation under which problems are grouped and reported. */
 export interface Reason extends Explanation {
   /** The record behind it, which a reader needs if there is no chain. */
   readonly lead?: RecordReading | undefined;
@@ -70,13 +70,13 @@ export interface Reason extends Explanation {
   readonly ofAnyQueue: string;
   /** Absent unless the reason goes back to a node that ran short of memory or disk. */
   readonly shortage?: Shortage;
-  /** For a stall: the queue for which the clients waited, if it is known. */
+  /** For a wait: the queue for which the clients waited, if it is known. */
   readonly queue?: string;
-  /** For a stall: present if the reason is that the queue was unavailable. */
+  /** For a wait: present if the reason is that the queue was unavailable. */
   readonly isUnavailable?: true;
-  /** For a stall: what explains the parts that this reason does not cover. */
+  /** For a wait: what explains the parts that this reason does not cover. */
   readonly further?: readonly Reason[];
-  /** For a stall: present if neither the clients nor their queue recorded it, but something further along the path. */
+  /** For a wait: present if neither the clients nor their queue recorded it, but something further along the path. */
   readonly isIndirect?: true;
 }
 

@@ -1,4 +1,4 @@
-/** Follows the links between records back from an impact. */
+/** Follows the links between records back from a problem. */
 import { faultBegan } from '../../../world/records/cluster.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';

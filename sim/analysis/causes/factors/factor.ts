@@ -12,7 +12,7 @@ export interface FactorCase {
   readonly history: History;
   readonly locate: LocateSetting;
   readonly links: readonly LinkFacts[];
-  readonly impact: LinkFacts;
+  readonly problem: LinkFacts;
   /** The jobs that the chain explains. A wait and redeliveries have none. */
   readonly groups: readonly JobGroup[];
   readonly queues: readonly string[];

@@ -2,7 +2,7 @@
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
-import { findImpactLink } from '../chain/shorten.ts';
+import { findProblemLink } from '../chain/shorten.ts';
 import type { FactorCase, FoundFactor } from './factor.ts';
 import { brokerFactors } from './of-brokers.ts';
 import { consumerFactors } from './of-consumers.ts';
@@ -20,13 +20,13 @@ export function listFactors(
   >,
 ): readonly (FoundFactor & { readonly kind: string })[] {
   const { scenario, links, groups, queues } = subject;
-  const impact = findImpactLink(links);
-  if (impact === undefined) return [];
+  const problem = findProblemLink(links);
+  if (problem === undefined) return [];
   const workloads = scenario.workloads.filter((each) => !('protocol' in each && each.protocol));
   const [publishers, consumed] = [new Set(groups.flatMap((group) => group.publishers)), new Set(queues)];
   const facts: FactorCase = {
     ...subject,
-    impact,
+    problem,
     locate: createSettingLocator(scenario),
     senders: [...workloads.filter(isPublisher), ...workloads.filter(isForwarder)].filter(({ name }) =>
       publishers.has(name),

@@ -9,9 +9,9 @@ import { stateFactor } from './factor-statement.ts';
 const DISCARDS: readonly JobReason[] = ['expired', 'dropped_by_limit', 'dropped_by_delivery_limit'];
 
 export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
-  uncounted_nacks: ({ impact, consumers, queues: [queue = ''], locate }) => {
+  uncounted_nacks: ({ problem, consumers, queues: [queue = ''], locate }) => {
     // Only the releases that tell a nack from a failed delivery cite this rule.
-    const isUncounted = impact.kind === 'found_refused_with_requeue' && impact.rule === 'Q4-26';
+    const isUncounted = problem.kind === 'found_refused_with_requeue' && problem.rule === 'Q4-26';
     if (!isUncounted || !consumers.some(({ nacks }) => nacks)) return null;
     const limit = locate({ scope: 'queue', subject: queue, key: 'x-delivery-limit', value: '' });
     return {
@@ -30,11 +30,11 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
       hasDefault || new ScenarioQueueSettings(scenario).of(name, 'delivery-limit').length > 0;
     return mayHaveLimit ? null : { statement: stateFactor('noDeliveryLimit', name), settings: [] };
   },
-  mirroring_argument: ({ impact, history, scenario, queues, locate }) => {
+  mirroring_argument: ({ problem, history, scenario, queues, locate }) => {
     const settings = new ScenarioQueueSettings(scenario);
     const queue = queues.find((name) => {
       const { type, mirrored, outages } = history.queue(name);
-      const wasDown = outages.some(({ fromUs }) => fromUs / SECOND_US <= impact.time);
+      const wasDown = outages.some(({ fromUs }) => fromUs / SECOND_US <= problem.time);
       return type === 'classic' && !mirrored && wasDown && settings.of(name, 'ha-policy').length > 0;
     });
     if (queue === undefined) return null;
@@ -43,9 +43,9 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
       settings: [locate({ scope: 'queue', subject: queue, key: 'x-ha-policy', value: '' })],
     };
   },
-  one_replica: ({ impact, history, scenario, queues: [queue] }) => {
+  one_replica: ({ problem, history, scenario, queues: [queue] }) => {
     const isUnstated =
-      impact.kind === 'found_never_reached_home' || impact.kind === 'found_never_reached_replicas';
+      problem.kind === 'found_never_reached_home' || problem.kind === 'found_never_reached_replicas';
     if (!isUnstated || queue === undefined || scenario.nodes.length < 2) return null;
     const { type, mirrored } = history.queue(queue);
     return type === 'classic' && !mirrored
@@ -82,9 +82,9 @@ export const brokerFactors: Readonly<Record<string, FactorFinder>> = {
       settings: [],
     };
   },
-  empty_dir: ({ scenario, history, impact }) => {
+  empty_dir: ({ scenario, history, problem }) => {
     const hasLostDisk = [...history.nodes.all].some((node) =>
-      node.listOutages('disk_lost').some(({ fromUs }) => fromUs / SECOND_US <= impact.time),
+      node.listOutages('disk_lost').some(({ fromUs }) => fromUs / SECOND_US <= problem.time),
     );
     if (scenario.statefulSet?.volumes !== 'emptyDir' || !hasLostDisk) return null;
     return {

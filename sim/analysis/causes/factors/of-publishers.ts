@@ -83,7 +83,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
     // A message that was delivered before, and lost on its way to a retry, would have been confirmed long ago.
     const hadArrived = facts.groups.every(({ jobs, delivered = 0 }) => delivered >= jobs);
-    if (sender === undefined || hadArrived || !BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
+    if (sender === undefined || hadArrived || !BEFORE_CONFIRM.includes(facts.problem.kind)) return null;
     return {
       statement: stateFactor('noConfirms', sender.name),
       settings: citeKey(facts, sender, sender.kind === 'service' ? 'publish.confirms' : 'confirms', 'false'),
@@ -114,28 +114,28 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       settings: citeKey(facts, sender, 'republish_nacked', 'false'),
     };
   },
-  input_dropped: (facts) => findDroppedInput(facts.impact.kind, facts),
+  input_dropped: (facts) => findDroppedInput(facts.problem.kind, facts),
   dead_connection: (facts) => {
     const {
-      impact,
+      problem,
       links,
       senders: [sender, another],
     } = facts;
-    if (impact.kind !== 'found_unread' || !sender || another || hasLink(facts, 'alarm_set')) return null;
+    if (problem.kind !== 'found_unread' || !sender || another || hasLink(facts, 'alarm_set')) return null;
     const failure = links.findLast(
-      ({ fault, kind, time }) => (fault || kind === 'outage_began') && time <= impact.time,
+      ({ fault, kind, time }) => (fault || kind === 'outage_began') && time <= problem.time,
     );
-    const seconds = impact.time - (failure ?? impact).time;
+    const seconds = problem.time - (failure ?? problem).time;
     return explainSilence(facts, sender, seconds);
   },
   // Adds the proxy's reset if the chain lacks it, because no record leads to it from a client that had already left.
   proxy_reset: (facts) => {
-    const { history, impact, senders } = facts;
-    if (impact.kind !== 'found_unread' || hasLink(facts, 'proxy_discarded')) return null;
+    const { history, problem, senders } = facts;
+    if (problem.kind !== 'found_unread' || hasLink(facts, 'proxy_discarded')) return null;
     const hosts = senders.flatMap(getWorkloadClients).map(({ name }) => CLIENT_HOST_PREFIX + name);
     const reset = history.records
       .listSeries(proxyDiscarded)
-      .filter(({ timeUs }) => timeUs >= impact.time * SECOND_US)
+      .filter(({ timeUs }) => timeUs >= problem.time * SECOND_US)
       .map((each) => history.records.read(each, proxyDiscarded))
       .find(({ client }) => hosts.includes(client));
     if (reset === undefined) return null;
@@ -174,10 +174,10 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const loss = links.find(({ kind, because }) => kind === 'connection_lost' && because.includes(timeout));
     const named = loss?.actor ?? facts.disconnected;
     const isOfConsumer = hasLink(facts, 'channel_lost', 'channel_gone') || facts.senders.length === 0;
-    const ofImpact = isOfConsumer ? facts.consumers : facts.senders;
+    const ofProblem = isOfConsumer ? facts.consumers : facts.senders;
     const suspects =
       named === undefined
-        ? ofImpact
+        ? ofProblem
         : scenario.workloads.filter((each) =>
             [each, ...getWorkloadClients(each)].some(({ name }) => name === named),
           );
@@ -203,7 +203,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
       'false',
     );
     // Skipped if the chain explains a loss before the confirm: only the repeat was unroutable.
-    if (BEFORE_CONFIRM.includes(facts.impact.kind)) return null;
+    if (BEFORE_CONFIRM.includes(facts.problem.kind)) return null;
     const isOfSubscriber = groups.every(({ queue }) => queue !== '');
     if (getOutput(sender).mandatory)
       return isOfSubscriber ? { statement: stateFactor('takenElsewhere'), settings } : null;

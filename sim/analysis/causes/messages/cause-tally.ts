@@ -53,7 +53,7 @@ export class CauseTally {
   constructor(private readonly index?: CauseIndex) {}
 
   sorted(): CauseGroup[] {
-    return [...this.groups.values()].toSorted(compareByImpact);
+    return [...this.groups.values()].toSorted(compareCauseGroups);
   }
 
   /** Counts the messages [from, to) of a publisher under this cause. */
@@ -126,8 +126,8 @@ export class CauseTally {
   }
 }
 
-/** Compares groups: the worst impact first, then most confirmed messages, most messages, and the earliest decision. */
-export function compareByImpact(a: CauseGroup, b: CauseGroup): number {
+/** Compares groups: the worst problem first, then most confirmed messages, most messages, and the earliest decision. */
+export function compareCauseGroups(a: CauseGroup, b: CauseGroup): number {
   return (
     rankDelivery(a.cause.outcome, a.confirmed > 0) - rankDelivery(b.cause.outcome, b.confirmed > 0) ||
     deliveryOutcomes.indexOf(a.cause.outcome) - deliveryOutcomes.indexOf(b.cause.outcome) ||

@@ -9,12 +9,12 @@ import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
 import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
-import { listStalledWorkloads, hasLastingWait, isOutlived } from '../../result/stall.ts';
+import { listWaitingWorkloads, hasLastingWait, isOutlived } from '../../result/wait-cause.ts';
 import { listAncestors } from '../evidence/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
-import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import type { CauseDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import { awaitRecovery } from './recovery-waits.ts';
-import { stateStall } from './stall-statement.ts';
+import { stateWait } from './wait-statement.ts';
 
 /** After these, a client makes no further attempt. */
 const FINAL_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
@@ -32,7 +32,7 @@ const RETRYING_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
   'silence',
 ]);
 
-type EndingFacts = Pick<StallFacts, 'scenario' | 'reasons' | 'endUs'>;
+type EndingFacts = Pick<WaitFacts, 'scenario' | 'reasons' | 'endUs'>;
 
 /** A client that is without its connection, channel or subscription for good. */
 interface DetachedClient {
@@ -40,15 +40,15 @@ interface DetachedClient {
   readonly sinceUs: number;
 }
 
-/** True if the stall leaves its clients unable to work when the run ends. */
+/** True if the wait cause leaves its clients unable to work when the run ends. */
 export function outlastsClients(
-  stall: Pick<StallDraft, 'kind' | 'waits'> & { readonly isAfterStop?: boolean },
+  waitCause: Pick<CauseDraft, 'kind' | 'waits'> & { readonly isAfterStop?: boolean },
 ): boolean {
   return (
-    hasLastingWait(stall) &&
-    listStalledWorkloads(stall).length > 0 &&
-    !isOutlived(stall) &&
-    !stall.isAfterStop
+    hasLastingWait(waitCause) &&
+    listWaitingWorkloads(waitCause).length > 0 &&
+    !isOutlived(waitCause) &&
+    !waitCause.isAfterStop
   );
 }
 
@@ -120,13 +120,13 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
   });
 }
 
-/** Stalls for the clients that have not recovered, and that no other stall accounts for. */
+/** Wait causes for the clients that have not recovered, and that no other wait cause accounts for. */
 export function findDetachedClients(
   facts: EndingFacts,
-  found: readonly StallDraft[],
+  found: readonly CauseDraft[],
 ): readonly WaitCauseDraft[] {
   const { scenario, reasons, endUs } = facts;
-  const reported = new Set(found.filter(outlastsClients).flatMap(listStalledWorkloads));
+  const reported = new Set(found.filter(outlastsClients).flatMap(listWaitingWorkloads));
   return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
     if (reported.has(workload.name) || reasons.clients.isStandby(workload.name)) return [];
     const detached = listDetachedClients(workload, facts);
@@ -138,7 +138,7 @@ export function findDetachedClients(
       {
         kind: 'long_wait',
         waits: awaitRecovery([workload.name], span, 'cut_short'),
-        statement: stateStall('detached', workload, sinceUs, hasConnected),
+        statement: stateWait('detached', workload, sinceUs, hasConnected),
         reason: reasons.obstacles.explainOwn(workload, span),
       },
     ];
@@ -146,8 +146,8 @@ export function findDetachedClients(
 }
 
 /**
- * `stalled` are the workloads of stalls that outlast their clients. Such a stall names no single client: it is about
- * those that are detached, or else about those that `hasWaited`, or else about all.
+ * `stalled` are the workloads of wait causes that outlast their clients. Such a wait cause names no single client: it
+ * is about those that are detached, or else about those that `hasWaited`, or else about all.
  */
 export function accountForClients(
   facts: EndingFacts,

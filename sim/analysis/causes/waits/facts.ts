@@ -1,10 +1,10 @@
-/** What the search for stalls knows about a finished run, and what it finds. */
+/** What the search for wait causes knows about a finished run, and what it finds. */
 import type { Observation } from '../../../world/records/observation.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';
 import type { MessageMetrics, UnroutableSummary } from '../../result/result.ts';
-import type { MeasuredWaitCause, MeasuredStandstill, MeasuredSharedCause } from '../../result/stall.ts';
-import type { StallScenario } from '../evidence/stall-scenario.ts';
+import type { MeasuredWaitCause, MeasuredDisruption, MeasuredSharedCause } from '../../result/wait-cause.ts';
+import type { TracedScenario } from '../evidence/traced-scenario.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import type { Reasons } from './reasons.ts';
@@ -12,12 +12,12 @@ import type { StatedWait } from './long-waits.ts';
 import type { IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './waits.ts';
 import type { DeliveryWait } from '../../facts/waits/settle-waits.ts';
 import type { ClientWait } from '../../result/wait.ts';
-import type { StallStatement, UnsentMessages } from './stall-statement.ts';
+import type { WaitStatement, UnsentMessages } from './wait-statement.ts';
 
 export type ReasonIdentity = Pick<Reason, 'key' | 'ofAnyQueue' | 'hazard'>;
 
-export interface StallFacts {
-  readonly scenario: StallScenario;
+export interface WaitFacts {
+  readonly scenario: TracedScenario;
   /** The state at the end; null if a limit ended the run early. */
   readonly observation: Observation | null;
   readonly reasons: Reasons;
@@ -46,19 +46,19 @@ export interface StallFacts {
   readonly isDeserted: (cluster: string) => boolean;
 }
 
-interface StatedStall extends Partial<Pick<MeasuredWaitCause, 'nodes' | 'queues' | 'messages'>> {
-  readonly statement: StallStatement;
+interface StatedWaitCause extends Partial<Pick<MeasuredWaitCause, 'nodes' | 'queues' | 'messages'>> {
+  readonly statement: WaitStatement;
   readonly reason: WaitReason | null;
   readonly waits: readonly ClientWait[];
 }
 
-export interface StandstillDraft extends StatedStall, Pick<MeasuredStandstill, 'kind'> {
+export interface DisruptionDraft extends StatedWaitCause, Pick<MeasuredDisruption, 'kind'> {
   readonly fromUs: number;
   readonly untilUs?: number;
   readonly statesCrash?: boolean;
 }
 
-export interface WaitCauseDraft extends StatedStall, Pick<MeasuredSharedCause, 'kind'> {
+export interface WaitCauseDraft extends StatedWaitCause, Pick<MeasuredSharedCause, 'kind'> {
   readonly isAfterStop?: boolean;
   readonly isLoop?: boolean;
   readonly withoutBroker?: readonly string[];
@@ -67,4 +67,4 @@ export interface WaitCauseDraft extends StatedStall, Pick<MeasuredSharedCause, '
   readonly ownReasons?: readonly (readonly [client: string, reason: WaitReason])[];
 }
 
-export type StallDraft = StandstillDraft | WaitCauseDraft;
+export type CauseDraft = DisruptionDraft | WaitCauseDraft;

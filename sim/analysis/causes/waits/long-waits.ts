@@ -1,4 +1,4 @@
-/** Chooses the waits that a stall states: the longest of each workload, if it is long. */
+/** Chooses the waits that a wait cause states: the longest of each workload, if it is long. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
@@ -7,7 +7,7 @@ import { computeSlackUs, listClientNames } from '../../facts/messages/availabili
 import type { ClientWait } from '../../result/wait.ts';
 import { pickLongest } from '../../result/waits.ts';
 
-/** A wait with what its stall says about the workload. */
+/** A wait with what its wait cause says about the workload. */
 export interface StatedWait extends ClientWait {
   /** The wait itself, as the run lists it. */
   readonly measured: ClientWait;
@@ -125,7 +125,7 @@ function chooseOfPublisher(
     : [state('confirm', confirm, publish === undefined ? 0 : unsent), ...later];
 }
 
-/** A publisher that gets no confirms soon stops publishing. That is no further wait, unless a stall states it. */
+/** A publisher that gets no confirms soon stops publishing. That is no further wait, unless a wait cause states it. */
 export function omitRepeated(
   waits: readonly ClientWait[],
   stated: readonly StatedWait[],

@@ -1,15 +1,16 @@
 /**
- * Stalls in which clients had no broker at all. Their statements say so, since a stalled client is only the symptom.
+ * Wait causes in which clients had no broker at all. Their statements say so, since a stalled client is only the
+ * symptom.
  */
 import { SECOND_US } from '../../../time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
-import { listStalledWorkloads, spanWaits, hasLastingWait, isOutlived } from '../../result/stall.ts';
-import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import { listWaitingWorkloads, spanWaits, hasLastingWait, isOutlived } from '../../result/wait-cause.ts';
+import type { CauseDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import { ALIKE_SHARE, pickLongest } from '../../result/waits.ts';
-import { stateStall } from './stall-statement.ts';
+import { stateWait } from './wait-statement.ts';
 
-export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFacts): readonly StallDraft[] {
-  // A cluster that is still down has a stall of its own.
+export function stateMissingBroker(drafts: readonly CauseDraft[], facts: WaitFacts): readonly CauseDraft[] {
+  // A cluster that is still down has a disruption of its own.
   if (drafts.some(({ kind }) => kind === 'cluster_down')) return drafts;
   const causes = drafts.filter((draft): draft is WaitCauseDraft => !('fromUs' in draft));
   const first =
@@ -21,11 +22,7 @@ export function stateMissingBroker(drafts: readonly StallDraft[], facts: StallFa
 type Restatement = Pick<WaitCauseDraft, 'statement' | 'withoutBroker'> | undefined;
 
 /** Publishers that never got another connection, with the consumers that lost theirs at the same time. */
-function stateLockOut(
-  own: WaitCauseDraft,
-  causes: readonly WaitCauseDraft[],
-  facts: StallFacts,
-): Restatement {
+function stateLockOut(own: WaitCauseDraft, causes: readonly WaitCauseDraft[], facts: WaitFacts): Restatement {
   const { fromUs } = spanWaits(own);
   const isLockedOut = (cause: WaitCauseDraft): boolean =>
     cause.reason?.kind === 'wait_server' &&
@@ -33,27 +30,27 @@ function stateLockOut(
     !isOutlived(cause) &&
     Math.abs(spanWaits(cause).fromUs - fromUs) <= SECOND_US;
   if (own.unsent === undefined || !isLockedOut(own)) return undefined;
-  const names = [...new Set([own, ...causes.filter(isLockedOut)].flatMap(listStalledWorkloads))];
+  const names = [...new Set([own, ...causes.filter(isLockedOut)].flatMap(listWaitingWorkloads))];
   const hadConnected = names.every((name) => facts.reasons.history.client(name).met('disconnected'));
-  const statement = stateStall('neverConnected', names, hadConnected ? fromUs : null, own.unsent);
+  const statement = stateWait('neverConnected', names, hadConnected ? fromUs : null, own.unsent);
   return { statement, withoutBroker: names };
 }
 
-/** Applies if no node ran for most of the stall. */
-function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: StallFacts): Restatement {
+/** Applies if no node ran for most of the wait. */
+function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: WaitFacts): Restatement {
   const { fromUs, untilUs } = spanWaits(own);
-  const clients = listStalledWorkloads(own);
-  // A stall without an end is not restated, or the broker's return would hide that it never ends.
+  const clients = listWaitingWorkloads(own);
+  // A wait without an end is not restated, or the broker's return would hide that it never ends.
   if (untilUs === null && !isOutlived(own)) return undefined;
   const last = pickLongest(own.waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
-  const stall = { fromUs, untilUs: untilUs ?? fromUs + last.untilUs - last.fromUs };
+  const waitCause = { fromUs, untilUs: untilUs ?? fromUs + last.untilUs - last.fromUs };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
   const blackouts = nodes.reduce<readonly Span[]>(
     (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),
     [{ fromUs: 0, untilUs: endUs }],
   );
   const blackout = blackouts.find((span) =>
-    intersect(span, stall).some((both) => measureS(both) >= measureS(stall) * ALIKE_SHARE),
+    intersect(span, waitCause).some((both) => measureS(both) >= measureS(waitCause) * ALIKE_SHARE),
   );
   if (blackout === undefined || nodes.length === 0) return undefined;
   const middleUs = (blackout.fromUs + blackout.untilUs) / 2;
@@ -62,7 +59,7 @@ function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: StallF
   const longestUs = Math.max(...blackouts.map((span) => span.untilUs - span.fromUs));
   const summary = { states, count: blackouts.length, longestUs };
   return {
-    statement: stateStall('blackout', summary, clients, own.unsent, own.statement),
+    statement: stateWait('blackout', summary, clients, own.unsent, own.statement),
     withoutBroker: clients,
   };
 }

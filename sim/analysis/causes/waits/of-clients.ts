@@ -5,9 +5,9 @@ import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
-import { spanWaits } from '../../result/stall.ts';
+import { spanWaits } from '../../result/wait-cause.ts';
 import type { ClientWait } from '../../result/wait.ts';
-import type { StallFacts, StandstillDraft, WaitCauseDraft } from './facts.ts';
+import type { WaitFacts, DisruptionDraft, WaitCauseDraft } from './facts.ts';
 import { listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
@@ -16,13 +16,13 @@ import { SECOND_US } from '../../../time.ts';
 import { isDownFor } from './of-queues.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
 import { awaitRecovery } from './recovery-waits.ts';
-import { countUnsentMessages, type HeldUp, listWorkloadNames, stateStall } from './stall-statement.ts';
+import { countUnsentMessages, type HeldUp, listWorkloadNames, stateWait } from './wait-statement.ts';
 
 const FULL_QUEUE = 'HAZ-66';
 
 export function findClientWaits(
-  { longWaits: waits, reasons, identify, scenario, endUs }: StallFacts,
-  atEnd: readonly StandstillDraft[],
+  { longWaits: waits, reasons, identify, scenario, endUs }: WaitFacts,
+  atEnd: readonly DisruptionDraft[],
 ): readonly WaitCauseDraft[] {
   const isUnsent = ({ unsent, isLasting, awaited }: StatedWait): boolean =>
     unsent > 0 || (isLasting === true && awaited !== 'declaration');
@@ -113,8 +113,8 @@ export function findClientWaits(
     ...groupByReason(unsent, findReason, identify).map(({ reason, together }) => ({
       kind: 'not_published' as const,
       ...(together.every(hasFinished) && heldUp(together, reason) === 'stalled'
-        ? { statement: stateStall('neverConfirmed', together), isAfterStop: true }
-        : { statement: stateStall('notPublished', together, heldUp(together, reason)) }),
+        ? { statement: stateWait('neverConfirmed', together), isAfterStop: true }
+        : { statement: stateWait('notPublished', together, heldUp(together, reason)) }),
       reason,
       messages: together.reduce((sum, wait) => sum + wait.unsent, 0),
       unsent: countUnsentMessages(together),
@@ -123,7 +123,7 @@ export function findClientWaits(
     })),
     ...groupByReason(late, findReason, identify).map(({ reason, together }) => ({
       kind: 'long_wait' as const,
-      statement: stateStall('waited', together, heldUp(together, reason)),
+      statement: stateWait('waited', together, heldUp(together, reason)),
       reason,
       waits: listMeasured(together),
       ownReasons: listOwnReasons(together),
@@ -148,7 +148,7 @@ function holdsUp(publisher: StatedWait, consumer: StatedWait): boolean {
 const MOST = 0.8;
 
 /** Publishers without confirms that an alarm blocked. They wait for no answer, so they do not notice the alarm. */
-export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts): readonly WaitCauseDraft[] {
+export function findBlockedPublishers({ scenario, reasons, endUs }: WaitFacts): readonly WaitCauseDraft[] {
   return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
     if (!isPublisher(workload) || workload.confirms) return [];
     const { name } = workload;
@@ -158,7 +158,7 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
     return [
       {
         kind: isLasting ? 'not_published' : 'long_wait',
-        statement: stateStall('blocked', name, span.fromUs, isLasting ? null : span.untilUs),
+        statement: stateWait('blocked', name, span.fromUs, isLasting ? null : span.untilUs),
         reason: reasons.obstacles.explainOwn(workload, span),
         waits: awaitRecovery([name], span, isLasting ? 'never' : 'recovered'),
       },
@@ -169,7 +169,7 @@ export function findBlockedPublishers({ scenario, reasons, endUs }: StallFacts):
 function groupByReason(
   waits: readonly StatedWait[],
   findReason: (wait: StatedWait) => WaitReason | null,
-  identify: StallFacts['identify'],
+  identify: WaitFacts['identify'],
 ): readonly { readonly reason: WaitReason | null; readonly together: readonly StatedWait[] }[] {
   const groups = new Map<string, { readonly reason: WaitReason | null; readonly together: StatedWait[] }>();
   for (const wait of waits) {

@@ -1,16 +1,19 @@
-/** Stalls of clusters and nodes: down, crashed or split. */
+/** Disruptions of clusters and nodes: down, crashed or split. */
 import type { Observation, ObservedNodeState } from '../../../world/records/observation.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
-import type { StandstillDraft, StallFacts } from './facts.ts';
+import type { DisruptionDraft, WaitFacts } from './facts.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';
 import { findPodCause, listUnreadyPods } from '../messages/causes-of-pods.ts';
 import { buildCrashCause } from '../messages/causes-of-shortages.ts';
 import { citeCause } from '../evidence/wait-reason.ts';
 import { stopEverybody } from './recovery-waits.ts';
-import { stateStall } from './stall-statement.ts';
+import { stateWait } from './wait-statement.ts';
 
-export function findClusterStalls(facts: StallFacts, observation: Observation): readonly StandstillDraft[] {
+export function findClusterDisruptions(
+  facts: WaitFacts,
+  observation: Observation,
+): readonly DisruptionDraft[] {
   return listClusters(facts.scenario.nodes).flatMap(({ nodes, key }) => {
     const states = new Map(
       nodes.map(({ name }) => [name, observation.nodes[name]?.state ?? 'down'] as const),
@@ -27,15 +30,15 @@ export function findClusterStalls(facts: StallFacts, observation: Observation): 
 
 /** Pods that have not been ready for long. A pod can be unready although its node runs. */
 function findAbsentPods(
-  { reasons, endUs }: StallFacts,
+  { reasons, endUs }: WaitFacts,
   pods: readonly PodHistory[],
-): readonly StandstillDraft[] {
+): readonly DisruptionDraft[] {
   const nodes = pods.map(({ name }) => name);
   const cause = findPodCause(reasons.history, endUs);
   return [
     {
       kind: 'node_down',
-      statement: stateStall('podsAway', nodes, pods[0]!.state),
+      statement: stateWait('podsAway', nodes, pods[0]!.state),
       reason: cause ? citeCause(cause) : reasons.nodes.explainLastOutage(nodes[0]!),
       fromUs: pods[0]!.troubledSinceUs!,
       nodes,
@@ -46,14 +49,14 @@ function findAbsentPods(
 
 type StatesByNode = ReadonlyMap<string, ObservedNodeState>;
 
-function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: StatesByNode): StandstillDraft {
+function draftClusterDown({ reasons, endUs, scenario }: WaitFacts, states: StatesByNode): DisruptionDraft {
   const clusters = listClusters(scenario.nodes);
   const own = clusters.find((cluster) => states.has(cluster.nodes[0]!.name));
   const name = clusters.length > 1 ? (own?.name ?? null) : null;
   const nodes = [...states.keys()];
   return {
     kind: 'cluster_down',
-    statement: stateStall('clusterDown', states, name),
+    statement: stateWait('clusterDown', states, name),
     reason: reasons.nodes.explainNodes(states, endUs),
     ...stopEverybody(
       Math.max(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
@@ -64,7 +67,7 @@ function draftClusterDown({ reasons, endUs, scenario }: StallFacts, states: Stat
 }
 
 /** Nodes that should serve again and do not. A node that the scenario killed for good is not reported. */
-function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): readonly StandstillDraft[] {
+function findAbsentNodes({ reasons, endUs }: WaitFacts, states: StatesByNode): readonly DisruptionDraft[] {
   const away = [...states].filter(
     ([node, state]) =>
       state !== 'running' && reasons.nodes.isWanted(node, state) && !reasons.nodes.bootsInTime(node, endUs),
@@ -73,7 +76,7 @@ function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): 
   for (const [node, state] of away) getOrInsert(byState, state, () => []).push(node);
   return [...byState.values()].map((nodes) => ({
     kind: 'node_down',
-    statement: stateStall('nodeDown', nodes, states.get(nodes[0]!)!),
+    statement: stateWait('nodeDown', nodes, states.get(nodes[0]!)!),
     reason: reasons.nodes.explainNodes(new Map(nodes.map((node) => [node, states.get(node)!])), endUs),
     fromUs: Math.min(...nodes.map((node) => reasons.history.node(node).outage?.timeUs ?? endUs)),
     nodes,
@@ -83,9 +86,9 @@ function findAbsentNodes({ reasons, endUs }: StallFacts, states: StatesByNode): 
 
 /** Nodes that ran out of memory or disk space and are not reported as down. Even a recovery is no all-clear. */
 export function findCrashedNodes(
-  { reasons }: StallFacts,
-  atEnd: readonly StandstillDraft[],
-): readonly StandstillDraft[] {
+  { reasons }: WaitFacts,
+  atEnd: readonly DisruptionDraft[],
+): readonly DisruptionDraft[] {
   const down = atEnd.flatMap(({ kind, nodes = [] }) =>
     kind === 'node_down' || kind === 'cluster_down' ? nodes : [],
   );
@@ -97,7 +100,7 @@ export function findCrashedNodes(
     const untilUs = Math.max(...nodes.map((node) => reasons.nodes.recoveredUs(node) ?? Infinity));
     return {
       kind: 'node_down',
-      statement: stateStall('crashed', nodes, resource, untilUs !== Infinity),
+      statement: stateWait('crashed', nodes, resource, untilUs !== Infinity),
       statesCrash: true,
       reason: citeCause(buildCrashCause(reasons.history, own[0]!)),
       fromUs: own[0]!.timeUs,
@@ -109,10 +112,10 @@ export function findCrashedNodes(
 }
 
 function split(
-  { reasons, endUs, onOneSide }: StallFacts,
+  { reasons, endUs, onOneSide }: WaitFacts,
   { nodes, members }: Observation,
   names: readonly string[],
-): readonly StandstillDraft[] {
+): readonly DisruptionDraft[] {
   const running = names.filter((name) => nodes[name]?.state === 'running');
   const listPeers = (name: string): readonly string[] =>
     nodes[name]!.partitions.filter((peer) => running.includes(peer));
@@ -132,7 +135,7 @@ function split(
     return [
       {
         kind: onOneSide.size > 0 ? 'cluster_split' : 'partitioned',
-        statement: stateStall('split', new Map(parted.map((name) => [name, listPeers(name)])), onOneSide),
+        statement: stateWait('split', new Map(parted.map((name) => [name, listPeers(name)])), onOneSide),
         reason,
         fromUs: reason?.timeUs ?? endUs,
         nodes: parted,
@@ -156,7 +159,7 @@ function split(
   );
   return alone.map((name) => ({
     kind: 'cluster_split',
-    statement: stateStall('ownCluster', name),
+    statement: stateWait('ownCluster', name),
     reason: reasons.nodes.explainOwnCluster(name),
     fromUs: reasons.history.node(name).startedUs,
     nodes: [name],

@@ -1,4 +1,4 @@
-/** Stalls of queues: unavailable at the end, or holding messages that nobody takes. */
+/** Disruptions of queues: unavailable at the end, or holding messages that nobody takes. */
 import type { Observation, ObservedQueue } from '../../../world/records/observation.ts';
 import { omitCluster, parseQueueKey } from '../../../world/records/queue-key.ts';
 import { type ScenarioCluster, listClusters } from '../../../scenario/clusters.ts';
@@ -6,17 +6,17 @@ import type { NodeSpec } from '../../../scenario/model-parts.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
-import type { StandstillDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import type { DisruptionDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import { seesMajority } from '../../facts/cluster/states.ts';
 import { citeCause, type WaitReason } from '../evidence/wait-reason.ts';
 import { awaitRecovery, stopEverybody } from './recovery-waits.ts';
-import { stateStall } from './stall-statement.ts';
+import { stateWait } from './wait-statement.ts';
 
 /** Queues that clients cannot use at the end although nodes run. Queues with the same reason are reported together. */
-export function findQueueStalls(
-  facts: StallFacts,
+export function findQueueDisruptions(
+  facts: WaitFacts,
   { queues, seenBy, running }: Observation,
-): readonly StandstillDraft[] {
+): readonly DisruptionDraft[] {
   const { scenario, reasons, identify, getCounts, endUs } = facts;
   const byReason = new Map<
     string,
@@ -45,7 +45,7 @@ export function findQueueStalls(
   }
   return [...byReason.values()].map(({ reason, names, nodes }) => ({
     kind: 'queue_down',
-    statement: stateStall('queueDown', names, nodes),
+    statement: stateWait('queueDown', names, nodes),
     reason,
     // The start is limited to the end of the run, because the reason's record may come during the drain.
     ...stopUsers(names, Math.min(reason.timeUs, endUs), facts),
@@ -59,15 +59,15 @@ export function findQueueStalls(
 function stopUsers(
   queues: readonly string[],
   fromUs: number,
-  facts: StallFacts,
-): Pick<StandstillDraft, 'fromUs' | 'waits'> {
+  facts: WaitFacts,
+): Pick<DisruptionDraft, 'fromUs' | 'waits'> {
   return queues.every((name) => isUnused(name, facts))
     ? { fromUs, waits: [] }
     : stopEverybody(fromUs, facts.endUs);
 }
 
 /** True if the run has traffic, and nothing leads it to this queue. */
-function isUnused(queue: string, { scenario, reasons, getCounts, hasRouted }: StallFacts): boolean {
+function isUnused(queue: string, { scenario, reasons, getCounts, hasRouted }: WaitFacts): boolean {
   const { workloads, topology } = scenario;
   if (!hasRouted || getCounts(queue).published > 0) return false;
   // A namesake in another virtual host or cluster counts, too.
@@ -84,13 +84,13 @@ function listNamedQueues(client: Workload): readonly string[] {
 
 /**
  * Durable queues that nobody has deleted, and that no running node knows anymore: the cluster lost its metadata. The
- * reason is that of the cluster's stall.
+ * reason is that of the cluster's disruption.
  */
 export function findForgottenQueues(
-  facts: StallFacts,
+  facts: WaitFacts,
   { nodes, queues, seenBy }: Observation,
-  clusters: readonly StandstillDraft[],
-): readonly StandstillDraft[] {
+  clusters: readonly DisruptionDraft[],
+): readonly DisruptionDraft[] {
   const { scenario, reasons, endUs, getCounts } = facts;
   const [disruption] = clusters;
   const serves = (queue: string): boolean =>
@@ -102,7 +102,7 @@ export function findForgottenQueues(
   return [
     {
       kind: 'queue_down',
-      statement: stateStall('queuesForgotten', names),
+      statement: stateWait('queuesForgotten', names),
       reason: disruption.reason,
       ...stopUsers(names, disruption.reason?.timeUs ?? endUs, facts),
       queues: names,
@@ -113,14 +113,14 @@ export function findForgottenQueues(
 
 /** Quorum queues that keep dead letters (QQ-25) because no target takes them. */
 export function findKeptLetters(
-  { reasons, endUs }: StallFacts,
+  { reasons, endUs }: WaitFacts,
   { queues }: Observation,
-): readonly StandstillDraft[] {
-  return Object.entries(queues).flatMap(([name, queue]): readonly StandstillDraft[] => {
+): readonly DisruptionDraft[] {
+  return Object.entries(queues).flatMap(([name, queue]): readonly DisruptionDraft[] => {
     const kept = queue.type === 'quorum' ? (queue.messages_dlx ?? 0) : 0;
     if (kept === 0) return [];
     const reason = reasons.clients.explainKeptLetters(name, endUs);
-    const statement = stateStall('keptLetters', name, kept);
+    const statement = stateWait('keptLetters', name, kept);
     return [
       {
         kind: 'not_consumed',
@@ -144,9 +144,9 @@ function isUsable(queue: ObservedQueue): boolean {
   return queue.state === 'running' || queue.state === 'syncing';
 }
 
-/** True if this stall is that of the queue, and concerns the node of the client. */
+/** True if this disruption is that of the queue, and concerns the node of the client. */
 export function isDownFor(
-  { kind, queues, nodes = [] }: StandstillDraft,
+  { kind, queues, nodes = [] }: DisruptionDraft,
   queue: string,
   { via }: Workload,
 ): boolean {
@@ -155,8 +155,8 @@ export function isDownFor(
 }
 
 export function findUnservedQueues(
-  { unserved, reasons, identify, endUs, getCounts }: StallFacts,
-  atEnd: readonly StandstillDraft[],
+  { unserved, reasons, identify, endUs, getCounts }: WaitFacts,
+  atEnd: readonly DisruptionDraft[],
 ): readonly WaitCauseDraft[] {
   const downFor = (queue: string, consumers: readonly Workload[]): WaitReason | null =>
     atEnd.find((draft) => consumers.every((consumer) => isDownFor(draft, queue, consumer)))?.reason ?? null;
@@ -168,7 +168,7 @@ export function findUnservedQueues(
       const reason = downFor(queue, consumers) ?? reasons.obstacles.explain({ ...period, wants: 'delivery' });
       return { ...each, reason };
     });
-  // The readers of a stream that starve for one reason share a stall.
+  // The readers of a stream that starve for one reason share a wait cause.
   const groups = groupBy(explained, ({ queue, reason }) => `${queue}\n${reason && identify(reason).key}`);
   return [...groups.values()].map((alike) => {
     const { queue, returned, reason } = alike[0]!;
@@ -184,11 +184,11 @@ export function findUnservedQueues(
     const isHeld = reason?.kind === 'wait_frozen' && consumers.reduce((sum, { count }) => sum + count, 0) > 1;
     const ofQueue =
       reason?.kind === 'onForgottenNode'
-        ? stateStall('stranded', queue, messages)
-        : stateStall('notConsumed', starved, queue, messages, servedUs);
+        ? stateWait('stranded', queue, messages)
+        : stateWait('notConsumed', starved, queue, messages, servedUs);
     return {
       kind: 'not_consumed',
-      statement: isHeld ? stateStall('heldByFrozen', queue, messages) : ofQueue,
+      statement: isHeld ? stateWait('heldByFrozen', queue, messages) : ofQueue,
       reason,
       waits: awaitRecovery(clients, { fromUs: isHeld ? reason.timeUs : sinceUs, untilUs: endUs }, 'never', [
         queue,
@@ -205,7 +205,7 @@ export function findQueuesLeftBehind({
   scenario,
   reasons,
   endUs,
-}: StallFacts): readonly StandstillDraft[] {
+}: WaitFacts): readonly DisruptionDraft[] {
   const { nodes } = scenario;
   return [...groupBy(leftBehind, ({ queue }) => findQueueCluster(nodes, queue))].map(([cluster, own]) => {
     const { move } = own.toSorted((a, b) => b.move.timeUs - a.move.timeUs)[0]!;
@@ -214,7 +214,7 @@ export function findQueuesLeftBehind({
     const messages = own.reduce((sum, each) => sum + each.messages, 0);
     return {
       kind: 'left_behind',
-      statement: stateStall('leftBehind', cluster.name, messages),
+      statement: stateWait('leftBehind', cluster.name, messages),
       reason: reasons.clients.explainMove(clients, move),
       fromUs: move.timeUs,
       waits: awaitRecovery(clients, { fromUs: move.timeUs, untilUs: endUs }, 'never', queues),
@@ -225,10 +225,10 @@ export function findQueuesLeftBehind({
 }
 
 /** Shovels and federation links that leave messages where they are. */
-export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts): readonly StandstillDraft[] {
+export function findIdleLinks({ idleLinks: links, reasons, endUs }: WaitFacts): readonly DisruptionDraft[] {
   return links.map(({ link, queue, messages, sinceUs }) => ({
     kind: 'not_consumed',
-    statement: stateStall('idleLink', link, queue, messages, sinceUs),
+    statement: stateWait('idleLink', link, queue, messages, sinceUs),
     reason: reasons.obstacles.explainIdleLink(queue, { fromUs: sinceUs, untilUs: endUs }),
     ...stopEverybody(sinceUs, endUs),
     queues: [queue],
@@ -236,12 +236,12 @@ export function findIdleLinks({ idleLinks: links, reasons, endUs }: StallFacts):
   }));
 }
 
-export function findSpinningQueues({ spinning, endUs }: StallFacts): readonly WaitCauseDraft[] {
+export function findSpinningQueues({ spinning, endUs }: WaitFacts): readonly WaitCauseDraft[] {
   return spinning.map(({ queue, messages, behind, consumers, cause, timeUs }) => {
     const clients = consumers.map(({ name }) => name);
     return {
       kind: 'not_consumed',
-      statement: stateStall('spinning', clients, queue, messages, behind),
+      statement: stateWait('spinning', clients, queue, messages, behind),
       isLoop: true,
       reason: citeCause(cause),
       waits: awaitRecovery(clients, { fromUs: timeUs, untilUs: endUs }, 'never', [queue]),

@@ -1,4 +1,4 @@
-/** Joins the waits for deliveries with the stalls of a run. */
+/** Joins the waits for deliveries with the other wait causes of a run. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -7,21 +7,21 @@ import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import { type GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { DeliveryWait } from '../../facts/waits/settle-waits.ts';
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
-import { listStalledWorkloads, spanWaits, isEndlessOutage } from '../../result/stall.ts';
+import { listWaitingWorkloads, spanWaits, isEndlessOutage } from '../../result/wait-cause.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import type { QueueHistories } from '../../facts/cluster/queue-histories.ts';
 import type { StatedWait } from './long-waits.ts';
-import type { StallDraft, StallFacts } from './facts.ts';
+import type { CauseDraft, WaitFacts } from './facts.ts';
 import { isFinalConsumer } from '../../../scenario/workload-roles.ts';
 
-/** True if the wait is only the beginning of one of these stalls, which last to the end. */
+/** True if the wait is only the beginning of one of these wait causes, which last to the end. */
 function isOngoing(
   { isLast, queue, consumers, reader, upstream }: DeliveryWait,
-  lasting: readonly StallDraft[],
+  lasting: readonly CauseDraft[],
 ): boolean {
-  const concerns = (stall: StallDraft): boolean => {
-    const { kind, queues = [] } = stall;
-    const clients = listStalledWorkloads(stall);
+  const concerns = (waitCause: CauseDraft): boolean => {
+    const { kind, queues = [] } = waitCause;
+    const clients = listWaitingWorkloads(waitCause);
     const isNamed = consumers.some(({ name }) => clients.includes(name));
     const isOfOtherReaders = reader !== undefined && clients.length > 0 && !isNamed;
     const isUpstream =
@@ -42,16 +42,16 @@ function isOngoing(
  * without a backlog that only follows from the wait of a publisher or service.
  */
 export function addDeliveryWaits(
-  { longWaits, deliveryWaits, deliveryPauses }: StallFacts,
-  stalls: readonly StallDraft[],
+  { longWaits, deliveryWaits, deliveryPauses }: WaitFacts,
+  waitCauses: readonly CauseDraft[],
 ): readonly StatedWait[] {
   const all = [...longWaits];
-  const hasEndless = stalls.some(isEndlessOutage);
-  // A stall that spans the waits of several clients at different times is no period in which one of them waited.
-  const stated = stalls.flatMap((stall) => {
-    if (stall.kind !== 'long_wait') return [];
-    const { fromUs, untilUs } = spanWaits(stall);
-    return stall.waits.find((wait) => wait.fromUs === fromUs && wait.untilUs === untilUs) ?? [];
+  const hasEndless = waitCauses.some(isEndlessOutage);
+  // A wait cause that spans the waits of several clients at different times is no period in which one of them waited.
+  const stated = waitCauses.flatMap((waitCause) => {
+    if (waitCause.kind !== 'long_wait') return [];
+    const { fromUs, untilUs } = spanWaits(waitCause);
+    return waitCause.waits.find((wait) => wait.fromUs === fromUs && wait.untilUs === untilUs) ?? [];
   });
   const long = deliveryWaits.filter(
     (wait) => measureUs(wait) >= LONG_WAIT_US && !(wait.isLast && hasEndless),
@@ -94,14 +94,14 @@ export function assignToConsumer(wait: DeliveryWait, history: History): Delivery
 /** What becomes of each wait, once its end is known. Those of a subscriber that never works again become one. */
 export function endDeliveryWaits(
   waits: readonly DeliveryWait[],
-  stalls: readonly StallDraft[],
+  waitCauses: readonly CauseDraft[],
   endUs: number,
   queues: QueueHistories,
 ): ReadonlyMap<ClientWait, ClientWait> {
   // True if consumers still wait on a queue whose record was deleted. No backlog shows that.
   const isStarved = ({ isLast, consumers, queue, untilUs }: DeliveryWait): boolean =>
     isLast && consumers.some(({ stopUs }) => (stopUs ?? endUs) >= endUs) && queues.isOrphaned(queue, untilUs);
-  const lasting = stalls.filter(isEndlessOutage);
+  const lasting = waitCauses.filter(isEndlessOutage);
   const ongoing = new Set(waits.filter((wait) => isOngoing(wait, lasting) || isStarved(wait)));
   const bySubscriber = groupBy(
     [...ongoing].toSorted((a, b) => a.fromUs - b.fromUs),

@@ -12,7 +12,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import { getCauses, listEntryRecords } from '../evidence/explanation.ts';
-import type { StallScenario } from '../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../evidence/traced-scenario.ts';
 import { findRecords } from '../evidence/trace.ts';
 import { citeCause, createReason, type WaitReason } from '../evidence/wait-reason.ts';
 import { state } from '../evidence/reason-statement.ts';
@@ -25,7 +25,7 @@ const CHANNEL_ERROR_MIN = 400;
 export class ReasonsOfClients {
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
     private readonly obstacles: Obstacles,
     private readonly listConsumers: QueueUsers['listConsumers'],
   ) {}
@@ -130,7 +130,7 @@ export class ReasonsOfClients {
     return reason && { fromUs, reason: this.findStarvation(workload, reason) ?? reason };
   }
 
-  /** A queue that has given up on all of its consumers decides their stall, whatever `first` held them up. */
+  /** A queue that has given up on all of its consumers decides their wait, whatever `first` held them up. */
   private findStarvation(workload: Workload, first: WaitReason): WaitReason | null {
     const { history } = this;
     const queue = history.queues.all.find(

@@ -1,5 +1,5 @@
 /** Reasons why nodes do not serve, and why clusters are split. */
-import type { StallScenario } from '../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../evidence/traced-scenario.ts';
 import {
   citeCause,
   citeRecord,
@@ -14,7 +14,7 @@ import type { ObservedNodeState } from '../../../world/records/observation.ts';
 import { findPodCause } from '../messages/causes-of-pods.ts';
 import { findCrashCause } from '../messages/causes-of-shortages.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
-import { type StallStatement, stateStall } from './stall-statement.ts';
+import { type WaitStatement, stateWait } from './wait-statement.ts';
 
 /** Outages of nodes that should serve. */
 const UNWANTED_OUTAGES = ['boot_failed', 'paused', 'autoheal'];
@@ -25,7 +25,7 @@ const LOOP_GAP_MIN_US = 45_000_000;
 export class ReasonsOfNodes {
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
   ) {}
 
   isWanted(node: string, state: ObservedNodeState): boolean {
@@ -245,13 +245,13 @@ export class ReasonsOfNodes {
   explainPastPartition(
     node: string,
     peers: readonly string[],
-  ): { readonly statement: StallStatement; readonly reason: WaitReason } | null {
+  ): { readonly statement: WaitStatement; readonly reason: WaitReason } | null {
     const { partition } = this.history.node(node);
     if (partition === null || peers.some((peer) => this.history.node(peer).startedUs <= partition.timeUs))
       return null;
     if (this.scenario.partitionHandling.kind !== 'autoheal')
       return {
-        statement: stateStall('stillListed', node, peers),
+        statement: stateWait('stillListed', node, peers),
         reason: this.reason(state('neverForgotten', node), partition),
       };
     const { rounds } = this.history.partitions;
@@ -268,7 +268,7 @@ export class ReasonsOfNodes {
     const isLoop =
       restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
     return {
-      statement: stateStall(isLoop ? 'restartedForEver' : 'stillListed', node, peers),
+      statement: stateWait(isLoop ? 'restartedForEver' : 'stillListed', node, peers),
       reason: createReason(this.history, state('healsForEver', node), { ...partition, timeUs }, [
         first?.abortRecordNumber ?? 0,
       ]),

@@ -1,9 +1,9 @@
-/** Finds the reasons for stalls: those of nodes and clusters, and those of clients and their queues. */
+/** Finds the reasons for wait causes: those of nodes and clusters, and those of clients and their queues. */
 import { Identity, type QueueUsers } from './obstacles/identity.ts';
 import { BacklogExplainer } from './obstacles/backlog.ts';
 import { Obstacles } from './obstacles/obstacles.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import type { StallScenario } from '../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../evidence/traced-scenario.ts';
 import { ReasonsOfClients } from './reasons-of-clients.ts';
 import { ReasonsOfNodes } from './reasons-of-nodes.ts';
 
@@ -16,7 +16,7 @@ export class Reasons {
 
   constructor(
     readonly history: History,
-    scenario: StallScenario,
+    scenario: TracedScenario,
     users: QueueUsers,
   ) {
     this.identity = new Identity(history, scenario.workloads, users);

@@ -1,7 +1,7 @@
 /** The waits that no meter shows: those of clients that are locked out, or that lack something at the end. */
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { ClientWait } from '../../result/wait.ts';
-import type { StandstillDraft } from './facts.ts';
+import type { DisruptionDraft } from './facts.ts';
 
 /**
  * One wait for each queue that the workloads consume. Without workloads, everybody waits. A wait that is cut short is
@@ -25,7 +25,7 @@ export function awaitRecovery(
   return queues.length === 0 ? [wait] : queues.map((queue) => ({ ...wait, queue }));
 }
 
-/** The beginning of a standstill that keeps everybody waiting until the run ends, with that wait. */
-export function stopEverybody(fromUs: number, endUs: number): Pick<StandstillDraft, 'fromUs' | 'waits'> {
+/** The beginning of a disruption that keeps everybody waiting until the run ends, with that wait. */
+export function stopEverybody(fromUs: number, endUs: number): Pick<DisruptionDraft, 'fromUs' | 'waits'> {
   return { fromUs, waits: awaitRecovery([], { fromUs, untilUs: endUs }, 'never') };
 }

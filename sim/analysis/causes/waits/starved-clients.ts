@@ -8,23 +8,23 @@ import { getWorkloadQueues, listClientSpecs } from '../../../scenario/workload-c
 import { isCaller, isPoller, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';
-import { listStalledWorkloads } from '../../result/stall.ts';
+import { listWaitingWorkloads } from '../../result/wait-cause.ts';
 import { listDetachedClients } from './client-endings.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { pickLongest } from '../../result/waits.ts';
 import { clientExited } from '../../../world/records/applications.ts';
 import { channelClosed } from '../../../world/records/cluster.ts';
-import type { StallDraft, StallFacts, WaitCauseDraft } from './facts.ts';
+import type { CauseDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import { awaitRecovery } from './recovery-waits.ts';
-import { stateStall } from './stall-statement.ts';
+import { stateWait } from './wait-statement.ts';
 
-/** Minimum time for a stall of a client that has never consumed anything. */
+/** Minimum time for a wait of a client that has never consumed anything. */
 const FIRST_WAIT_US = 3_000_000;
 
 type ConsumingWorkload = Extract<Workload, { readonly kind: 'consume' | 'service' }>;
 
-function listConsumers({ scenario }: StallFacts): readonly ConsumingWorkload[] {
+function listConsumers({ scenario }: WaitFacts): readonly ConsumingWorkload[] {
   return scenario.workloads.filter(isSubscriber);
 }
 
@@ -37,11 +37,11 @@ function listOwnQueues(workload: ConsumingWorkload): readonly string[] {
   return (listClientSpecs(workload) as readonly ConsumingWorkload[]).map(formatQueue);
 }
 
-function collectClients(found: readonly StallDraft[]): ReadonlySet<string> {
-  return new Set(found.flatMap(listStalledWorkloads));
+function collectClients(found: readonly CauseDraft[]): ReadonlySet<string> {
+  return new Set(found.flatMap(listWaitingWorkloads));
 }
 
-function listDueConsumers({ scenario: { workloads }, endUs }: Pick<StallFacts, 'scenario' | 'endUs'>) {
+function listDueConsumers({ scenario: { workloads }, endUs }: Pick<WaitFacts, 'scenario' | 'endUs'>) {
   return [...workloads.filter(isSubscriber), ...workloads.filter(isPoller)].filter(
     ({ startUs, stopUs }) => startUs < endUs && (stopUs ?? endUs) >= endUs,
   );
@@ -49,7 +49,7 @@ function listDueConsumers({ scenario: { workloads }, endUs }: Pick<StallFacts, '
 
 /** Since when each consumer that is absent at the end has been so, however briefly. */
 export function listAbsences(
-  facts: Pick<StallFacts, 'scenario' | 'endUs' | 'reasons'>,
+  facts: Pick<WaitFacts, 'scenario' | 'endUs' | 'reasons'>,
 ): readonly ClientWait[] {
   const { endUs } = facts;
   const { clients, history } = facts.reasons;
@@ -63,8 +63,8 @@ export function listAbsences(
 
 /** Workloads that should consume at the end of the run, and do not succeed. */
 export function findAbsentConsumers(
-  facts: StallFacts,
-  unserved: readonly StallDraft[],
+  facts: WaitFacts,
+  unserved: readonly CauseDraft[],
 ): readonly WaitCauseDraft[] {
   const { endUs } = facts;
   const { clients, history } = facts.reasons;
@@ -86,7 +86,7 @@ export function findAbsentConsumers(
     const leastUs = hasConsumed ? LONG_WAIT_US : FIRST_WAIT_US;
     if (absence === null || endUs - absence.fromUs < leastUs) return [];
     const queues = getWorkloadQueues(workload);
-    const statement = stateStall('absentConsumer', name, queues, absence.fromUs, hasConsumed);
+    const statement = stateWait('absentConsumer', name, queues, absence.fromUs, hasConsumed);
     const { fromUs, reason } = absence;
     const span = { fromUs, untilUs: endUs };
     // While other consumers take the messages, only this client suffers.
@@ -97,15 +97,15 @@ export function findAbsentConsumers(
   });
 }
 
-function isPartlyDetached(workload: Workload, facts: StallFacts): boolean {
+function isPartlyDetached(workload: Workload, facts: WaitFacts): boolean {
   const { length } = listDetachedClients(workload, facts);
   return length > 0 && length < workload.count;
 }
 
 /** Consumers that take themselves for subscribed to a queue that the cluster has deleted. */
 export function findOrphanedConsumers(
-  facts: StallFacts,
-  found: readonly StallDraft[],
+  facts: WaitFacts,
+  found: readonly CauseDraft[],
 ): readonly WaitCauseDraft[] {
   const { observation, endUs } = facts;
   const { clients, history } = facts.reasons;
@@ -117,7 +117,7 @@ export function findOrphanedConsumers(
     const queues = listOwnQueues(workload).filter((queue) => !(queue in observation.queues));
     const reason = queues[0] === undefined ? null : clients.explainDeletion(queues[0], endUs);
     if (reason === null || endUs - reason.timeUs < FIRST_WAIT_US) return [];
-    const statement = stateStall('orphaned', name, queues[0]!, reason.timeUs);
+    const statement = stateWait('orphaned', name, queues[0]!, reason.timeUs);
     const waits = awaitRecovery([name], { fromUs: reason.timeUs, untilUs: endUs }, 'never', queues);
     return [{ kind: 'not_consumed', waits, statement, reason, queues }];
   });
@@ -125,8 +125,8 @@ export function findOrphanedConsumers(
 
 /** The only consumers of their queues that the broker refused for a long time, and let in later. */
 export function findLockedOutConsumers(
-  facts: StallFacts,
-  found: readonly StallDraft[],
+  facts: WaitFacts,
+  found: readonly CauseDraft[],
 ): readonly WaitCauseDraft[] {
   const consumers = listConsumers(facts);
   const { clients, history } = facts.reasons;
@@ -140,8 +140,8 @@ export function findLockedOutConsumers(
     const { name } = workload;
     const queues = getWorkloadQueues(workload);
     const statement = hasExited(reason)
-      ? stateStall('exited', name, span)
-      : stateStall('lockedOut', name, queues, span);
+      ? stateWait('exited', name, span)
+      : stateWait('lockedOut', name, queues, span);
     return [
       {
         kind: 'long_wait',
@@ -156,8 +156,8 @@ export function findLockedOutConsumers(
 
 /** Consumers of a queue that got no message, while the exchange to which it is bound found no queue for some. */
 export function findUnboundConsumers(
-  facts: StallFacts,
-  found: readonly StallDraft[],
+  facts: WaitFacts,
+  found: readonly CauseDraft[],
 ): readonly WaitCauseDraft[] {
   const { scenario, unroutable, hasRouted, getCounts, endUs } = facts;
   // If no message at all was routed, the outcome of the run says so.
@@ -175,7 +175,7 @@ export function findUnboundConsumers(
     return [
       {
         kind: 'not_consumed',
-        statement: stateStall('unbound', name, queue),
+        statement: stateWait('unbound', name, queue),
         reason: facts.reasons.clients.explainUnroutable(missed[0]!.exchange, queue, startUs),
         waits: awaitRecovery([name], { fromUs: startUs, untilUs: endUs }, 'never', [queue]),
         queues: [queue],
@@ -187,7 +187,7 @@ export function findUnboundConsumers(
 /** The exchanges to which the scenario or the consumer itself binds the consumer's queue. */
 function listBoundExchanges(
   workload: ConsumingWorkload,
-  { topology }: StallFacts['scenario'],
+  { topology }: WaitFacts['scenario'],
 ): readonly string[] {
   const { queue, vhost = DEFAULT_VHOST } = workload;
   const declared = (topology?.bindings ?? []).filter(
@@ -212,7 +212,7 @@ export function listReplyWaits(caller: Workload, unanswered: UnansweredCalls | n
 }
 
 /** Explains the longest wait of each RPC client whose calls timed out. */
-export function findUnansweredCallers(facts: StallFacts): readonly WaitCauseDraft[] {
+export function findUnansweredCallers(facts: WaitFacts): readonly WaitCauseDraft[] {
   const { scenario, unansweredCalls, replyWaits, reasons } = facts;
   const byCaller = groupBy(replyWaits, ({ clients }) => clients[0]);
   return scenario.workloads.filter(isCaller).flatMap((workload): readonly WaitCauseDraft[] => {
@@ -232,7 +232,7 @@ export function findUnansweredCallers(facts: StallFacts): readonly WaitCauseDraf
       {
         kind: 'long_wait',
         waits: [wait],
-        statement: stateStall('unanswered', name, timedOut, calls),
+        statement: stateWait('unanswered', name, timedOut, calls),
         reason,
       },
     ];

@@ -33,7 +33,7 @@ export function listSubscriberWaits(history: History, waits: readonly ClientWait
   const isOfStream = ({ queue }: ClientWait): boolean => history.queues.find(queue!)?.type === 'stream';
   const ofQueues = waits.filter(({ queue }) => queue !== undefined);
   const overdue = ofQueues.filter(({ awaited }) => awaited === 'delivery');
-  // A stall can begin while new messages still arrive, as a redelivery loop does.
+  // A wait can begin while new messages still arrive, as a redelivery loop does.
   const endless = groupBy(
     overdue.filter(({ end }) => end === 'never'),
     ({ queue }) => queue,

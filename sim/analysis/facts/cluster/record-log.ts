@@ -1,5 +1,5 @@
 /**
- * The records that can explain an impact, linked to their causes and settings. Records of single messages are not kept
+ * The records that can explain a problem, linked to their causes and settings. Records of single messages are not kept
  * one by one: those that differ only in their message make one entry, which counts them.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';

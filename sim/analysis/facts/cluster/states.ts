@@ -1,6 +1,6 @@
 /**
- * The states of nodes, queues and clients over time. Lanes, key events, stalls and causes select from these, and derive
- * none of their own. Each list is in order of time, without overlaps or equal neighbours.
+ * The states of nodes, queues and clients over time. Lanes, key events, wait causes and causes select from these, and
+ * derive none of their own. Each list is in order of time, without overlaps or equal neighbours.
  */
 import type { ObservedNodeState, ObservedQueue } from '../../../world/records/observation.ts';
 import type { ClientPeriod } from './client-history.ts';

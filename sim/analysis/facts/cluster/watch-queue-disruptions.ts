@@ -1,4 +1,4 @@
-/** Notes what can hold a queue up or cost it messages, for the causes of later stalls and losses. */
+/** Notes what can hold a queue up or cost it messages, for the causes of later waits and losses. */
 import type { Journal } from '../../../kernel/journal.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { answeredStale, handlerFailed } from '../../../world/records/applications.ts';
@@ -71,7 +71,7 @@ export function watchSynchronisations(journal: Journal, queues: QueueLookup, log
   });
 }
 
-/** Rare events that explain later losses and stalls. */
+/** Rare events that explain later losses and waits. */
 export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog): void {
   const getQueue = (name: number): QueueHistory => queues.get(journal.text(name));
   journal.on(records.consumerLost, ({ timeUs, queue, node, because }) => {

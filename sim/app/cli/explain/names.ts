@@ -1,7 +1,7 @@
 /** `watership explain NAME`, for the names of hazards, weaknesses and risks that other commands print. */
 import { type Blocks, field, section } from '../../../output/document/blocks.ts';
 import { unavoidableHazardNames } from '../../../scenario/results.ts';
-import { impactWords } from '../../../commands/find/wording.ts';
+import { problemWords } from '../../../commands/find/wording.ts';
 import { loadRiskExplainer } from '../../shared/rules-hook.ts';
 import { describeWayOut, unavoidableHazardWords } from '../../../output/words/unavoidable-hazards.ts';
 
@@ -27,7 +27,7 @@ export async function findNameEntries(name: string): Promise<readonly NameEntry[
         fix: describeWayOut(each, undefined),
         page: 'reference/scenario-expectations.md#accept-a-hazard',
       })),
-    ...Object.entries(impactWords)
+    ...Object.entries(problemWords)
       .filter(([kind]) => kind === name)
       .map(([, { clause }]) => ({
         name,

@@ -13,7 +13,7 @@ import { formatWorstOutcome } from '../../../output/sweep/endings.ts';
 import { compareSeverity } from '../../../analysis/scorecard/run-order.ts';
 import { countUnfinishedRuns } from '../../../analysis/sweep/measures.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
-import { hasImpact, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
+import { hasProblem, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
 import { describeVerdict } from '../../../output/document/answer.ts';
 import {
   BEYOND_BRIEF,
@@ -35,7 +35,7 @@ import { describeStackedRuns, explainStackedRuns } from '../../../output/documen
 
 /** A table with more figures in a row does not fit 80 columns beside the names. */
 const FIGURES_MAX = 4;
-const IMPACTS_MAX = 3;
+const PROBLEMS_MAX = 3;
 
 /** True if there is a choice, and other runs, such as with another length of the fault, might change it. */
 export function isOpenToOtherRuns({ cells, recommendations, isWithheld }: SweepReport): boolean {
@@ -134,16 +134,16 @@ function tabulateCases({ cases, answer }: JudgedCases): Blocks {
   ];
 }
 
-/** A line for each configuration with its worst impacts. Undefined if the table of all figures is narrow enough. */
+/** A line for each configuration with its worst problems. Undefined if the table of all figures is narrow enough. */
 function tabulateInWords({ answer: { table: trials }, cells }: SweepReport): Blocks {
   if (trials === undefined || trials.columns.length <= FIGURES_MAX) return undefined;
   const rows = trials.rows.flatMap(({ name, role, remark }, nth) => {
     const { scorecards } = cells[nth]!;
-    const impacts = rankedColumns
-      .filter((each) => scorecards.some((run) => hasImpact(run, each)))
-      .slice(0, IMPACTS_MAX)
+    const problems = rankedColumns
+      .filter((each) => scorecards.some((run) => hasProblem(run, each)))
+      .slice(0, PROBLEMS_MAX)
       .map((each) => formatColumn(scorecards, each));
-    const text = impacts.join(', ') || formatWorstOutcome(scorecards);
+    const text = problems.join(', ') || formatWorstOutcome(scorecards);
     if (role === 'advice') return { cells: [name, text], remark, role: 'recommended' as const };
     return nth < CONFIGURATIONS_MAX ? { cells: [name, text], remark } : [];
   });

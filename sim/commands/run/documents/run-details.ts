@@ -68,7 +68,7 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
   ];
 }
 
-/** Each problem by cause, and then what is no problem of its own: stalls, and the order of messages. */
+/** Each problem by cause, and then what is no problem of its own: wait causes, and the order of messages. */
 function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
   const { problems = [] } = result.answer;
   const words = findPublisherWords(result);
@@ -82,7 +82,7 @@ function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
     }),
   );
   const others = causes.filter(
-    ({ outcome, standstill: stall }) => outcome === 'reordered' || stall !== undefined,
+    ({ outcome, disruption }) => outcome === 'reordered' || disruption !== undefined,
   );
   return section(
     'Causes',

@@ -23,7 +23,7 @@ import { formatCell } from '../../../runs/plan.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { availabilityMetrics, messageMetrics } from '../../../scenario/results.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
-import { type FailingSeed, listImpacts, type SeedSet, type SetMetric } from '../seed-set.ts';
+import { type FailingSeed, listDamageCounts, type SeedSet, type SetMetric } from '../seed-set.ts';
 import {
   announceFailure,
   describeNotJudged,
@@ -130,7 +130,7 @@ function formatCounts({ shownRun: run }: SeedSet): string {
   const counts = [
     ['published', published] as const,
     ['confirmed', confirmed] as const,
-    ...listImpacts(run.result),
+    ...listDamageCounts(run.result),
   ];
   return counts.map(([metric, value]) => `${metric} ${formatNumber(value)}`).join(', ');
 }

@@ -2,7 +2,7 @@
 import { formatCellLabel, formatCellName } from '../../../../reports/sweep/label.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { countRunsWith, countUnfinishedRuns, selectEligible } from '../../../analysis/sweep/measures.ts';
-import { scorecardColumns, hasImpact } from '../../../analysis/scorecard/scorecard.ts';
+import { scorecardColumns, hasProblem } from '../../../analysis/scorecard/scorecard.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../../output/words/phrases.ts';
@@ -114,7 +114,7 @@ export function describeSweep(sweep: SweepReport, options?: SweepDocumentOptions
 
 /** The seeds of a single configuration. `rerun` is the command that follows anyway, for a failed expectation. */
 function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | undefined): Blocks {
-  const hasWorst = cell!.scorecards.some((run) => scorecardColumns.some((column) => hasImpact(run, column)));
+  const hasWorst = cell!.scorecards.some((run) => scorecardColumns.some((column) => hasProblem(run, column)));
   const { do_this: advice, table: trials } = answer;
   return [
     figure('key figures'),

@@ -1,7 +1,7 @@
 /** Runs all configurations of a matrix with the same lengths of their fault, and then the fix for the best one. */
 import { seriousColumns } from '../../../analysis/scorecard/run-order.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
-import { hasImpact, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
+import { hasProblem, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
 import type { SeedSet } from '../seed-set.ts';
 import type { SetRunner } from '../run-sets.ts';
 import type { PlannedSet } from '../../../runs/plan.ts';
@@ -154,7 +154,7 @@ async function* addFixRow(
 }
 
 /**
- * Light traffic will do if it shows every impact of the written traffic. The longest fault tells that, and has the
+ * Light traffic will do if it shows every problem of the written traffic. The longest fault tells that, and has the
  * amounts to compare. If it is too costly with the written traffic, the written fault tells.
  */
 function* sampleRanked(
@@ -191,18 +191,18 @@ function* sampleColumns(
   return columns.map((column, nth) => ({ column, samples: rows.map((row) => row[nth]!) }));
 }
 
-/** True if some configuration has an impact with every seed here, and with none in `others`. */
+/** True if some configuration has a problem with every seed here, and with none in `others`. */
 function showsMore(
   samples: readonly Pick<LengthSample, 'runs'>[],
   others: readonly SampledColumn[],
 ): boolean {
   return samples.some(({ runs }, row) =>
     [...seriousColumns, 'parked' as const].some(
-      (impact) =>
-        runs.every(({ scorecard }) => hasImpact(scorecard, impact)) &&
+      (problem) =>
+        runs.every(({ scorecard }) => hasProblem(scorecard, problem)) &&
         !others
           .flatMap((other) => other.samples[row]!.runs)
-          .some(({ scorecard }) => hasImpact(scorecard, impact)),
+          .some(({ scorecard }) => hasProblem(scorecard, problem)),
     ),
   );
 }

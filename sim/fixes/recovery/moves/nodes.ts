@@ -7,7 +7,7 @@ import type { DoneWhen } from '../../../scenario/rehearsal.ts';
 import {
   type EndState,
   listBrokenParts,
-  listLastingStalls,
+  listLastingWaitCauses,
   listLeaders,
   listNodes,
   listOtherSides,
@@ -170,7 +170,7 @@ export function restartQueueNodes(state: EndState): readonly RecoveryOffer[] {
     const queue = state.result.queues[key];
     return queue === undefined || queue.type === 'classic' ? [] : queue.members;
   };
-  const suspects = listLastingStalls(state, 'queue_down', 'not_consumed', 'not_published')
+  const suspects = listLastingWaitCauses(state, 'queue_down', 'not_consumed', 'not_published')
     .filter(({ kind }) => hasLostNode || kind === 'queue_down')
     .flatMap(({ kind, nodes, queues }) => [
       ...queues.flatMap((key) => listLeaders(state, key)),

@@ -7,7 +7,7 @@ import { formatNounWithNames, quoteFew } from '../../../output/words/phrases.ts'
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
 import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';
-import { type EndState, hasLostRoute, listLastingStalls, listNodes } from '../end-state.ts';
+import { type EndState, hasLostRoute, listLastingWaitCauses, listNodes } from '../end-state.ts';
 import {
   addStep,
   offerMove,
@@ -22,7 +22,7 @@ import { exportDefinitions } from './precautions.ts';
 const NOT_FOUND = 404;
 
 export function restartClients(state: EndState): readonly RecoveryOffer[] {
-  const { stalledClients: clients } = state;
+  const { waitingClients: clients } = state;
   const [node] = listNodes(state, 'running');
   if (clients.length === 0 || node === undefined) return [];
   return offerMove({
@@ -160,7 +160,7 @@ export function declareAgain(state: EndState): readonly RecoveryOffer[] {
 export function replaceQueues(state: EndState): readonly RecoveryOffer[] {
   const { scenario, result } = state;
   if (listNodes(state, 'running').length < scenario.nodes.length) return [];
-  const down = listLastingStalls(state, 'queue_down').flatMap(({ queues }) =>
+  const down = listLastingWaitCauses(state, 'queue_down').flatMap(({ queues }) =>
     queues.filter((key) => key in result.queues),
   );
   return chooseNodes(state).flatMap(([cluster, node]) => {

@@ -8,7 +8,7 @@ import {
   type EndState,
   type InventoryQueue,
   type KeyedQueue,
-  listLastingStalls,
+  listLastingWaitCauses,
   listNodes,
   nameQueues,
 } from '../end-state.ts';
@@ -138,7 +138,7 @@ export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
   if (compareVersions(getVersion(scenario.rabbitmq).name, FORCED_SHRINK_SINCE) < 0) return [];
   // Only running nodes count as erased, because one that is down may have got a new replica since.
   const emptied = listNodes(state, 'running').filter((node) => inventory.erasedNodes.includes(node));
-  const down = listLastingStalls(state, 'queue_down').flatMap(({ queues }) => queues);
+  const down = listLastingWaitCauses(state, 'queue_down').flatMap(({ queues }) => queues);
   const moves = listNodes(state, 'running').flatMap((node): readonly RecoveryMove[] => {
     const queues = inventory.queues.filter(
       ({ key, seen }) =>

@@ -1,9 +1,9 @@
-/** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a stall. */
-import { getPeriod } from '../../../analysis/result/stall.ts';
+/** Words the causes of a run: a sentence for each cause that affects messages, and for each reason of a wait. */
+import { getPeriod } from '../../../analysis/result/wait-cause.ts';
 import type { CauseGroup } from '../../../analysis/causes/messages/cause-tally.ts';
 import { countUnconfirmed } from '../../../analysis/causes/messages/unconfirmed.ts';
 import { describeRemark, describeReason } from '../describe-reason.ts';
-import type { FoundStall } from '../../../analysis/causes/waits/stalls.ts';
+import type { FoundWaitCause } from '../../../analysis/causes/waits/wait-causes.ts';
 import { UNEXPLAINED } from '../../../analysis/causes/messages/cause.ts';
 import { FATE_NAMES } from '../../words/fate-names.ts';
 import { formatCounted, formatNumber, formatTenths } from '../../words/phrases.ts';
@@ -16,7 +16,7 @@ import {
   traceCauses,
   type CauseAcrossQueues,
 } from '../../../analysis/causes/chain/cause-list.ts';
-import { describeStallReason } from '../describe-found-stall.ts';
+import { describeWaitReason } from '../describe-wait-cause.ts';
 import { SECOND_US } from '../../../time.ts';
 import { getVocabulary } from '../../words/vocabulary.ts';
 
@@ -26,7 +26,7 @@ export function describeCause({
   parts,
   ...cause
 }: TracedCause): DescribedCause {
-  const texts = 'statement' in basis ? describeCauseOfStall(basis) : describeCauseOfGroup(basis);
+  const texts = 'statement' in basis ? describeCauseOfWait(basis) : describeCauseOfGroup(basis);
   return { ...cause, ...texts, ...(parts && { parts: parts.map(describeCause) }) };
 }
 
@@ -40,21 +40,21 @@ function describeCauseOfGroup(group: CauseAcrossQueues): CauseSentences {
   const { hazard, rule } = group.cause;
   const text = describeReason(group.cause) + describeRemark({ kind: 'likewise', queues: group.queues });
   const times = formatBurstTimes(listGroupBursts(group), formatCitedTime);
-  const withImpact = `${text}: ${describeImpact(group)}`;
+  const withProblem = `${text}: ${describeProblem(group)}`;
   const citation = formatCitation(hazard === UNEXPLAINED ? 'no known hazard' : hazard, rule, times);
-  return { sentence: `${withImpact} ${citation}.`, plainSentence: `${withImpact}.`, text };
+  return { sentence: `${withProblem} ${citation}.`, plainSentence: `${withProblem}.`, text };
 }
 
-function describeCauseOfStall(stall: FoundStall): CauseSentences {
-  const { hazard, rule, reason } = stall;
-  const { from } = getPeriod(stall);
-  const text = describeStallReason(stall);
+function describeCauseOfWait(waitCause: FoundWaitCause): CauseSentences {
+  const { hazard, rule, reason } = waitCause;
+  const { from } = getPeriod(waitCause);
+  const text = describeWaitReason(waitCause);
   const citation = formatCitation(hazard, rule, `at ${formatCitedTime(reason?.timeUs || from * SECOND_US)}`);
   return { sentence: `${text} ${citation}.`, plainSentence: `${text}.`, text };
 }
 
-/** The impact of a group, such as `257 confirmed messages lost`. */
-function describeImpact(group: CauseGroup): string {
+/** What became of a group, such as `257 confirmed messages lost`. */
+function describeProblem(group: CauseGroup): string {
   const { messages, confirmed, nacked, unread, cause } = group;
   if (confirmed === 0 && nacked + unread > 0)
     return describeUnconfirmed(countUnconfirmed([group], messages), getVocabulary(cause.dialect));
@@ -63,8 +63,8 @@ function describeImpact(group: CauseGroup): string {
   if (confirmed === messages) return `${formatCounted(messages, 'confirmed message')} ${fate}`;
   if (confirmed === 0 && fate === 'lost')
     return `${formatCounted(messages, 'unconfirmed message')} ${FATE_NAMES.lost}`;
-  const impact = `${formatCounted(messages, 'message')} ${fate}`;
-  return confirmed === 0 ? impact : `${impact}, ${formatNumber(confirmed)} of them confirmed`;
+  const problem = `${formatCounted(messages, 'message')} ${fate}`;
+  return confirmed === 0 ? problem : `${problem}, ${formatNumber(confirmed)} of them confirmed`;
 }
 
 function formatCitedTime(us: number): string {

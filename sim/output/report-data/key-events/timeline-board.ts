@@ -34,12 +34,12 @@ const NAMES_OF_LINE_MIN = 100;
 const REPEATS_MAX = 2;
 const FAULT_WEIGHT = -1;
 const LATER_FAULT_WEIGHT = 1;
-/** This many faults take precedence over everything except the impact on messages. */
+/** This many faults take precedence over everything except what happened to messages. */
 const FAULTS_FIRST = 7;
 
 /**
- * The priority of a line, lowest first: the impact on messages and the final state, then faults and commands, then the
- * cluster's reactions (promotions, pauses), then side effects.
+ * The priority of a line, lowest first: what happened to messages and the final state, then faults and commands, then
+ * the cluster's reactions (promotions, pauses), then side effects.
  */
 export type LinePriority = -2 | -1 | 0 | 1 | 2 | 3 | 4;
 

@@ -12,7 +12,7 @@ import type { TimelineStep } from '../format/run-report.ts';
 import { TimelineBoard, type WeighedLine } from './timeline-board.ts';
 import { addLostPeers, watchNodes } from './node-events.ts';
 import { addQueuePeriods, watchQueues } from './queue-events.ts';
-import { listPartitionedPairs } from '../../clauses/stall-texts.ts';
+import { listPartitionedPairs } from '../../clauses/wait-texts.ts';
 import {
   quoteFew,
   list,
@@ -66,7 +66,9 @@ export class TimelineBuilder {
     addQueuePeriods(this.history, this.board, endUs);
   }
 
-  /** At most fifteen lines in order of time, from events, the impact on messages and `more`. Call once, at the end. */
+  /**
+   * At most fifteen lines in order of time, from events, what happened to messages and `more`. Call once, at the end.
+   */
   lines(fates: readonly FateEvent[], more: readonly WeighedLine[] = []): TimelineStep[] {
     return this.board.lines([...fates.map((fate): WeighedLine => ({ ...fate, weight: -2 })), ...more]);
   }

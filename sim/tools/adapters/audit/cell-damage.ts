@@ -2,11 +2,11 @@
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import {
   type WaitCause,
-  listStalls,
-  listStalledWorkloads,
+  listWaitCauses,
+  listWaitingWorkloads,
   lastsToEnd,
   isOutlived,
-} from '../../../analysis/result/stall.ts';
+} from '../../../analysis/result/wait-cause.ts';
 import { listLongestWaits, pickLongest } from '../../../analysis/result/waits.ts';
 import { findEnding, type Scorecard, type ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
 import { listCauses, selectColumn } from '../../../analysis/problems/problem.ts';
@@ -68,7 +68,7 @@ export function describeCellRun(
   const named = [
     ...nameLosses(run, 'lost'),
     ...nameLosses(run, 'stuck'),
-    ...listStalls(run.result).flatMap((stall) => nameStall(stall, isPublishing)),
+    ...listWaitCauses(run.result).flatMap((waitCause) => nameStall(waitCause, isPublishing)),
     ...nameMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
   ];
   const damage = named
@@ -103,19 +103,19 @@ function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readon
     }));
 }
 
-function nameStall(stall: WaitCause, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
-  if (!lastsToEnd(stall)) return [];
-  const { hazard, queues, cause } = stall;
-  const clients = listStalledWorkloads(stall);
+function nameStall(waitCause: WaitCause, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
+  if (!lastsToEnd(waitCause)) return [];
+  const { hazard, queues, cause } = waitCause;
+  const clients = listWaitingWorkloads(waitCause);
   const found = { hazard, queues, clients, cause };
-  const ending = findEnding(stall);
+  const ending = findEnding(waitCause);
   if (ending !== undefined)
     return [{ ...found, kind: ending === 'queue_down' ? ending : 'cluster_split', column: 'ends' }];
-  if (isOutlived(stall)) return [];
+  if (isOutlived(waitCause)) return [];
   const isOfPublishers =
-    stall.kind === 'not_published' || (stall.kind === 'long_wait' && clients.every(isPublishing));
+    waitCause.kind === 'not_published' || (waitCause.kind === 'long_wait' && clients.every(isPublishing));
   if (isOfPublishers) return [{ ...found, kind: 'publisher_stuck', column: 'not_recovered' }];
-  return [{ ...found, kind: 'consumer_starved', column: stall.messages > 0 ? 'stuck' : 'not_recovered' }];
+  return [{ ...found, kind: 'consumer_starved', column: waitCause.messages > 0 ? 'stuck' : 'not_recovered' }];
 }
 
 /** A wait that never ends is named by its stall. */

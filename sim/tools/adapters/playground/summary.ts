@@ -1,17 +1,17 @@
 /** Summarises runs, and compares and counts their summaries. */
-import { listStalls } from '../../../analysis/result/stall.ts';
+import { listWaitCauses } from '../../../analysis/result/wait-cause.ts';
 import { describeOutcomes, outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
 import { jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
 import type { HeadlineKind, Rating, RunResult } from '../../../analysis/result/result.ts';
 import { compareCells, toContender } from '../../../analysis/sweep/measures.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
-import { hasImpact } from '../../../analysis/scorecard/scorecard.ts';
+import { hasProblem } from '../../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
 import { compareKinds } from '../../../analysis/result/headlines.ts';
 import { findPublisherWords, nameOutcome } from '../../../output/words/vocabulary.ts';
 import { hasOpenWait } from '../../../analysis/result/waits.ts';
 import { formatColumn } from '../../../output/scorecard/scorecard-words.ts';
-import { summariseStalls } from '../../../output/clauses/stall-texts.ts';
+import { summariseWaitCauses } from '../../../output/clauses/wait-texts.ts';
 
 /** The outcome of a run in a few words and numbers. */
 export interface PlaySummary {
@@ -28,7 +28,7 @@ export interface PlaySummary {
 
 export function summariseResult(result: RunResult): PlaySummary {
   const { headline, work } = result;
-  const stalls = listStalls(result);
+  const waitCauses = listWaitCauses(result);
   const run = rankRun(result);
   const { jobs: counts } = run;
   const { outage } = result.scorecard;
@@ -42,8 +42,8 @@ export function summariseResult(result: RunResult): PlaySummary {
           ? formatCounted(counts[outcome], 'duplicate')
           : `${formatNumber(counts[outcome])} ${nameOutcome(outcome, findPublisherWords(result))}`,
       ),
-    ...summariseStalls(stalls),
-    ...(hasImpact(run.scorecard, 'not_recovered') ? [formatColumn([run.scorecard], 'not_recovered')] : []),
+    ...summariseWaitCauses(waitCauses),
+    ...(hasProblem(run.scorecard, 'not_recovered') ? [formatColumn([run.scorecard], 'not_recovered')] : []),
     ...describeWait(result, waitS),
   ];
   return {

@@ -45,7 +45,7 @@ export class LiveTimeline {
       counts: this.counts.filter(({ count }) => count > 0),
       nodeLanes,
       faults: faults.slice(-FAULTS_MAX).map((fault) => ({ ...fault, line: null })),
-      stalls: downtimes
+      waitBars: downtimes
         .filter(({ reason }) => reason !== CLOSED_BY_APPLICATION)
         .toSorted((a, b) => a.fromUs - b.fromUs)
         .slice(-STALLS_MAX)
@@ -54,7 +54,7 @@ export class LiveTimeline {
   }
 }
 
-function buildBar({ fromUs, toUs, subject, name, state }: Downtime): TimelineSketch['stalls'][number] {
+function buildBar({ fromUs, toUs, subject, name, state }: Downtime): TimelineSketch['waitBars'][number] {
   return {
     fromUs,
     toUs,

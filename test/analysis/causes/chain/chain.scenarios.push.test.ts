@@ -8,7 +8,7 @@ import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Override } from '../../../../sim/scenario/settings/overrides.ts';
 import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 function load(text: string, ...overrides: readonly Override[]) {
   return loadText('ops/shop.yaml', `name: shop\n${text}`, { overrides })[0]!;
@@ -214,7 +214,9 @@ ${more}`;
     ['4.2', ''],
     ['4.3', 'HAZ4-22'],
   ])('stalls its queue on %s, with the hazard "%s"', (version, hazard) => {
-    expect(summariseStalls(simulate(load(hung(version))).result)).toMatchObject([{ hazard, rule: 'BRK-28' }]);
+    expect(summariseWaitCauses(simulate(load(hung(version))).result)).toMatchObject([
+      { hazard, rule: 'BRK-28' },
+    ]);
   });
 
   test('explains nothing once another consumer has processed its messages', () => {
@@ -276,7 +278,7 @@ ${more}`;
   test('explains a polling client whose queue is gone', () => {
     const chaos = 'chaos: [{ at: 5s, rolling_restart: [mq1], downtime: 1s }]\nsettle: 30s';
     const text = `rabbitmq: "3.13"\n${describeQueue('durable: false', 'get: { queue: jobs, every: 1s }', chaos)}`;
-    expect(summariseStalls(simulate(load(text)).result)).toContainEqual(
+    expect(summariseWaitCauses(simulate(load(text)).result)).toContainEqual(
       expect.objectContaining({ kind: 'not_consumed', clients: ['worker'], fault: { line: 9, time: 5 } }),
     );
   });

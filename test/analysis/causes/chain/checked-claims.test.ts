@@ -5,7 +5,7 @@ import { checkBlame } from '../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { measureLongestWait, findLongestWait } from '../../../../sim/analysis/result/waits.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import { classifyHeadline } from '../../../../sim/analysis/result/headlines.ts';
 
 const unreachableNode = (step: string): string => `
@@ -20,20 +20,20 @@ chaos:
 `;
 
 test('a wait without a known cause is blamed on the only fault, not on a later command', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(unreachableNode('rabbitmq-queues: quorum_status orders, on: mq1')),
   );
-  expect(stalls[0]?.fault?.time).toBe(0.6);
+  expect(waitCauses[0]?.fault?.time).toBe(0.6);
 });
 
 test('a wait without a known cause is not blamed on the latest of several faults', () => {
-  const stalls = summariseStalls(simulateResult(unreachableNode('for: 1s, cut: [mq1, mq2]')));
-  expect(stalls[0]?.kind).toBe('not_published');
-  expect(stalls[0]?.fault?.time).not.toBe(0.75);
+  const waitCauses = summariseWaitCauses(simulateResult(unreachableNode('for: 1s, cut: [mq1, mq2]')));
+  expect(waitCauses[0]?.kind).toBe('not_published');
+  expect(waitCauses[0]?.fault?.time).not.toBe(0.75);
 });
 
 test('a partial partition is blamed on the cut, not on a node that was killed meanwhile', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`
 rabbitmq: "3.13"
 nodes: [mq1, mq2, mq3, mq4, mq5]
@@ -46,11 +46,11 @@ chaos:
   - { at: 7.7s, kill: mq3 }
 `),
   );
-  expect(stalls.find(({ kind }) => kind === 'partitioned')?.fault?.time).toBe(3.2);
+  expect(waitCauses.find(({ kind }) => kind === 'partitioned')?.fault?.time).toBe(3.2);
 });
 
 test('a node that cannot boot because its peer was reset names the reset', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`
 rabbitmq: "3.13"
 nodes: [mq1, mq2]
@@ -62,7 +62,7 @@ chaos:
   - { at: 20s, start: mq1 }
 `),
   );
-  const down = stalls.find(({ kind }) => kind === 'node_down');
+  const down = waitCauses.find(({ kind }) => kind === 'node_down');
   expect(down?.cause).toMatch(/^mq2 was reset, but mq1 still lists it/);
   expect(down?.fault?.time).toBe(10);
 });

@@ -1,7 +1,7 @@
 // Wrong counts, times and blame that the answer checker found in random experiments.
 import { expect, test } from 'vitest';
 import { simulateResult } from '../../../language/one-run.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 test('a message that two queues duplicate counts as one message', () => {
   const { messages, answer } = simulateResult(`
@@ -44,7 +44,7 @@ chaos:
 });
 
 test('a shovel that keeps failing to forward a message has moved nothing since that message came', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`
 rabbitmq: "3.13"
 nodes: { edge: { cluster: field }, hub: { cluster: office, config: { max_message_size: 1024 } } }
@@ -56,11 +56,11 @@ workloads:
   - { name: imager, publish: { routing_key: samples, via: edge, messages: 1, body: 2kB, start: 10500ms } }
 `),
   );
-  expect(stalls[0]?.from).toBeCloseTo(10.5, 0);
+  expect(waitCauses[0]?.from).toBeCloseTo(10.5, 0);
 });
 
 test('a node that cannot boot is down because it was forgotten, not because it was started', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`
 nodes: [rabbit1, rabbit2]
 chaos:
@@ -69,11 +69,11 @@ chaos:
   - { at: 6s, start: rabbit2 }
 `),
   );
-  expect(stalls).toMatchObject([{ kind: 'node_down', fault: { time: 3 } }]);
+  expect(waitCauses).toMatchObject([{ kind: 'node_down', fault: { time: 3 } }]);
 });
 
 test('a consumer that was refused from the start is not blamed on a later outage', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`
 nodes: [rabbit1]
 queues: [{ name: orders, type: quorum }]
@@ -83,6 +83,6 @@ chaos: [{ at: 5s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]
 rabbitmq: "3.12"
 `),
   );
-  expect(stalls).toMatchObject([{ kind: 'not_consumed', cause: expect.stringContaining('406') }]);
-  expect(stalls[0]?.fault).toBeUndefined();
+  expect(waitCauses).toMatchObject([{ kind: 'not_consumed', cause: expect.stringContaining('406') }]);
+  expect(waitCauses[0]?.fault).toBeUndefined();
 });

@@ -4,7 +4,7 @@ import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { findImpactLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
+import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
@@ -71,11 +71,11 @@ chaos:
   - { at: 5s, kill: mq1, for: 25s }
   - { at: 29s, fill_disk: mq2, for: 25s }`);
   const { result, faults = [] } = simulate(scenario);
-  expect(findImpactLink(result.answer.chain!.links)!.time).toBeLessThan(29);
+  expect(findProblemLink(result.answer.chain!.links)!.time).toBeLessThan(29);
   const needed = new Map(listClaims(result, scenario.workloads).map((claim) => [claim, [7]]));
   const blamed = assignBlame(result, faults, needed, { confirmed: true, findChainWithout: () => undefined });
   const cause = findCause(blamed, 'outage');
   expect(cause.faults.map(({ line }) => line)).toEqual([7]);
-  expect(findImpactLink(blamed.answer.chain!.links)!.time).toBeGreaterThanOrEqual(29);
+  expect(findProblemLink(blamed.answer.chain!.links)!.time).toBeGreaterThanOrEqual(29);
   expect(listKeyLinks(blamed).find(({ role }) => role === 'impact')?.text).toBe(cause.text);
 });

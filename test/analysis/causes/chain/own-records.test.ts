@@ -4,7 +4,7 @@ import { MessageSet } from '../../../../sim/analysis/facts/cluster/message-set.t
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: case${text}`)[0]!).result;
 const listKeyLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);
@@ -76,7 +76,7 @@ workloads:
     expect(result.answer.sentence).toMatch(/^Consumer "encoder" fell behind/);
     expect(result.work.unfinished).toBe(0);
     expect(listKeyLinks(result).map(({ kind }) => kind)).toEqual(['found_draining']);
-    expect(summariseStalls(result).map(({ kind }) => kind)).not.toContain('not_consumed');
+    expect(summariseWaitCauses(result).map(({ kind }) => kind)).not.toContain('not_consumed');
   });
 
   test('are stuck if each message takes longer than the timeout', () => {

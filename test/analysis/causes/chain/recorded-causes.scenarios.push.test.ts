@@ -4,11 +4,11 @@ import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
-import { findImpactLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
+import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { compileHandler } from '../../../../sim/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;
@@ -57,7 +57,7 @@ workloads:
   - { name: worker, consume: { queue: jobs, via: [mq1, mq3, mq2], processing_time: 200ms, reconnect: 100ms } }
 chaos: [{ at: 5s, kill: mq1 }, { at: 5700ms, kill: mq3 }, { at: 8s, start: mq1 }]`);
     expect(listFaults(result)).toEqual(['mq1 was killed.']);
-    expect(findImpactLink(result.answer.chain!.links)!.time).toBeLessThan(5.7);
+    expect(findProblemLink(result.answer.chain!.links)!.time).toBeLessThan(5.7);
   });
 
   test('for a declaration that the broker refuses', () => {
@@ -230,7 +230,7 @@ workloads:
   - { name: first, consume: { queue: jobs, via: mq3, reconnect: never } }
   - { name: standby, consume: { queue: jobs, via: mq2, start: 2s } }
 chaos: [{ at: 5s, kill: mq3 }]`);
-    expect(summariseStalls(result).find(({ until }) => until !== null)?.clients).toEqual(['standby']);
+    expect(summariseWaitCauses(result).find(({ until }) => until !== null)?.clients).toEqual(['standby']);
     expect(findCause(result, 'outage')).toMatchObject({
       kind: 'consumer_kept',
       settings: [{ key: 'consumer_disconnected_timeout' }],

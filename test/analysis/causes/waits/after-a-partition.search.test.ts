@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 interface LaterFault {
   readonly name: string;
@@ -83,7 +83,7 @@ function runAfterPartition(
 
 /** The hazards of all stalls of clients. */
 function listHazards(result: RunResult): string[] {
-  return summariseStalls(result)
+  return summariseWaitCauses(result)
     .filter(({ clients }) => clients.length > 0)
     .map(({ hazard }) => hazard);
 }

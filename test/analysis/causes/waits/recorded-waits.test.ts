@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { listLongestWaits } from '../../../../sim/analysis/result/waits.ts';
 import { simulateResult } from '../../../language/one-run.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 test.each([1, 2])(
   '%i publishers do not wait for the confirms of a channel that the broker closed',
@@ -67,8 +67,8 @@ chaos:
   - { at: 4s, rabbitmqctl: join_cluster rabbit@oak, on: ash }
   - { at: 9s, rabbitmqctl: start_app, on: ash }`);
   const { answer } = result;
-  const stalls = summariseStalls(result);
-  expect(stalls).toEqual([]);
+  const waitCauses = summariseWaitCauses(result);
+  expect(waitCauses).toEqual([]);
   expect(answer.why).toContain('ash never joined');
 });
 

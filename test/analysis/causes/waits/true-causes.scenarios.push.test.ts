@@ -5,7 +5,7 @@ import { findFix } from '../../../../sim/app/shared/find-fix.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import { simulateResult } from '../../../language/one-run.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 interface Case {
   readonly version: string;
@@ -42,7 +42,7 @@ ${chaos.map((step) => `  - { ${step} }`).join('\n')}
 }
 
 const listHazards = (result: RunResult, kind: string): readonly string[] =>
-  summariseStalls(result)
+  summariseWaitCauses(result)
     .filter((each) => each.kind === kind)
     .map(({ hazard }) => hazard);
 
@@ -108,8 +108,8 @@ test('a queue that was deleted on one side of a split does not lack members', ()
     'at: 5s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 20s',
     'at: 50s, amqp: { queue.delete: { queue: orders } }, via: rabbit2',
   ];
-  const stalls = summariseStalls(run({ version: '4.0', type: 'quorum', consumer: '', chaos }));
-  expect(stalls.find(({ kind }) => kind === 'queue_down')?.cause).toContain('deleted on one side');
+  const waitCauses = summariseWaitCauses(run({ version: '4.0', type: 'quorum', consumer: '', chaos }));
+  expect(waitCauses.find(({ kind }) => kind === 'queue_down')?.cause).toContain('deleted on one side');
 });
 
 test('a publisher that was frozen and then sent everything has published everything', () => {
@@ -123,8 +123,8 @@ test('a publisher that was frozen and then sent everything has published everyth
 
 test('a consumer that waits for the net tick and is then cancelled names the cut', () => {
   const chaos = ['at: 5s, cut: [rabbit1, rabbit3], for: 20s'];
-  const stalls = summariseStalls(run({ version: '4.0', handling: 'autoheal', consumer: '', chaos }));
-  expect(stalls).toContainEqual(
+  const waitCauses = summariseWaitCauses(run({ version: '4.0', handling: 'autoheal', consumer: '', chaos }));
+  expect(waitCauses).toContainEqual(
     expect.objectContaining({
       clients: ['till'],
       hazard: 'HAZ-45',
@@ -134,7 +134,7 @@ test('a consumer that waits for the net tick and is then cancelled names the cut
 });
 
 test('a classic queue that some nodes still take for down is unreachable for their clients only', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
 cluster_partition_handling: pause_minority
@@ -145,7 +145,7 @@ workloads:
 chaos: [{ at: 5s, cut: [rabbit1, rabbit2], for: 20s }]
 `),
   );
-  expect(stalls[0]?.sentence).toBe('Queue "orders" is unavailable to clients of rabbit1 and rabbit3.');
+  expect(waitCauses[0]?.sentence).toBe('Queue "orders" is unavailable to clients of rabbit1 and rabbit3.');
 });
 
 const lostDisks = (nodes: string): string => `rabbitmq: "4.3"
@@ -170,7 +170,7 @@ test('a single node that lost its disk gets the advice to have more nodes', () =
 });
 
 test("a mirrored queue that is down on its leader's own node is not blamed on lost contact", () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     simulateResult(`rabbitmq: "3.13"
 nodes: [rabbit1, rabbit2, rabbit3, rabbit4, rabbit5]
 links: [{ bandwidth: 20Mbit }]
@@ -184,7 +184,7 @@ seed: 2
 chaos: [{ at: 10.35s, reset: [rabbit1, rabbit2] }]
 `),
   );
-  const rules = stalls.map(({ rule }) => rule);
+  const rules = waitCauses.map(({ rule }) => rule);
   expect(rules).toContain('MIR-20');
   expect(rules).not.toContain('BRK-14');
 });

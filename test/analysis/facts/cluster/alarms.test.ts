@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const FIRST_STEP_LINE = 8;
 
@@ -43,17 +43,17 @@ test.each([
 ])('the cause and the stall name the step of an alarm raised by $raisedBy', ({ steps, step }) => {
   const result = runSteps(steps).result;
   const { causes } = result;
-  const stalls = summariseStalls(result);
+  const waitCauses = summariseWaitCauses(result);
   const line = FIRST_STEP_LINE + step;
   expect(causes.find(({ hazard }) => hazard === 'HAZ-55')?.fault?.line).toBe(line);
-  expect(stalls.map(({ fault }) => fault?.line)).toContain(line);
+  expect(waitCauses.map(({ fault }) => fault?.line)).toContain(line);
 });
 
 test('no step is blamed for a disk that messages fill', () => {
   const { history, result } = runSteps(['at: 8s, kill: rabbit3'], 'disks: { rabbit1: { free: 60MB } }', true);
   expect(history.alarms.all).toMatchObject([{ node: 'rabbit1', resource: 'disk' }]);
   expect(history.at(history.alarms.all[0]!.because)).toMatchObject({ kind: 'shortage', because: 0 });
-  const blocked = summariseStalls(result).filter(({ hazard }) => hazard === 'HAZ-55');
+  const blocked = summariseWaitCauses(result).filter(({ hazard }) => hazard === 'HAZ-55');
   expect(blocked.map(({ fault }) => fault)).toEqual([undefined]);
 });
 

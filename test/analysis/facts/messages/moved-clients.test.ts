@@ -1,7 +1,7 @@
 // Clients that move to another cluster: what stays behind, what is duplicated, and what the answer says.
 import { describe, expect, test } from 'vitest';
 import { complaintsAbout, simulateResult } from '../../../language/one-run.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const clusters = `nodes: { blue1: { cluster: blue }, green1: { cluster: green }, green2: { cluster: green } }
 proxies: [{ name: lb, servers: [green1, green2] }]
@@ -25,9 +25,9 @@ describe('clients that move', () => {
   test('clients that move to another cluster leave the waiting messages behind', () => {
     const result = run('  - { at: 10500ms, move_clients: { to: green } }');
     const { answer, headline, messages } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(headline.kind).toBe('left_behind');
-    expect(stalls).toMatchObject([
+    expect(waitCauses).toMatchObject([
       { kind: 'left_behind', queues: ['orders'], clients: ['till'], messages: messages.drained_deliveries },
     ]);
     expect(messages.drained).toBeGreaterThan(100);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listStalledWorkloads } from '../../../../sim/analysis/result/stall.ts';
+import { listWaitingWorkloads } from '../../../../sim/analysis/result/wait-cause.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listWaits } from '../../list-waits.ts';
 
@@ -55,14 +55,14 @@ test('each client that an alarm blocks has a wait for each alarm', () => {
 
 test('clients that wait are no standstill, and their cause has the waits of the run', () => {
   const result = run([publisher('shop', 'confirms: true'), WORKER], '{ at: 10s, freeze: oak, for: 20s }');
-  expect(result.standstills).toEqual([]);
-  expect(result.wait_causes.flatMap(listStalledWorkloads).toSorted()).toEqual(['shop', 'worker']);
+  expect(result.disruptions).toEqual([]);
+  expect(result.wait_causes.flatMap(listWaitingWorkloads).toSorted()).toEqual(['shop', 'worker']);
   for (const wait of result.wait_causes.flatMap(({ waits }) => waits)) expect(result.waits).toContain(wait);
 });
 
 test('a cluster that stays down is a standstill, for which everybody waits without end', () => {
   const result = run([publisher('shop', 'confirms: true')], '{ at: 10s, kill: oak }');
-  expect(result.standstills).toMatchObject([
+  expect(result.disruptions).toMatchObject([
     { kind: 'cluster_down', waits: [{ clients: [], end: 'never' }] },
   ]);
   expect(result.wait_causes).toMatchObject([{ kind: 'not_published' }]);

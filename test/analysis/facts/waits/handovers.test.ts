@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import { checkOnlyWritten } from '../../../language/one-run.ts';
 
 function run(workloads: readonly object[], more: object = {}) {
@@ -56,11 +56,11 @@ describe.each(['classic', 'quorum', 'stream'])('a %s queue', (type) => {
     };
     const result = run(workloads, { queues, expect: limits });
     const { failures, scorecard, answer } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     const observed = expect.stringContaining('no consumer for the messages in queue "orders"');
     expect(failures).toMatchObject([{ observed }, { observed }]);
     expect([answer.label, scorecard.not_recovered]).toEqual(['Stuck', 0]);
-    expect(stalls).toEqual([]);
+    expect(waitCauses).toEqual([]);
   });
 
   test.each<[string, readonly object[]]>([

@@ -5,7 +5,7 @@ import { parse } from '../../../../sim/inputs/load.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { drawPairCases } from '../../../../bench/pairs/cases.ts';
 import { listWaits } from '../../list-waits.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 function run(text: string): RunResult {
   return simulate(parse(`name: waits\nrabbitmq: "3.13"\n${text}`)[0]!).result;
@@ -70,7 +70,7 @@ describe('messages that never arrive', () => {
       unbound('rate: 4/s, stop: 40s', service, '{ name: sink, consume: { queue: results } }'),
     );
     expect(listPeriods(result, 'results')).toEqual([[10, 30]]);
-    expect(summariseStalls(result).map(({ clients }) => clients)).toEqual([['worker']]);
+    expect(summariseWaitCauses(result).map(({ clients }) => clients)).toEqual([['worker']]);
   });
 });
 

@@ -6,7 +6,7 @@ import { parse } from '../../../../sim/inputs/load.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
 import { listWaits } from '../../list-waits.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 function run(type: string, consumers: readonly object[], step: object): RunResult {
   const publish = { routing_key: 'log', via: 'b', rate: '2/s', start: '2s', stop: '50s', confirms: true };
@@ -48,9 +48,9 @@ describe('a healthy reader of a stream', () => {
     const { seconds, end } = alone.scorecard.outage;
     expect(seconds).toBeGreaterThan(19);
     expect(beside.scorecard.outage).toEqual({ seconds: expect.closeTo(seconds, 0), end });
-    const listStalls = (result: RunResult) =>
-      summariseStalls(result).map(({ kind, clients, cause }) => [kind, clients, cause]);
-    expect(listStalls(beside)).toEqual(listStalls(alone));
+    const listWaitCauses = (result: RunResult) =>
+      summariseWaitCauses(result).map(({ kind, clients, cause }) => [kind, clients, cause]);
+    expect(listWaitCauses(beside)).toEqual(listWaitCauses(alone));
     expect(listWaiting(beside)).toEqual(['harmed']);
   });
 
@@ -83,13 +83,13 @@ test('the wait of competing consumers is shown once, as that of their queue', ()
     for: '20s',
   });
   const { lanes } = result;
-  const stalls = summariseStalls(result);
+  const waitCauses = summariseWaitCauses(result);
   const [, north, south] = lanes!.traffic;
   expect(north!.wait).toMatchObject({ queue: 'log' });
   expect(south!.wait).toEqual(north!.wait);
   const rows = renderTerminal({ kind: 'lanes', lanes: lanes! }).split('\n');
   expect(rows.filter((row) => /\d s\b/.test(row))).toEqual([expect.stringMatching(/^log: shared wait/)]);
-  expect(stalls[0]!.sentence).toMatch(/^The consumers of queue "log" /);
+  expect(waitCauses[0]!.sentence).toMatch(/^The consumers of queue "log" /);
 });
 
 test.each([
@@ -107,5 +107,5 @@ workloads:
   - { name: reader, consume: { queue: log, via: east, prefetch: 5 } }
 chaos: ${chaos}
 settle: 15s`);
-  expect(summariseStalls(simulate(scenario!).result).map(({ queues }) => queues)).toEqual(stalled);
+  expect(summariseWaitCauses(simulate(scenario!).result).map(({ queues }) => queues)).toEqual(stalled);
 });

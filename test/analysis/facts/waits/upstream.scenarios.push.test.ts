@@ -6,7 +6,7 @@ import { simulate } from '../../../../sim/engine/simulate.ts';
 import { frameworkNames } from '../../../../sim/scenario/frameworks/frameworks.ts';
 import { loadFile } from '../../../../sim/scenario/load.ts';
 import { inFolder } from '../../../file-folder.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const OUTAGE_S = 40;
 const DELAY_S = 7;
@@ -158,7 +158,7 @@ describe('a handover', () => {
   ])('of %s with a gap is a wait for them and all behind them', (_, keys) => {
     const result = run([blue, serve('green', { start: '30500ms', ...keys })], STEADY);
     expect(measureWaits(result)).toEqual([20, 20, 20]);
-    expect(summariseStalls(result)[0]).toMatchObject({
+    expect(summariseWaitCauses(result)[0]).toMatchObject({
       clients: ['green'],
       cause: expect.stringContaining('"blue"'),
     });

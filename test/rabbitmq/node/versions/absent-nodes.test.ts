@@ -5,7 +5,7 @@ import { simulate } from '../../../../sim/engine/simulate.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import { queueDeclared, queueDeleted } from '../../../../sim/world/records/cluster.ts';
 import { listWaits } from '../../../analysis/list-waits.ts';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { listTimes } from '../../../language/one-run.ts';
 
 const SHOP = { name: 'shop', publish: { routing_key: 'scans', via: 'a', messages: 5, confirms: true } };
@@ -129,8 +129,12 @@ test('a publisher that worked without a majority is stalled by the drain (K-41)'
   const workloads = [
     { ...SHOP, publish: { routing_key: 'scans', via: 'a', rate: '2/s', stop: '60s', confirms: true } },
   ];
-  const stalls = summariseStalls(run(chaos, { queues: [{ name: 'scans' }], workloads, settle: '3s' }));
-  expect(stalls.filter(({ clients }) => clients.includes('shop'))).toMatchObject([{ fault: { time: 5 } }]);
+  const waitCauses = summariseWaitCauses(
+    run(chaos, { queues: [{ name: 'scans' }], workloads, settle: '3s' }),
+  );
+  expect(waitCauses.filter(({ clients }) => clients.includes('shop'))).toMatchObject([
+    { fault: { time: 5 } },
+  ]);
 });
 
 test('the consumer of a deleted queue that still runs waits without end (K-40)', () => {

@@ -1,6 +1,6 @@
 // A publish to several quorum queues or streams. test/recordings/clauses/more has a real run.
 import { expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 const runOn = (version: string, publish: string, chaos = '{ at: 1s, kill: b }, { at: 20s, start: b }') =>
@@ -33,7 +33,7 @@ test.for([
   'the wait of a publisher that starts at $start is blamed on the unavailable queue',
   ({ start, reason }) => {
     const result = runOn('3.13', `start: ${start}, rate: 2/s, messages: 10, confirms: true`);
-    expect(JSON.stringify(summariseStalls(result)).replaceAll('\\', '')).toContain(reason);
+    expect(JSON.stringify(summariseWaitCauses(result)).replaceAll('\\', '')).toContain(reason);
   },
 );
 

@@ -1,6 +1,6 @@
 // Clients that declare queues which already exist: relaxed checks, and services that declare their target.
 import { describe, expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { complaintsAbout, selectEvents, simulateResult } from '../../../language/one-run.ts';
 
 const KEY = 'quorum_queue.property_equivalence.relaxed_checks_on_redeclaration';
@@ -74,7 +74,7 @@ chaos: [{ at: 5500ms, kill: c }, { at: ${backAt}, start: c }]
   });
 
   test('a quorum queue as the target keeps the service working', () => {
-    expect(summariseStalls(run('3.10', '30s', 'quorum'))).toEqual([]);
+    expect(summariseWaitCauses(run('3.10', '30s', 'quorum'))).toEqual([]);
   });
 
   test.each(['confirms: true', 'confirms: false', 'transaction: true'])(

@@ -1,7 +1,7 @@
 // Commands add and remove the members of a quorum queue, one at a time. A majority of the present members decides
 // (QQ-2, QQ-3).
 import { describe, expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { consumer, elections, publisher, run, type QuorumExperiment } from './run.ts';
 
 const nodes = ['rabbit1', 'rabbit2', 'rabbit3', 'rabbit4', 'rabbit5'];
@@ -191,7 +191,7 @@ test.each(['3.13', '4.2'])('QQ-60: on %s, a deletion waits until a frozen member
 });
 
 test('QQ-60: a publisher that waits for such a deletion is not told of a lost leader', () => {
-  const stalls = summariseStalls(
+  const waitCauses = summariseWaitCauses(
     run({
       rabbitmq: '4.2',
       net_ticktime: '60s',
@@ -202,5 +202,5 @@ test('QQ-60: a publisher that waits for such a deletion is not told of a lost le
       ],
     }),
   );
-  expect(stalls.map(({ rule }) => rule)).toEqual(['QQ-60']);
+  expect(waitCauses.map(({ rule }) => rule)).toEqual(['QQ-60']);
 });

@@ -1,7 +1,7 @@
 // Promise: a publisher that was cut off together with the leader of a quorum queue gets its confirms as on real
 // clusters.
 import { expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 const cutOff = (version: string, seconds: number, publish = ''): string => `rabbitmq: "${version}"
@@ -30,10 +30,10 @@ test.each(['3.10', '3.13', '4.0'])(
   (version) => {
     const result = simulateResult(cutOff(version, 11));
     const { messages, causes } = result;
-    const stalls = summariseStalls(result);
+    const waitCauses = summariseWaitCauses(result);
     expect(messages.confirmed).toBe(159);
     expect(new Set(causes.map(({ hazard }) => hazard))).toEqual(new Set(['HAZ-77']));
-    expect(stalls).toContainEqual(expect.objectContaining({ hazard: 'HAZ-77', rule: 'QQ-30' }));
+    expect(waitCauses).toContainEqual(expect.objectContaining({ hazard: 'HAZ-77', rule: 'QQ-30' }));
   },
 );
 

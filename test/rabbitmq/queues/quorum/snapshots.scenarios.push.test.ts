@@ -1,6 +1,6 @@
 // A member that returns from a partition either replays what it missed, or gets a snapshot.
 import { expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { consumer, publisher, run } from './run.ts';
 
 test.each([
@@ -78,9 +78,9 @@ test('QQ-61: a consumer beside a former leader that ignores its snapshot waits f
   );
   const endings = runs.map((result) => {
     const { rules, messages } = result;
-    const stall = summariseStalls(result).find(({ clients }) => clients.includes('from-rabbit1'));
-    const isLong = stall !== undefined && stall.until! - stall.from > 110;
-    return `${rules.includes('QQ-61')} ${isLong} ${stall?.rule} ${messages.drained}`;
+    const waitCause = summariseWaitCauses(result).find(({ clients }) => clients.includes('from-rabbit1'));
+    const isLong = waitCause !== undefined && waitCause.until! - waitCause.from > 110;
+    return `${rules.includes('QQ-61')} ${isLong} ${waitCause?.rule} ${messages.drained}`;
   });
   expect(new Set(endings)).toEqual(new Set(['true true QQ-61 0', 'false false undefined 0']));
 });

@@ -1,6 +1,6 @@
 // A rebalance hands a queue to a member that is down, so its leader waits for 30 s and then goes on.
 import { expect, test } from 'vitest';
-import { summariseStalls } from '../../../analysis/summarise-stalls.ts';
+import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { consumer, publisher, run, type QuorumExperiment } from './run.ts';
 
 const LED = ['p', 'q', 'r'];
@@ -47,7 +47,7 @@ test.each([
   ['4.1', 5],
   ['4.2', 30],
 ])('QQ-58: on %s, the failed transfers of a rebalance begin %i s apart', (rabbitmq, seconds) => {
-  const unordered = summariseStalls(
+  const unordered = summariseWaitCauses(
     runRebalance({
       rabbitmq,
       workloads: LED.map((name) => ({
@@ -56,9 +56,13 @@ test.each([
       })),
     }),
   );
-  const stalls = unordered.toSorted((a, b) => a.from - b.from);
-  expect(stalls.map(({ rule }) => rule)).toEqual(['QQ-53', 'QQ-53', 'QQ-53']);
-  expect(stalls.map(({ from }) => Math.round(from - stalls[0]!.from))).toEqual([0, seconds, 2 * seconds]);
+  const waitCauses = unordered.toSorted((a, b) => a.from - b.from);
+  expect(waitCauses.map(({ rule }) => rule)).toEqual(['QQ-53', 'QQ-53', 'QQ-53']);
+  expect(waitCauses.map(({ from }) => Math.round(from - waitCauses[0]!.from))).toEqual([
+    0,
+    seconds,
+    2 * seconds,
+  ]);
 });
 
 test.each(['3.10', '4.2'])(
@@ -77,6 +81,6 @@ test.each(['3.10', '4.2'])(
 );
 
 test('a run that ends during a transfer does not blame a lost quorum', () => {
-  const stalls = summariseStalls(runRebalance({ rabbitmq: '4.2', settle: '10s', drain: false }));
-  expect(stalls.map(({ kind, rule }) => [kind, rule])).toEqual([['queue_down', 'QQ-53']]);
+  const waitCauses = summariseWaitCauses(runRebalance({ rabbitmq: '4.2', settle: '10s', drain: false }));
+  expect(waitCauses.map(({ kind, rule }) => [kind, rule])).toEqual([['queue_down', 'QQ-53']]);
 });

@@ -6,7 +6,7 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { countMajority, hasMajorityWithout } from '../../../facts/cluster/states.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import type { StallScenario } from '../../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import {
   type Citation,
@@ -29,7 +29,7 @@ export interface AbsenceContext extends Pick<HeldPeriod, 'queue' | 'wants' | 'is
 export class AbsenceReasons {
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
     private readonly network: NetworkObstacles,
   ) {}
 

@@ -56,7 +56,7 @@ export class BacklogExplainer {
       if (this.extended.has(each)) continue;
       this.extended.add(each);
       // The search keeps to the affected messages that this record is about, or else to all of the record's messages.
-      // The record behind a backlog is about other messages than the impact.
+      // The record behind a backlog is about other messages than the problem.
       const shared = end.affected && each.messages?.intersect(end.affected);
       const affected = shared?.size ? shared : each.messages;
       const found = each.causes.length === 0 ? this.findCauses(each, affected) : [];

@@ -6,7 +6,7 @@ import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { findPodCause, listUnreadyPods } from '../../messages/causes-of-pods.ts';
-import type { StallScenario } from '../../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { RecordTexts } from '../../../facts/cluster/record-log.ts';
 import { createClientEnding } from '../../evidence/wait-ending.ts';
@@ -42,7 +42,7 @@ interface ClientObstacle extends WaitObstacle {
 export class ClientObstacles {
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
     private readonly phases: ClientPhases,
   ) {}
 

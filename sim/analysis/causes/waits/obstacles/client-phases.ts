@@ -6,7 +6,7 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
-import { listStepActions, type StallScenario } from '../../evidence/stall-scenario.ts';
+import { listStepActions, type TracedScenario } from '../../evidence/traced-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
 import {
@@ -28,7 +28,7 @@ export class ClientPhases {
   constructor(
     private readonly history: History,
     private readonly network: NetworkObstacles,
-    private readonly chaos: StallScenario['chaos'],
+    private readonly chaos: TracedScenario['chaos'],
   ) {}
 
   /** `delayUs` is the client's longest delay between two attempts to connect. */

@@ -1,4 +1,4 @@
-/** Without a record, the analysis may only blame what shares a connection, queue or replica with the impact. */
+/** Without a record, the analysis may only blame what shares a connection, queue or replica with the problem. */
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { History } from '../../../facts/cluster/history.ts';
@@ -6,7 +6,7 @@ import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import type { PublisherAccount } from '../../../facts/messages/accounts.ts';
 import { listHosts } from '../../../facts/cluster/states.ts';
 
-/** Something that suffered an impact, or may have caused one. */
+/** Something that suffered a problem, or may have caused one. */
 type Participant = { readonly queue: string } | { readonly workload: string } | { readonly link: string };
 
 /** Who uses which queue in a run. */

@@ -4,7 +4,7 @@ import { linkRefused } from '../../../../world/records/links.ts';
 import { areClusterPeers } from '../../../../scenario/clusters.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
-import type { StallScenario } from '../../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { findRecords } from '../../evidence/trace.ts';
 import { createEnding } from '../../evidence/wait-ending.ts';
 import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
@@ -16,7 +16,7 @@ import { during, findLongest, subtractSpans, type WaitObstacle } from './obstacl
 export class LinkObstacles {
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
     private readonly network: NetworkObstacles,
   ) {}
 

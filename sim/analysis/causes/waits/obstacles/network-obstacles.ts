@@ -8,7 +8,7 @@ import { separates } from '../../../facts/cluster/separations.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { listStepActions, type StallScenario } from '../../evidence/stall-scenario.ts';
+import { listStepActions, type TracedScenario } from '../../evidence/traced-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { citeRecord } from '../../evidence/wait-reason.ts';
 import { listFaultPhases, listOutagePhases } from './node-obstacles.ts';
@@ -28,7 +28,7 @@ export class NetworkObstacles {
 
   constructor(
     private readonly history: History,
-    private readonly chaos: StallScenario['chaos'] = [],
+    private readonly chaos: TracedScenario['chaos'] = [],
   ) {}
 
   listAbsences(node: string, peer: string): readonly PeerAbsence[] {

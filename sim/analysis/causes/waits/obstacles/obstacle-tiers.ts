@@ -10,7 +10,7 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import { type Span, measureOverlapUs } from '../../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US, LONG_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { mergeWindows } from '../../../facts/messages/gap-meter.ts';
-import type { StallScenario } from '../../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { type AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
 import { ChannelObstacles } from './channel-obstacles.ts';
 import { ClientObstacles } from './client-obstacles.ts';
@@ -54,7 +54,7 @@ export class ObstacleTiers {
 
   constructor(
     private readonly history: History,
-    private readonly scenario: StallScenario,
+    private readonly scenario: TracedScenario,
     private readonly users: QueueUsers,
   ) {
     const network = (this.network = new NetworkObstacles(history, scenario.chaos));

@@ -11,7 +11,7 @@ import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { computeTurnUs } from '../../../facts/messages/availability.ts';
-import type { StallScenario } from '../../evidence/stall-scenario.ts';
+import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { listRecords } from '../../evidence/explanation.ts';
 import { findStep, listAncestors } from '../../evidence/trace.ts';
 import { addRemark, type WaitReason } from '../../evidence/wait-reason.ts';
@@ -44,7 +44,7 @@ export class Obstacles {
 
   constructor(
     private readonly history: History,
-    scenario: StallScenario,
+    scenario: TracedScenario,
     users: QueueUsers,
   ) {
     this.tiers = new ObstacleTiers(history, scenario, users);
@@ -328,7 +328,7 @@ function accountsFor(pieces: readonly ExplainedPiece[], period: HeldPeriod): boo
   );
 }
 
-/** Further pieces are named if they are a stall by themselves, or if another fault began the wait with them. */
+/** Further pieces are named if they are a long wait by themselves, or if another fault began the wait with them. */
 function isWorthNaming(alike: AlikePieces, main: AlikePieces, period: HeldPeriod): boolean {
   const { step } = alike[0]!;
   const isFirstCause = step !== null && step.line !== main[0]!.step?.line && beginsWait(alike, period);

@@ -38,7 +38,7 @@ const { QQ_10, QQ_15 } = rulesByName;
 export class QueueObstacles {
   private readonly lostQuorums = new Map<QueueHistory, readonly LostQuorum[]>();
   private readonly quorumLosses = new Map<QueueHistory, readonly Span[]>();
-  /** By publisher and queue. Each of thousands of stalls can ask for the waits of thousands of clients. */
+  /** By publisher and queue. Each of thousands of wait causes can ask for the waits of thousands of clients. */
   private readonly registrations = new Map<Workload, Map<string, readonly RecordedWait[]>>();
 
   constructor(private readonly history: History) {}

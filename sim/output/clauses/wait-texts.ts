@@ -1,6 +1,6 @@
-/** Sentences that describe stalls. */
+/** Sentences that describe waits. */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
-import type { WaitCause } from '../../analysis/result/stall.ts';
+import type { WaitCause } from '../../analysis/result/wait-cause.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
@@ -27,15 +27,15 @@ import {
   countUnsentMessages,
   type HeldUp,
   listWorkloadNames,
-  type StallStatement,
-  type StallSubjects,
+  type WaitStatement,
+  type WaitSubjects,
   type UnsentMessages,
-} from '../../analysis/causes/waits/stall-statement.ts';
+} from '../../analysis/causes/waits/wait-statement.ts';
 
 const CRASH_HAZARDS: ReadonlySet<string> = new Set(['HAZ-83', 'HAZ-86', 'HAZ-87', 'KB-HAZ-23']);
 
 /** One sentence that can open a headline, and what follows it. */
-interface StallText {
+interface WaitText {
   readonly sentence: string;
   readonly detail?: string;
   /** The sentence for a place where its messages have been counted already. */
@@ -43,7 +43,7 @@ interface StallText {
 }
 
 const TEXTS: {
-  readonly [Kind in keyof StallSubjects]: (...subjects: StallSubjects[Kind]) => string | StallText;
+  readonly [Kind in keyof WaitSubjects]: (...subjects: WaitSubjects[Kind]) => string | WaitText;
 } = {
   clusterDown: (states, name) => {
     const parts = [...groupBy(states, ([, state]) => state)].map(([state, nodes]) => {
@@ -161,15 +161,15 @@ const TEXTS: {
         sentence,
         detail: `${formatSubject('publisher', clients)} could not send ${formatUnsent(unsent)}.`,
       };
-    const own = describeStall(symptom);
+    const own = describeWaitCause(symptom);
     return { sentence, detail: `${own.sentence} ${own.detail ?? ''}`.trimEnd() };
   },
 };
 
-export function describeStall<Kind extends keyof StallSubjects>({
+export function describeWaitCause<Kind extends keyof WaitSubjects>({
   kind,
   subjects,
-}: StallStatement<Kind>): StallText {
+}: WaitStatement<Kind>): WaitText {
   const text = TEXTS[kind](...subjects);
   return typeof text === 'string' ? { sentence: text } : text;
 }
@@ -397,10 +397,11 @@ export function listPartitionedPairs(
 }
 
 /** Short texts, such as `split-brain, 1,240 at risk`. Long waits are left out: their length is shown instead. */
-export function summariseStalls(
-  stalls: readonly (Pick<WaitCause, 'kind' | 'queues' | 'messages'> & Partial<Pick<WaitCause, 'hazard'>>)[],
+export function summariseWaitCauses(
+  waitCauses: readonly (Pick<WaitCause, 'kind' | 'queues' | 'messages'> &
+    Partial<Pick<WaitCause, 'hazard'>>)[],
 ): readonly string[] {
-  const texts = stalls.flatMap(({ kind, queues, messages, hazard = '' }) => {
+  const texts = waitCauses.flatMap(({ kind, queues, messages, hazard = '' }) => {
     switch (kind) {
       case 'cluster_down':
         return ['cluster down'];

@@ -1,10 +1,10 @@
-/** Words a stall for the result, which has its reason as a sentence only. */
-import type { WaitCause } from '../../analysis/result/stall.ts';
-import type { FoundStall } from '../../analysis/causes/waits/stalls.ts';
-import { describeStall } from './stall-texts.ts';
+/** Words a wait cause for the result, which has its reason as a sentence only. */
+import type { WaitCause } from '../../analysis/result/wait-cause.ts';
+import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
+import { describeWaitCause } from './wait-texts.ts';
 import { describeReason } from './describe-reason.ts';
 
-export function describeFoundStall(found: FoundStall): WaitCause {
+export function describeFoundWaitCause(found: FoundWaitCause): WaitCause {
   const {
     statement,
     reason: _reason,
@@ -13,21 +13,21 @@ export function describeFoundStall(found: FoundStall): WaitCause {
     isAfterStop: _isAfterStop,
     isLoop: _isLoop,
     withoutBroker: _withoutBroker,
-    ...stall
+    ...waitCause
   } = found;
-  const { sentence, detail = '' } = describeStall(statement);
+  const { sentence, detail = '' } = describeWaitCause(statement);
   const ofClients = [...(courses ?? [])].map(
     ([client, course]) => [client, course.map(describeReason).join('. ')] as const,
   );
   return {
-    ...stall,
+    ...waitCause,
     sentence: `${sentence} ${detail}`.trimEnd(),
-    cause: describeStallReason(found),
+    cause: describeWaitReason(found),
     ...(courses && { client_causes: Object.fromEntries(ofClients) }),
   };
 }
 
 /** Empty if no record shows a reason. */
-export function describeStallReason({ reason }: FoundStall): string {
+export function describeWaitReason({ reason }: FoundWaitCause): string {
   return reason === null ? '' : describeReason(reason);
 }

@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { describeMoment } from '../../reports/views/moment.ts';
 import { buildScene, frameWholeRun } from '../../reports/views/scene.ts';
-import { buildStallsView } from '../../reports/views/stalls.ts';
+import { buildWaitsView } from '../../reports/views/wait-row.ts';
 import { toPixel } from '../../reports/views/time-row.ts';
 import { sampleReport } from './sample.ts';
 
-const stall = {
+const waitBar = {
   kind: 'queue_down',
   sentence: 'ha.q has no leader.',
   cause: 'Its node is down.',
@@ -23,12 +23,10 @@ const stall = {
 
 test('a stall without an end lasts to the end of the chart, and opens its cause', () => {
   const sample = { ...sampleReport(), clientLanes: [] };
-  expect(buildStallsView(frameWholeRun(buildChartData(sample))).description).toBe(
-    'Stalled or blocked: none.',
-  );
-  const data = buildChartData({ ...sample, result: { ...sample.result, standstills: [stall] } });
+  expect(buildWaitsView(frameWholeRun(buildChartData(sample))).description).toBe('Stalled or blocked: none.');
+  const data = buildChartData({ ...sample, result: { ...sample.result, disruptions: [waitBar] } });
   const scene = frameWholeRun(data);
-  const view = buildStallsView(scene);
+  const view = buildWaitsView(scene);
   const [, from, to] = /M([\d.]+),[\d.]+H([\d.]+)V[\d.,MHZ]+" fill=/.exec(view.chart.text)!;
   expect(Number(from)).toBeCloseTo(toPixel(scene, 12_000_000), 1);
   expect(Number(to)).toBe(1000);
@@ -38,5 +36,5 @@ test('a stall without an end lasts to the end of the chart, and opens its cause'
   expect(waitsAt(20_000_000)).toEqual([['queue down: "ha.q"', 'since 0:12.000']]);
   expect(view.spots).toMatchObject([{ subject: { cause: 'Its node is down.' } }]);
   expect(waitsAt(5_000_000)).toEqual([]);
-  expect(buildStallsView(buildScene(data, 0, 5_000_000)).description).toBe('Stalled or blocked: none.');
+  expect(buildWaitsView(buildScene(data, 0, 5_000_000)).description).toBe('Stalled or blocked: none.');
 });

@@ -1,6 +1,6 @@
 /** Checks that an answer omits no impact, and that it begins with the worst. */
 import type { Answer } from '../../sim/analysis/result/answer.ts';
-import type { StallKind } from '../../sim/analysis/result/result.ts';
+import type { WaitCauseKind } from '../../sim/analysis/result/result.ts';
 import type { JobGroup } from '../../sim/analysis/result/work.ts';
 import { countJobs } from './check-work.ts';
 import type { RunRecording } from './recording.ts';
@@ -33,12 +33,12 @@ const OUTAGES: readonly string[] = [
   'queue_down',
   'cluster_split',
   'node_down',
-] satisfies StallKind[];
+] satisfies WaitCauseKind[];
 
 /** The impacts that the journal proves, the worst first. */
-function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
+function listProblems(recording: RunRecording): readonly ProvenImpact[] {
   const { work } = recording.run.result;
-  const listJobImpacts = (
+  const listJobProblems = (
     state: 'gone' | 'refused' | 'processed_repeatedly',
     alsoBy = '',
   ): readonly ProvenImpact[] => {
@@ -76,36 +76,36 @@ function listImpacts(recording: RunRecording): readonly ProvenImpact[] {
   const isOfPublisher = ({ kind, names }: UncertainSpan): boolean =>
     ['confirm', 'publish', 'blocked'].includes(kind) && recording.clients.get(names[0]!)?.kind === 'publish';
   return [
-    ...listJobImpacts('gone'),
+    ...listJobProblems('gone'),
     ...listClientImpacts('consumer starved', ({ kind }) => kind === 'delivery', [
       'not_consumed',
       'held_back',
       'left_behind',
       'long_wait',
     ]),
-    ...listJobImpacts('refused', 'not_published'),
+    ...listJobProblems('refused', 'not_published'),
     ...listClientImpacts('publisher stalled', isOfPublisher, [
       'not_published',
       'long_wait',
       'refused',
       'unconfirmed_lost',
     ]),
-    ...listJobImpacts('processed_repeatedly'),
+    ...listJobProblems('processed_repeatedly'),
   ];
 }
 
 function listStatedDamage({ problems = [] }: Answer, { run }: RunRecording): readonly StatedDamage[] {
-  return run.problems.flatMap(({ key, evidence: { groups, stalls } }) => {
+  return run.problems.flatMap(({ key, evidence: { groups, waitCauses } }) => {
     const { headline } = problems.find((each) => each.key === key) ?? {};
-    const kinds = [headline?.kind ?? '', ...stalls.map(({ kind }) => kind)];
-    return headline ? { key, kinds, groups, hasStall: stalls.length > 0 } : [];
+    const kinds = [headline?.kind ?? '', ...waitCauses.map(({ kind }) => kind)];
+    return headline ? { key, kinds, groups, hasStall: waitCauses.length > 0 } : [];
   });
 }
 
 export function checkImpact(answer: Answer, recording: RunRecording): readonly Violation[] {
   const { gravity: rating, label, sentence: headline, statements = [] } = answer;
   const effects = listStatedDamage(answer, recording);
-  const impacts = listImpacts(recording);
+  const impacts = listProblems(recording);
   const claim = `${label}: ${headline}`;
   const violation = (what: string, { kind, text }: Pick<ProvenImpact, 'kind' | 'text'>): Violation => ({
     kind: `${what}: ${kind}`,

@@ -6,13 +6,13 @@
 import { findColumnTier, rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import {
   type WaitCause,
-  listStalls,
-  listStalledWorkloads,
+  listWaitCauses,
+  listWaitingWorkloads,
   lastsToEnd,
   listConcerned,
-} from '../../analysis/result/stall.ts';
+} from '../../analysis/result/wait-cause.ts';
 import type { HandlerModules } from '../../scenario/files/handler-modules.ts';
-import type { QueueAtEnd, RunResult, StallKind } from '../../analysis/result/result.ts';
+import type { QueueAtEnd, RunResult, WaitCauseKind } from '../../analysis/result/result.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -24,7 +24,7 @@ import {
 } from '../../output/words/phrases.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { listDeadLetterQueues } from './dead-letter-queues.ts';
-import { listJobImpacts } from './job-impacts.ts';
+import { listJobProblems } from './job-problems.ts';
 import { isLost } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { Draft } from '../../fixes/edits/draft.ts';
@@ -58,18 +58,18 @@ const COLUMNS = {
 } as const satisfies Record<string, ScorecardColumn>;
 export type WeaknessKind = keyof typeof COLUMNS;
 
-function findWeaknessColumn({ kind, isStranded }: JudgedImpact): ScorecardColumn {
+function findWeaknessColumn({ kind, isStranded }: JudgedProblem): ScorecardColumn {
   return isStranded ? 'stuck' : COLUMNS[kind];
 }
 
-export function rankWeakness(impact: JudgedImpact): number {
-  return findColumnTier(findWeaknessColumn(impact));
+export function rankWeakness(problem: JudgedProblem): number {
+  return findColumnTier(findWeaknessColumn(problem));
 }
 
 /** Negative if `a` is worse. */
-export function compareWeaknesses(a: JudgedImpact, b: JudgedImpact): number {
+export function compareWeaknesses(a: JudgedProblem, b: JudgedProblem): number {
   const kinds = Object.keys(COLUMNS);
-  const rank = (impact: JudgedImpact): number => rankedColumns.indexOf(findWeaknessColumn(impact));
+  const rank = (problem: JudgedProblem): number => rankedColumns.indexOf(findWeaknessColumn(problem));
   return rank(a) - rank(b) || kinds.indexOf(a.kind) - kinds.indexOf(b.kind);
 }
 
@@ -81,8 +81,8 @@ export const losses: ReadonlySet<WeaknessKind> = new Set([
   'lost_unprocessed',
 ]);
 
-/** An impact that counts as a weakness. Kept searches store these fields under these names. */
-export interface JudgedImpact {
+/** A problem that counts as a weakness. Kept searches store these fields under these names. */
+export interface JudgedProblem {
   readonly kind: WeaknessKind;
   /** Present if the messages of a loss still exist, in a queue that stays unavailable. */
   readonly isStranded?: true;
@@ -99,33 +99,33 @@ export interface JudgedImpact {
   readonly messages: number;
   readonly queues: readonly string[];
   readonly publishers: readonly string[];
-  /** An `expect` block that detects exactly this impact; empty if the scenario's own expectations do. */
+  /** An `expect` block that detects exactly this problem; empty if the scenario's own expectations do. */
   readonly expect: Draft;
 }
 
-/** For impacts that have no hazard and concern no particular messages. */
+/** For problems that have no hazard and concern no particular messages. */
 const NONE = { hazard: '', messages: 0, queues: [], publishers: [] } as const;
 
 /** A key that is equal for the same weakness. */
-export function toWeaknessKey(impact: JudgedImpact): string {
-  return [impact.kind, getWeaknessHazard(impact), ...impact.subjects].join(' ');
+export function toWeaknessKey(problem: JudgedProblem): string {
+  return [problem.kind, getWeaknessHazard(problem), ...problem.subjects].join(' ');
 }
 
-/** The hazard, if it distinguishes weaknesses. A stall is the same weakness whatever its cause. */
-function getWeaknessHazard({ kind, hazard }: JudgedImpact): string {
-  return Object.values(kindsOfStalls).includes(kind) ? '' : hazard;
+/** The hazard, if it distinguishes weaknesses. A wait is the same weakness whatever its cause. */
+function getWeaknessHazard({ kind, hazard }: JudgedProblem): string {
+  return Object.values(kindsOfWaitCauses).includes(kind) ? '' : hazard;
 }
 
 /** True if `impact` is `whole`, or what remains of it in a smaller cluster. */
-export function isContainedIn(impact: JudgedImpact, whole: JudgedImpact): boolean {
+export function isContainedIn(problem: JudgedProblem, whole: JudgedProblem): boolean {
   return (
-    impact.kind === whole.kind &&
-    getWeaknessHazard(impact) === getWeaknessHazard(whole) &&
-    impact.subjects.every((each) => whole.subjects.includes(each))
+    problem.kind === whole.kind &&
+    getWeaknessHazard(problem) === getWeaknessHazard(whole) &&
+    problem.subjects.every((each) => whole.subjects.includes(each))
   );
 }
 
-export interface ImpactOptions {
+export interface JudgeOptions {
   /** Seconds that a client may have to wait; null: no limit. */
   readonly maxOutage: number | null;
   readonly duplicates: boolean;
@@ -134,7 +134,7 @@ export interface ImpactOptions {
 }
 
 /** Judges the runs of one scenario against its fault-free run. */
-export class ImpactJudge {
+export class ProblemJudge {
   private readonly deadLetterQueues: readonly string[];
   /** The publishers that never learn of a loss. */
   private readonly unaware: ReadonlySet<string>;
@@ -143,7 +143,7 @@ export class ImpactJudge {
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly options: ImpactOptions,
+    private readonly options: JudgeOptions,
     private readonly classifyQueue = createQueueClassifier(scenario),
   ) {
     this.deadLetterQueues = listDeadLetterQueues(scenario);
@@ -155,7 +155,7 @@ export class ImpactJudge {
   }
 
   /** Worst first, one for each weakness. */
-  listImpacts(run: TriedRun, placed: readonly TimedFault[]): readonly JudgedImpact[] {
+  listProblems(run: TriedRun, placed: readonly TimedFault[]): readonly JudgedProblem[] {
     const { result } = run;
     if (result.verdict === 'unknown') return [];
     const { maxOutage, duplicates } = this.options;
@@ -169,7 +169,7 @@ export class ImpactJudge {
     const explained = [
       ...this.judgeMessages(all, result, mustRecover),
       ...this.judgeDeadLetters(run),
-      ...(mustRecover ? this.judgeStalls(all, result, placed) : []),
+      ...(mustRecover ? this.judgeWaitCauses(all, result, placed) : []),
       ...(damaged.includes('outage') ? describeOutages(result, maxOutage!) : []),
     ];
     const mustFinish = mustRecover && placed.every(({ fault }) => fault.gone.length === 0);
@@ -180,14 +180,14 @@ export class ImpactJudge {
           ? mustFinish && this.isUnexplainedBacklog(group, result)
           : !isExplainedLoss(group, explained, result),
       );
-    const impacts = [
+    const problems = [
       ...explained,
-      ...listJobImpacts(others, result, (queues) => this.listClasses(queues)),
+      ...listJobProblems(others, result, (queues) => this.listClasses(queues)),
     ].toSorted(compareWeaknesses);
-    // Any other impact would explain the failed expectations, so they count only on their own.
-    if (impacts.length === 0) impacts.push(...this.judgeExpectations(result));
-    return [...groupBy(impacts.toReversed(), toWeaknessKey).values()]
-      .map((alike) => joinImpacts(alike.toReversed()))
+    // Any other problem would explain the failed expectations, so they count only on their own.
+    if (problems.length === 0) problems.push(...this.judgeExpectations(result));
+    return [...groupBy(problems.toReversed(), toWeaknessKey).values()]
+      .map((alike) => joinProblems(alike.toReversed()))
       .toReversed();
   }
 
@@ -206,7 +206,7 @@ export class ImpactJudge {
     all: readonly RecordedProblem[],
     result: RunResult,
     mustRecover: boolean,
-  ): readonly JudgedImpact[] {
+  ): readonly JudgedProblem[] {
     const judge = (column: ScorecardColumn, outcome: DescribedCause['outcome']) =>
       this.separated(listCauses(selectColumn(all, column)))
         .filter((cause) => cause.outcome === outcome)
@@ -227,7 +227,7 @@ export class ImpactJudge {
     return listPublishers(cause).some((name) => this.unaware.has(name)) ? 'lost_unnoticed' : null;
   }
 
-  private judgeFate(kind: WeaknessKind, cause: DescribedCause, result: RunResult): JudgedImpact {
+  private judgeFate(kind: WeaknessKind, cause: DescribedCause, result: RunResult): JudgedProblem {
     const { sentence, plainSentence, hazard, messages, outcome } = cause;
     const publishers = listPublishers(cause);
     // A message that never reached a queue has an empty queue name.
@@ -241,7 +241,7 @@ export class ImpactJudge {
   }
 
   /** Finds lost dead letters. A refused message counts as delivered, but is still needed as a dead letter. */
-  private judgeDeadLetters({ result, causes }: TriedRun): readonly JudgedImpact[] {
+  private judgeDeadLetters({ result, causes }: TriedRun): readonly JudgedProblem[] {
     if (result.work.gone === 0 || causes.some(({ hazard }) => hazard === 'HAZ-27')) return [];
     const targets = this.deadLetterQueues.filter((queue) => queue in result.by_queue);
     const arrived = countArrived(result, targets);
@@ -283,19 +283,19 @@ export class ImpactJudge {
     return [...new Set(queues.map((queue) => this.classifyQueue(queue)))].toSorted();
   }
 
-  /** Stalls that last to the end of the run. If a fault removed nodes for good, their own clients may stay stalled. */
-  private judgeStalls(
+  /** Waits that last to the end of the run. If a fault removed nodes for good, their own clients may stay stalled. */
+  private judgeWaitCauses(
     all: readonly RecordedProblem[],
     result: RunResult,
     placed: readonly TimedFault[],
-  ): readonly JudgedImpact[] {
+  ): readonly JudgedProblem[] {
     const gone = new Set(placed.flatMap(({ fault }) => fault.gone));
     const stuck = listCauses(all).filter(({ outcome }) => outcome === 'stuck');
     const reported = new Set(stuck.flatMap(({ queues }) => queues));
     const frozen = new Set(placed.flatMap(({ fault }) => (fault.isStalled ? fault.nodes : [])));
-    // No limit allows a stall without end, whichever column measures it.
-    return listStalls(result)
-      .filter((stall) => lastsToEnd(stall) && !this.isUsual(stall))
+    // No limit allows a wait without end, whichever column measures it.
+    return listWaitCauses(result)
+      .filter((waitCause) => lastsToEnd(waitCause) && !this.isUsual(waitCause))
       .filter(({ kind, hazard, nodes, queues }) => {
         switch (kind) {
           case 'queue_down':
@@ -316,12 +316,12 @@ export class ImpactJudge {
             return gone.size === 0;
         }
       })
-      .map((stall) => this.judgeStall(stall, result));
+      .map((waitCause) => this.judgeWaitCause(waitCause, result));
   }
 
-  /** False if a stall stands for these jobs, or if their consumers do not keep up without a fault either. */
+  /** False if a lasting wait stands for these jobs, or if their consumers do not keep up without a fault either. */
   private isUnexplainedBacklog({ reason, queue }: JobGroup, result: RunResult): boolean {
-    const isStalled = listStalls(result)
+    const isStalled = listWaitCauses(result)
       .filter(lastsToEnd)
       .some(({ queues }) => queues.length === 0 || queues.includes(queue));
     if (isStalled || reason === 'unreachable' || reason === 'unattended') return false;
@@ -329,19 +329,20 @@ export class ImpactJudge {
     return !usual.some((group) => group.reason === reason && group.queue === queue);
   }
 
-  /** True if the fault-free run has the same stall. */
-  private isUsual(stall: WaitCause): boolean {
-    const names = listConcerned(stall);
-    return (this.usual ? listStalls(this.usual) : []).some(
-      (usual) => usual.kind === stall.kind && listConcerned(usual).some((name) => names.includes(name)),
+  /** True if the fault-free run has the same wait. */
+  private isUsual(waitCause: WaitCause): boolean {
+    const names = listConcerned(waitCause);
+    return (this.usual ? listWaitCauses(this.usual) : []).some(
+      (usual) => usual.kind === waitCause.kind && listConcerned(usual).some((name) => names.includes(name)),
     );
   }
 
-  private judgeStall(stall: WaitCause, result: RunResult): JudgedImpact {
-    const { sentence, cause, hazard, queues, messages } = stall;
-    const clients = listStalledWorkloads(stall);
+  private judgeWaitCause(waitCause: WaitCause, result: RunResult): JudgedProblem {
+    const { sentence, cause, hazard, queues, messages } = waitCause;
+    const clients = listWaitingWorkloads(waitCause);
     const isConsumer = this.scenario.workloads.some((each) => each.name === clients[0] && isSubscriber(each));
-    const kind = stall.kind === 'long_wait' && isConsumer ? 'consumer_starved' : kindsOfStalls[stall.kind];
+    const kind =
+      waitCause.kind === 'long_wait' && isConsumer ? 'consumer_starved' : kindsOfWaitCauses[waitCause.kind];
     const known = queues.filter((queue) => queue in result.queues);
     const concerned = known.length > 0 ? this.listClasses(known) : clients;
     return {
@@ -352,11 +353,11 @@ export class ImpactJudge {
       messages,
       queues,
       publishers: kind === 'publisher_stuck' ? clients : [],
-      expect: draftExpectation(stall, result),
+      expect: draftExpectation(waitCause, result),
     };
   }
 
-  judgeExpectations({ failures }: RunResult): readonly JudgedImpact[] {
+  judgeExpectations({ failures }: RunResult): readonly JudgedProblem[] {
     return failures
       .filter((failure) => failure.gap === undefined && failure.by_default === undefined)
       .filter(
@@ -374,9 +375,9 @@ export class ImpactJudge {
   }
 }
 
-/** An outage without end is a stall. */
-function describeOutages(result: RunResult, maxOutage: number): readonly JudgedImpact[] {
-  const describe = (subject: string, wait: string): JudgedImpact => ({
+/** An outage without end is a weakness of its own. */
+function describeOutages(result: RunResult, maxOutage: number): readonly JudgedProblem[] {
+  const describe = (subject: string, wait: string): JudgedProblem => ({
     kind: 'outage',
     subjects: [subject],
     sentence: `${wait}. The limit is ${formatSeconds(maxOutage)}.`,
@@ -397,29 +398,29 @@ function describeOutages(result: RunResult, maxOutage: number): readonly JudgedI
   });
 }
 
-/** True if one of the impacts already reports the loss of these jobs, with its cause. */
+/** True if one of the problems already reports the loss of these jobs, with its cause. */
 function isExplainedLoss(
   group: JobGroup,
-  impacts: readonly JudgedImpact[],
+  problems: readonly JudgedProblem[],
   { messages }: RunResult,
 ): boolean {
   if (group.state !== 'gone') return false;
   if (
-    impacts.some(({ kind }) => kind === 'dead_letter_lost') &&
+    problems.some(({ kind }) => kind === 'dead_letter_lost') &&
     /^(?:lost|dead_letter_unroutable)$/.test(group.reason)
   )
     return true;
   return (
     isLost(group, messages) &&
-    impacts.some(
+    problems.some(
       ({ kind, queues }) =>
         losses.has(kind) && (group.queue === '' || queues.length === 0 || queues.includes(group.queue)),
     )
   );
 }
 
-/** The first of several impacts with the same weakness, with the queues and publishers of all. */
-function joinImpacts(alike: readonly JudgedImpact[]): JudgedImpact {
+/** The first of several problems with the same weakness, with the queues and publishers of all. */
+function joinProblems(alike: readonly JudgedProblem[]): JudgedProblem {
   const first = alike[0]!;
   const [queues, publishers] = [
     alike.flatMap((each) => each.queues),
@@ -428,14 +429,14 @@ function joinImpacts(alike: readonly JudgedImpact[]): JudgedImpact {
   return addQueues({ ...first, publishers: [...new Set(publishers)] }, [...new Set(queues)], 'other queue');
 }
 
-/** `queues` begins with those of the impact. Its sentence counts the rest, calling each `noun`. */
-export function addQueues(impact: JudgedImpact, queues: readonly string[], noun: string): JudgedImpact {
-  const more = queues.length - impact.queues.length;
-  if (more <= 0) return impact;
+/** `queues` begins with those of the problem. Its sentence counts the rest, calling each `noun`. */
+export function addQueues(problem: JudgedProblem, queues: readonly string[], noun: string): JudgedProblem {
+  const more = queues.length - problem.queues.length;
+  if (more <= 0) return problem;
   const likewise = ` The same applies to ${formatCounted(more, noun)}.`;
-  const { sentence, plainSentence } = impact;
+  const { sentence, plainSentence } = problem;
   return {
-    ...impact,
+    ...problem,
     queues,
     sentence: sentence + likewise,
     ...(plainSentence !== undefined && { plainSentence: plainSentence + likewise }),
@@ -446,8 +447,8 @@ function listPublishers(cause: DescribedCause): readonly string[] {
   return [...new Set((cause.parts ?? [cause]).flatMap(({ publishers }) => publishers))];
 }
 
-/** The kind of weakness that a permanent stall is. */
-const kindsOfStalls: { readonly [kind in StallKind]: WeaknessKind } = {
+/** The kind of weakness that a permanent wait is. */
+const kindsOfWaitCauses: { readonly [kind in WaitCauseKind]: WeaknessKind } = {
   cluster_down: 'cluster_split',
   cluster_split: 'cluster_split',
   partitioned: 'cluster_split',
@@ -459,10 +460,10 @@ const kindsOfStalls: { readonly [kind in StallKind]: WeaknessKind } = {
   long_wait: 'publisher_stuck',
 };
 
-/** An `expect` block that detects this stall. */
-function draftExpectation(stall: WaitCause, result: RunResult): Draft {
-  const { kind, nodes, queues } = stall;
-  const clients = listStalledWorkloads(stall);
+/** An `expect` block that detects this wait. */
+function draftExpectation(waitCause: WaitCause, result: RunResult): Draft {
+  const { kind, nodes, queues } = waitCause;
+  const clients = listWaitingWorkloads(waitCause);
   const states = (names: readonly string[], getState: (name: string) => Data): Data =>
     Object.fromEntries(names.map((name) => [name, getState(name)]));
   switch (kind) {

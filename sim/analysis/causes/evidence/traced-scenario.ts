@@ -1,8 +1,8 @@
 import type { Scenario } from '../../../scenario/model.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 
-/** The parts of a scenario that stalls depend on. */
-export type StallScenario = Pick<Scenario, 'workloads' | 'nodes' | 'partitionHandling' | 'chaos'> &
+/** The parts of a scenario that wait causes depend on. */
+export type TracedScenario = Pick<Scenario, 'workloads' | 'nodes' | 'partitionHandling' | 'chaos'> &
   Partial<Pick<Scenario, 'topology' | 'rabbitmq'>>;
 
 /** What the scenario says in the line of this step. A line in flow style can have several steps. */

@@ -1,9 +1,9 @@
 /**
- * Finds stalls of a run: clusters, queues, consumers or publishers that stalled, even if no message was lost.
- * Stalls are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
+ * Finds the causes of waits: clusters, queues, consumers or publishers that stalled, even if no message was lost.
+ * They are found in the state at the end and in the waits of clients. `reasons.ts` finds their reasons.
  */
-import type { MeasuredWaitCause } from '../../result/stall.ts';
-import type { StallDraft, StallFacts, StandstillDraft } from './facts.ts';
+import type { MeasuredWaitCause } from '../../result/wait-cause.ts';
+import type { CauseDraft, WaitFacts, DisruptionDraft } from './facts.ts';
 import type { Reason } from '../evidence/explanation.ts';
 import {
   findAbsentConsumers,
@@ -15,24 +15,24 @@ import {
 import { findDetachedClients } from './client-endings.ts';
 import { stateMissingBroker } from './no-broker.ts';
 import { findBlockedPublishers, findClientWaits } from './of-clients.ts';
-import { findClusterStalls, findCrashedNodes } from './of-clusters.ts';
+import { findClusterDisruptions, findCrashedNodes } from './of-clusters.ts';
 import {
   findForgottenQueues,
   findIdleLinks,
   findKeptLetters,
-  findQueueStalls,
+  findQueueDisruptions,
   findQueuesLeftBehind,
   findSpinningQueues,
   findUnservedQueues,
 } from './of-queues.ts';
 import { addDeliveryWaits } from './overdue.ts';
-import type { StallStatement } from './stall-statement.ts';
+import type { WaitStatement } from './wait-statement.ts';
 
-export type FoundStall = MeasuredWaitCause & StallFindings;
+export type FoundWaitCause = MeasuredWaitCause & WaitCauseFindings;
 
-/** What a stall is about, and its reason; null if no record shows the reason. */
-export interface StallFindings {
-  readonly statement: StallStatement;
+/** What a wait cause is about, and its reason; null if no record shows the reason. */
+export interface WaitCauseFindings {
+  readonly statement: WaitStatement;
   /** By client: the reasons of its own wait, in the order in which they held. */
   readonly courses?: ReadonlyMap<string, readonly Reason[]>;
   readonly reason: Reason | null;
@@ -47,13 +47,13 @@ export interface StallFindings {
   readonly withoutBroker?: readonly string[];
 }
 
-export function findStalls(facts: StallFacts): readonly StallDraft[] {
+export function findWaitCauses(facts: WaitFacts): readonly CauseDraft[] {
   const { observation } = facts;
-  const clusters = observation === null ? [] : findClusterStalls(facts, observation);
+  const clusters = observation === null ? [] : findClusterDisruptions(facts, observation);
   const queues =
     observation === null
       ? []
-      : [...findQueueStalls(facts, observation), ...findForgottenQueues(facts, observation, clusters)];
+      : [...findQueueDisruptions(facts, observation), ...findForgottenQueues(facts, observation, clusters)];
   const atEnd = [...clusters, ...queues];
   const letters = observation === null ? [] : findKeptLetters(facts, observation);
   const starving = findUnservedQueues(facts, atEnd);
@@ -79,18 +79,18 @@ export function findStalls(facts: StallFacts): readonly StallDraft[] {
     ...findIdleLinks(facts),
     ...absent,
   ];
-  const stalls = addClientStalls(facts, lasting, atEnd);
-  // Only the other stalls show which waits of queues are news.
-  const longWaits = addDeliveryWaits(facts, stalls);
+  const waitCauses = addClientWaits(facts, lasting, atEnd);
+  // Only the other wait causes show which waits of queues are news.
+  const longWaits = addDeliveryWaits(facts, waitCauses);
   const areSame = longWaits.length === facts.longWaits.length;
-  return areSame ? stalls : addClientStalls({ ...facts, longWaits }, lasting, atEnd);
+  return areSame ? waitCauses : addClientWaits({ ...facts, longWaits }, lasting, atEnd);
 }
 
-function addClientStalls(
-  facts: StallFacts,
-  others: readonly StallDraft[],
-  atEnd: readonly StandstillDraft[],
-): readonly StallDraft[] {
+function addClientWaits(
+  facts: WaitFacts,
+  others: readonly CauseDraft[],
+  atEnd: readonly DisruptionDraft[],
+): readonly CauseDraft[] {
   const found = [...others, ...findClientWaits(facts, atEnd), ...findBlockedPublishers(facts)];
   const all = [
     ...stateMissingBroker(found, facts),

@@ -2,16 +2,21 @@
 import { handlerFailed } from '../../../world/records/applications.ts';
 import { deadLetterRouted } from '../../../world/records/messages.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { type StallPeriod, isStandstill, listStalledWorkloads, getPeriod } from '../../result/stall.ts';
+import {
+  type PeriodInSeconds,
+  isDisruption,
+  listWaitingWorkloads,
+  getPeriod,
+} from '../../result/wait-cause.ts';
 import type { LedgerMetrics } from '../ledger.ts';
 import { rateGroup } from '../../result/ordering.ts';
 import type { HeadlineKind } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
-import type { FoundStall } from '../waits/stalls.ts';
-import { traceShares, traceStallCause, type TracedCause } from './cause-list.ts';
+import type { FoundWaitCause } from '../waits/wait-causes.ts';
+import { traceShares, traceWaitCause, type TracedCause } from './cause-list.ts';
 import type { Explainer } from './explainer.ts';
 import { DECIDED_BY_LEDGER, type JobLeads } from './jobs.ts';
-import { findImpactLink, isRooted } from './shorten.ts';
+import { findProblemLink, isRooted } from './shorten.ts';
 import { BURST_GAP_US, cutBursts } from '../../result/bursts.ts';
 import { type CauseShare, countDistinct, EVENT_US } from '../messages/cause-index.ts';
 import { withholdTimers } from './timers.ts';
@@ -20,7 +25,7 @@ import type { TracedChain } from './traced-chain.ts';
 
 export interface TracingFacts
   extends
-    Pick<LedgerMetrics, 'stalls' | 'work' | 'countMessages'>,
+    Pick<LedgerMetrics, 'waitCauses' | 'work' | 'countMessages'>,
     Partial<
       Pick<
         LedgerMetrics,
@@ -39,23 +44,23 @@ export interface TracingFacts
   readonly explainer?: Explainer | undefined;
 }
 
-/** Jobs, a stall, a backlog that drained late, or else only a kind of headline. */
-export interface ImpactSubject {
+/** Jobs, a wait, a backlog that drained late, or else only a kind of headline. */
+export interface ProblemSubject {
   readonly kind?: HeadlineKind;
   readonly groups?: readonly JobGroup[];
-  readonly stall?: FoundStall;
+  readonly waitCause?: FoundWaitCause;
   readonly laggingQueue?: string;
 }
 
-export interface TracedImpact {
+export interface TracedProblem {
   readonly cause: TracedCause | undefined;
   readonly chain: TracedChain | undefined;
   /** How many of the messages have this cause; absent if the records do not tell them apart. */
   readonly messages?: number | undefined;
 }
 
-/** Some of the messages of an impact. They have `cause`, or else none that the ledger knows. */
-interface ImpactPart {
+/** Some of the messages of a problem. They have `cause`, or else none that the ledger knows. */
+interface ProblemPart {
   readonly group: JobGroup;
   readonly cause?: TracedCause;
   /** The shares with the same cause, whichever step is behind them. */
@@ -63,10 +68,10 @@ interface ImpactPart {
   readonly messages: number;
 }
 
-export function traceImpact(facts: TracingFacts, subject: ImpactSubject): TracedImpact {
+export function traceProblem(facts: TracingFacts, subject: ProblemSubject): TracedProblem {
   const { explainer } = facts;
-  const { kind, groups = [], stall, laggingQueue } = subject;
-  if (stall !== undefined) return traceStall(facts, stall);
+  const { kind, groups = [], waitCause, laggingQueue } = subject;
+  if (waitCause !== undefined) return traceWait(facts, waitCause);
   if (laggingQueue !== undefined) return { cause: undefined, chain: traceLag(facts, laggingQueue) };
   if (groups.length > 0) return traceGroups(facts, groups);
   const cause = facts.causes.find(({ effect }) => kind === 'undecided' || effect === kind);
@@ -82,7 +87,7 @@ function traceLag({ explainer, subscribers, busy }: TracingFacts, queue: string)
 }
 
 /** The chain behind the largest part of these jobs, with the number of messages that it explains. */
-function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedImpact {
+function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedProblem {
   const part = findLargestPart(facts, groups);
   const traced = traceJobs(facts, part);
   if (traced.chain === undefined) return traced;
@@ -96,12 +101,12 @@ function traceGroups(facts: TracingFacts, groups: readonly JobGroup[]): TracedIm
       ? countDistinct(shares.flatMap(({ ranges }) => ranges))
       : (traced.messages ?? (part.messages < of ? part.messages : undefined));
   if (!messages || of === 0 || chain.links.length === 0) return { ...traced, chain };
-  // No share is stated if the chain's impact comes well after the first of these messages. Without a ledger cause,
+  // No share is stated if the chain's problem comes well after the first of these messages. Without a ledger cause,
   // the chain follows the largest series of records, which need not explain the earlier messages.
-  const isLate = (findImpactLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
+  const isLate = (findProblemLink(chain.links)!.time - part.group.from) * SECOND_US > BURST_GAP_US;
   if (shares.length === 0 && part.group.state !== 'refused' && isLate) return { ...traced, messages, chain };
   if (shares.length === 0 && hasMixedOrigins(facts, part.group, chain)) return { ...traced, chain };
-  const roundsUs = listOtherRoundsUs(shares, findImpactLink(chain.links)!.time * SECOND_US);
+  const roundsUs = listOtherRoundsUs(shares, findProblemLink(chain.links)!.time * SECOND_US);
   const hasRecurred =
     countBursts(facts, part.group) > 1 &&
     (roundsUs.length > 0 || shares.some((each) => each.cause.fault?.line !== lines[0]));
@@ -130,7 +135,7 @@ function listOtherRoundsUs(shares: readonly CauseShare[], shownUs: number): read
   return roundsUs.toSpliced(shown, 1);
 }
 
-/** The links follow one round of a repeated fault, and alone would put the whole impact at that time. */
+/** The links follow one round of a repeated fault, and alone would put the whole problem at that time. */
 function addBursts(
   chain: TracedChain,
   { workCells = [], explainer }: TracingFacts,
@@ -168,7 +173,7 @@ export function sumMessages(parts: readonly { readonly messages: number }[]): nu
   return parts.reduce((sum, { messages }) => sum + messages, 0);
 }
 
-function findLargestPart(facts: TracingFacts, groups: readonly JobGroup[]): ImpactPart {
+function findLargestPart(facts: TracingFacts, groups: readonly JobGroup[]): ProblemPart {
   const shares = listShares(facts, groups);
   const byGroup = groupBy(shares, ({ group }) => group);
   const rests = groups.map((group) => ({
@@ -202,7 +207,7 @@ function findLargestPart(facts: TracingFacts, groups: readonly JobGroup[]): Impa
   };
 }
 
-export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
+export function traceJobs(facts: TracingFacts, part: ProblemPart): TracedProblem {
   const { explainer, causes } = facts;
   const { group } = part;
   const leads: JobLeads = {
@@ -211,49 +216,51 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
     isOnlySlow: facts.slowQueues?.has(group.queue),
     targets: group.publishers.flatMap((name) => facts.queuesByPublisher?.get(name) ?? []),
   };
-  const publisherStall = findPublisherStall(facts, group, leads);
+  const publisherWait = findPublisherWait(facts, group, leads);
   const dropped = explainer?.explainBufferDrop(group, leads);
-  if (dropped) return { cause: publisherStall && traceStallReason(publisherStall), ...dropped };
-  const offline = publisherStall && explainer?.findOfflineReason(group, leads, publisherStall);
-  if (publisherStall && offline) {
-    const stall = { ...publisherStall, reason: offline };
+  if (dropped) return { cause: publisherWait && traceWaitReason(publisherWait), ...dropped };
+  const offline = publisherWait && explainer?.findOfflineReason(group, leads, publisherWait);
+  if (publisherWait && offline) {
+    const waitCause = { ...publisherWait, reason: offline };
     return {
-      cause: traceStallReason(stall),
-      chain: explainer?.explainStall(stall),
+      cause: traceWaitReason(waitCause),
+      chain: explainer?.explainWaitCause(waitCause),
       messages: leads.episode?.messages,
     };
   }
-  const cause = publisherStall
-    ? traceStallReason(publisherStall)
+  const cause = publisherWait
+    ? traceWaitReason(publisherWait)
     : (part.cause ?? findHoldingCause(facts, group));
   // Messages that wait or are refused for different reasons can still share a cause, but parked ones cannot.
   const isCounted =
     part.cause !== undefined ||
     (part.messages > 0 && (group.state === 'parked' || hasOneOrigin(facts, group)));
   const messages = isCounted ? part.messages : leads.episode?.messages;
-  if (publisherStall?.kind === 'not_published' && group.reason === 'unsent')
-    return { cause, chain: explainer?.explainStall(publisherStall), messages };
+  if (publisherWait?.kind === 'not_published' && group.reason === 'unsent')
+    return { cause, chain: explainer?.explainWaitCause(publisherWait), messages };
   const loop =
-    group.reason === 'stalled' ? facts.stalls.find((stall) => loopsInQueue(stall, group.queue)) : undefined;
-  if (loop !== undefined) return { ...traceStall(facts, loop), messages };
+    group.reason === 'stalled'
+      ? facts.waitCauses.find((waitCause) => loopsInQueue(waitCause, group.queue))
+      : undefined;
+  if (loop !== undefined) return { ...traceWait(facts, loop), messages };
   const chain =
-    traceResends(facts, part) ?? explainer?.explainJobs(group, leads, publisherStall ? undefined : cause);
+    traceResends(facts, part) ?? explainer?.explainJobs(group, leads, publisherWait ? undefined : cause);
   if (explainer === undefined || chain === undefined) return { cause, chain, messages };
-  const confirmStall = findConfirmStall(facts, group);
+  const confirmWait = findConfirmWait(facts, group);
   const holdUp =
-    confirmStall?.reason?.further?.find(({ kind }) => kind === 'lostQuorum') ?? confirmStall?.reason;
+    confirmWait?.reason?.further?.find(({ kind }) => kind === 'lostQuorum') ?? confirmWait?.reason;
   // Without a quorum, no other node could have confirmed the messages either.
   const lacksQuorum =
     holdUp?.kind === 'lostQuorum' &&
     cause?.explanation !== undefined &&
     cause.hazard !== holdUp.hazard &&
     !chain.links.some(({ kind }) => kind === 'found_lostQuorum');
-  const wasHeldUpFirst = cause?.explanation && confirmStall && precedesChain(confirmStall, chain);
+  const wasHeldUpFirst = cause?.explanation && confirmWait && precedesChain(confirmWait, chain);
   if (isRooted(chain) && !lacksQuorum && !wasHeldUpFirst) return { cause, chain, messages };
   if (holdUp && cause?.explanation)
     return { cause, chain: explainer.explainUnconfirmed(cause.explanation, holdUp, cause.queues), messages };
-  const behind = publisherStall ?? findOutage(facts, group);
-  if (behind !== undefined) return { cause, chain: explainer.explainStall(behind), messages };
+  const behind = publisherWait ?? findOutage(facts, group);
+  if (behind !== undefined) return { cause, chain: explainer.explainWaitCause(behind), messages };
   // Jobs also wait while their consumers repeat earlier ones.
   const repetition = causes.find(
     ({ outcome, queues }) =>
@@ -264,30 +271,30 @@ export function traceJobs(facts: TracingFacts, part: ImpactPart): TracedImpact {
 }
 
 /** True if the queue keeps delivering the same messages, which holds up all others. */
-export function loopsInQueue({ isLoop, queues }: FoundStall, queue: string): boolean {
+export function loopsInQueue({ isLoop, queues }: FoundWaitCause, queue: string): boolean {
   return isLoop === true && queues.includes(queue);
 }
 
 /** For duplicates that a publisher made: the chain that also says why it had no confirms. */
 function traceResends(
-  { stalls, explainer }: TracingFacts,
-  { cause, group }: ImpactPart,
+  { waitCauses, explainer }: TracingFacts,
+  { cause, group }: ProblemPart,
 ): TracedChain | undefined {
   if (cause?.kind !== 'published_again' || cause.explanation === undefined) return undefined;
   const { explanation, fault } = cause;
-  const stall = stalls.findLast(
+  const waitCause = waitCauses.findLast(
     (each) =>
-      listStalledWorkloads(each).some((name) => group.publishers.includes(name)) &&
+      listWaitingWorkloads(each).some((name) => group.publishers.includes(name)) &&
       each.reason !== null &&
       each.reason.timeUs <= explanation.timeUs &&
       (fault ? each.fault?.line === fault.line : isPublishedDuring(group, each)),
   );
   const fromUs = fault?.timeUs ?? group.from * SECOND_US;
-  return explainer?.explainResends(explanation, stall?.reason ?? null, group, fromUs);
+  return explainer?.explainResends(explanation, waitCause?.reason ?? null, group, fromUs);
 }
 
-function isPublishedDuring(group: JobGroup, stall: FoundStall): boolean {
-  const { from, until } = getPeriod(stall);
+function isPublishedDuring(group: JobGroup, waitCause: FoundWaitCause): boolean {
+  const { from, until } = getPeriod(waitCause);
   return Math.floor(from) <= Math.ceil(group.from) && group.from <= (until ?? Infinity);
 }
 
@@ -325,9 +332,9 @@ function countBursts({ workCells = [] }: TracingFacts, group: JobGroup): number 
 }
 
 /** True if an earlier step was already holding up the confirms when the first step of the chain came. */
-function precedesChain(stall: FoundStall, { links }: TracedChain): boolean {
-  const { fault } = stall;
-  const { from, until } = getPeriod(stall);
+function precedesChain(waitCause: FoundWaitCause, { links }: TracedChain): boolean {
+  const { fault } = waitCause;
+  const { from, until } = getPeriod(waitCause);
   const first = links.find((link) => link.fault !== undefined)?.fault;
   if (fault === undefined || first === undefined || fault.line === first.line) return false;
   return Math.max(fault.time, from) < first.time && first.time <= (until ?? Infinity);
@@ -345,17 +352,17 @@ export function findHoldingCause(
   );
 }
 
-function traceStallReason(stall: FoundStall): TracedCause | undefined {
-  return stall.reason === null ? undefined : traceStallCause(stall, stall.reason);
+function traceWaitReason(waitCause: FoundWaitCause): TracedCause | undefined {
+  return waitCause.reason === null ? undefined : traceWaitCause(waitCause, waitCause.reason);
 }
 
-/** Where no recorded wait explains a stall, the fate of the messages of its clients does. */
-function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
-  const cause = traceStallReason(stall);
-  const chain = facts.explainer?.explainStall(stall, findStuckHomes(facts, stall));
+/** Where no recorded wait explains a problem, the fate of the messages of its clients does. */
+function traceWait(facts: TracingFacts, waitCause: FoundWaitCause): TracedProblem {
+  const cause = traceWaitReason(waitCause);
+  const chain = facts.explainer?.explainWaitCause(waitCause, findStuckHomes(facts, waitCause));
   if (chain === undefined) return { cause, chain };
-  const { until } = getPeriod(stall);
-  const clients = listStalledWorkloads(stall);
+  const { until } = getPeriod(waitCause);
+  const clients = listWaitingWorkloads(waitCause);
   if (chain.links.length > 0)
     return { cause, chain: until === null || clients.length === 0 ? chain : { ...chain, wait_ended: until } };
   const hasClient = (names: readonly string[]): boolean => names.some((name) => clients.includes(name));
@@ -372,56 +379,59 @@ function traceStall(facts: TracingFacts, stall: FoundStall): TracedImpact {
 }
 
 /** The nodes of an unavailable queue that a hazard of their own keeps from returning. */
-function findStuckHomes({ stalls, explainer }: TracingFacts, stall: FoundStall): readonly FoundStall[] {
-  if (stall.kind !== 'queue_down' || stall.until !== null) return [];
-  const homes = stall.queues.map(
+function findStuckHomes(
+  { waitCauses, explainer }: TracingFacts,
+  waitCause: FoundWaitCause,
+): readonly FoundWaitCause[] {
+  if (waitCause.kind !== 'queue_down' || waitCause.until !== null) return [];
+  const homes = waitCause.queues.map(
     (name) => explainer?.history.queue(name).replicas.claimants.all.at(-1)?.node,
   );
-  return stalls
-    .filter(isStandstill)
+  return waitCauses
+    .filter(isDisruption)
     .filter(
       ({ kind, until, nodes, hazard }) =>
         kind === 'node_down' &&
         until === null &&
         hazard !== '' &&
-        hazard !== stall.hazard &&
+        hazard !== waitCause.hazard &&
         nodes.some((node) => homes.includes(node)),
     );
 }
 
-/** The stall during which the first of these unconfirmed messages was published. */
-function findConfirmStall({ stalls }: TracingFacts, group: JobGroup): FoundStall | undefined {
+/** The wait during which the first of these unconfirmed messages was published. */
+function findConfirmWait({ waitCauses }: TracingFacts, group: JobGroup): FoundWaitCause | undefined {
   if (group.reason !== 'unconfirmed') return undefined;
-  return stalls.find(
-    (stall) =>
-      listStalledWorkloads(stall).some((name) => group.publishers.includes(name)) &&
-      isPublishedDuring(group, stall),
+  return waitCauses.find(
+    (waitCause) =>
+      listWaitingWorkloads(waitCause).some((name) => group.publishers.includes(name)) &&
+      isPublishedDuring(group, waitCause),
   );
 }
 
 /** The outage that leaves these messages waiting. */
-function findOutage({ stalls }: TracingFacts, group: JobGroup): FoundStall | undefined {
+function findOutage({ waitCauses }: TracingFacts, group: JobGroup): FoundWaitCause | undefined {
   if (group.state !== 'waiting') return undefined;
-  return stalls.find(
+  return waitCauses.find(
     ({ reason, kind, queues }) =>
       reason !== null && (kind === 'cluster_down' || queues.includes(group.queue)),
   );
 }
 
-/** The stall in which the publishers of these messages could not send, or got no reply. */
-export function findPublisherStall(
-  { stalls }: TracingFacts,
+/** The wait in which the publishers of these messages could not send, or got no reply. */
+export function findPublisherWait(
+  { waitCauses }: TracingFacts,
   group: JobGroup,
   { episode }: Pick<JobLeads, 'episode'> = {},
-): FoundStall | undefined {
+): FoundWaitCause | undefined {
   if (group.state !== 'refused' || DECIDED_BY_LEDGER.has(group.reason)) return undefined;
-  const meetsEpisode = ({ from, until }: StallPeriod): boolean =>
+  const meetsEpisode = ({ from, until }: PeriodInSeconds): boolean =>
     episode === undefined ||
     (from * 1_000_000 <= episode.untilUs && (until ?? Infinity) * 1_000_000 >= episode.fromUs);
-  return stalls.find(
-    (stall) =>
-      stall.reason !== null &&
-      listStalledWorkloads(stall).some((name) => group.publishers.includes(name)) &&
-      meetsEpisode(getPeriod(stall)),
+  return waitCauses.find(
+    (waitCause) =>
+      waitCause.reason !== null &&
+      listWaitingWorkloads(waitCause).some((name) => group.publishers.includes(name)) &&
+      meetsEpisode(getPeriod(waitCause)),
   );
 }

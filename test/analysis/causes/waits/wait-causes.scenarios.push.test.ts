@@ -7,7 +7,7 @@ import { findFix } from '../../../../sim/app/shared/find-fix.ts';
 import type { ScenarioRun } from '../../../../sim/engine/scenario-run.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
-import { summariseStalls } from '../../summarise-stalls.ts';
+import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';
 const orders = 'queues: [{ name: orders, type: quorum }]\n';
@@ -22,16 +22,18 @@ function simulateResult(text: string): ScenarioRun['result'] {
 }
 
 /** The stalls of a run, the worst first, each as `kind hazard cause`. */
-function stalls(text: string): readonly string[] {
-  return summariseStalls(simulateResult(text)).map(({ kind, hazard, cause }) =>
+function waitCauses(text: string): readonly string[] {
+  return summariseWaitCauses(simulateResult(text)).map(({ kind, hazard, cause }) =>
     [kind, hazard, cause].join(' '),
   );
 }
 
 test('a stopped node that is frozen for a while is still down because it was stopped', () => {
   const stopped = `nodes: [rabbit1]\nsettle: 60s\nchaos:\n  - { at: 5s, rabbitmqctl: stop_app, on: rabbit1 }\n`;
-  const [plain] = summariseStalls(simulateResult(stopped));
-  const [frozen] = summariseStalls(simulateResult(`${stopped}  - { at: 10s, for: 3s, freeze: rabbit1 }\n`));
+  const [plain] = summariseWaitCauses(simulateResult(stopped));
+  const [frozen] = summariseWaitCauses(
+    simulateResult(`${stopped}  - { at: 10s, for: 3s, freeze: rabbit1 }\n`),
+  );
   expect(frozen).toMatchObject({
     kind: 'cluster_down',
     from: plain!.from,
@@ -45,7 +47,7 @@ describe('clients', () => {
     const text = `rabbitmq: "4.3"\n${three}${orders}workloads:
   - { name: shop, publish: { routing_key: orders, rate: 5/s, stop: 30s, confirms: true } }
   - { name: worker, consume: { queue: pidbox, declare: { durable: false, auto_delete: true } } }\n`;
-    expect(stalls(text)).toEqual([
+    expect(waitCauses(text)).toEqual([
       expect.stringMatching(
         /^not_consumed  rabbit1 closed the connection of "worker" \(541 .*transient_nonexcl_queues/,
       ),
@@ -56,7 +58,7 @@ describe('clients', () => {
   });
 
   test('numbered clients without their queues are reported with the names of the queues', () => {
-    const found = summariseStalls(
+    const found = summariseWaitCauses(
       simulateResult(`rabbitmq: "4.3"\n${three}workloads:
   - { name: worker, count: 2, consume: { queue: "worker-{n}.pidbox", declare: { durable: false } } }
 settle: 60s\n`),
@@ -95,7 +97,7 @@ workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 10/s, stop: 60s, confirms: true } }
 chaos:
   - { at: 10s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 30s }\n`;
-    expect(stalls(text)).toEqual([
+    expect(waitCauses(text)).toEqual([
       expect.stringMatching(
         /^long_wait HAZ-59 rabbit1 kept acting as the leader of queue "orders" without a quorum/,
       ),
@@ -103,7 +105,7 @@ chaos:
   });
 
   test('a publisher to a queue without a majority waits until the majority is back', () => {
-    const found = summariseStalls(
+    const found = summariseWaitCauses(
       simulateResult(`rabbitmq: "3.12"\n${three}
 queues: [{ name: orders, type: quorum, declare_on: rabbit1 }]
 workloads:
@@ -126,13 +128,13 @@ chaos:
 workloads:
   - { name: shop, publish: { routing_key: orders, rate: 0.05/s, stop: 90s, confirms: true } }
   - { name: till, consume: { queue: orders } }\n`;
-    expect(stalls(text)).toEqual([]);
+    expect(waitCauses(text)).toEqual([]);
   });
 });
 
 describe('a cluster', () => {
   test('a cluster stays down while only one of its three nodes has started again', () => {
-    const found = stalls(`rabbitmq: "4.3"\n${three}${orders}workloads:
+    const found = waitCauses(`rabbitmq: "4.3"\n${three}${orders}workloads:
   - { name: shop, publish: { routing_key: orders, rate: 1/s, stop: 60s, confirms: true } }
 chaos:
   - { at: 20s, kill: [rabbit1, rabbit2, rabbit3] }
@@ -142,7 +144,7 @@ chaos:
 
   test('the first node founds a new cluster after the loss of its disk, other nodes join again (KB-64)', () => {
     const after = (node: string): readonly string[] =>
-      stalls(`rabbitmq: "4.3"\n${three}config: { cluster_formation.peer_discovery_backend: k8s }
+      waitCauses(`rabbitmq: "4.3"\n${three}config: { cluster_formation.peer_discovery_backend: k8s }
 chaos:
   - { at: 20s, wipe_disk: ${node} }
   - { at: 30s, start: ${node} }
@@ -155,7 +157,7 @@ settle: 60s\n`);
 
   test('a cluster under ignore stays split after a partition, and under pause_minority it does not', () => {
     const after = (strategy: string): readonly string[] =>
-      stalls(`${three}net_ticktime: 5s
+      waitCauses(`${three}net_ticktime: 5s
 cluster_partition_handling: ${strategy}
 queues: [{ name: orders, declare_on: rabbit1 }]
 policies: [{ name: all, pattern: ".*", definition: { ha-mode: all } }]
@@ -168,7 +170,7 @@ chaos: [{ at: 10s, partition: [[rabbit1], [rabbit2, rabbit3]], for: 30s }]\n`);
 });
 
 test('an upgrade to Khepri keeps waiting for nodes that are stopped (U-28)', () => {
-  const found = stalls(`rabbitmq: "4.2"\nmetadata_store: mnesia\n${three}chaos:
+  const found = waitCauses(`rabbitmq: "4.2"\nmetadata_store: mnesia\n${three}chaos:
   - { at: 5s, rabbitmqctl: stop, on: rabbit2 }
   - { at: 10s, rabbitmqctl: stop, on: rabbit3 }
   - { at: 20s, upgrade: rabbit1, to: "4.3" }
@@ -189,7 +191,7 @@ settle: 120s\n`);
 );
 
 test('a queue without a majority is stalled from the end of its last majority, although its leader runs', () => {
-  const found = summariseStalls(
+  const found = summariseWaitCauses(
     simulateResult(`rabbitmq: "4.3"\n${three}
 queues: [{ name: orders, type: quorum, declare_on: rabbit1 }]
 workloads:
@@ -210,7 +212,7 @@ queues: [{ name: events, type: stream }]
 workloads:
   - { name: sensors, publish: { routing_key: events, rate: 100/s, body: 10kB, stop: 60s, confirms: true } }\n`);
   const { headline } = result;
-  const found = summariseStalls(result);
+  const found = summariseWaitCauses(result);
   expect(headline.kind).toBe('not_published');
   expect(found[0]).toMatchObject({ until: null, hazard: 'HAZ-55' });
 });

@@ -22,7 +22,7 @@ export interface Blackout {
 }
 
 /** What each kind of statement is about. */
-export interface StallSubjects {
+export interface WaitSubjects {
   // Clusters and nodes.
   /** `name` is null if the scenario has only one cluster. */
   clusterDown: [states: ReadonlyMap<string, ObservedNodeState>, name: string | null];
@@ -69,16 +69,16 @@ export interface StallSubjects {
     blackout: Blackout,
     clients: readonly string[],
     unsent: UnsentMessages | undefined,
-    symptom: StallStatement,
+    symptom: WaitStatement,
   ];
 }
 
-export type StallStatement<Kinds extends keyof StallSubjects = keyof StallSubjects> = Statement<
-  StallSubjects,
+export type WaitStatement<Kinds extends keyof WaitSubjects = keyof WaitSubjects> = Statement<
+  WaitSubjects,
   Kinds
 >;
 
-export const stateStall = defineStatements<StallSubjects>();
+export const stateWait = defineStatements<WaitSubjects>();
 
 /** Undefined if the publishers sent all their messages. */
 export function countUnsentMessages(waits: readonly StatedWait[]): UnsentMessages | undefined {

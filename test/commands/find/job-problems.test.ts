@@ -1,6 +1,6 @@
 /** Promise: `find` and `upgrade` judge a run by its jobs. */
 import { describe, expect, test } from 'vitest';
-import { ImpactJudge } from '../../../sim/commands/find/impact-judge.ts';
+import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { run } from './sample-jobs.ts';
 
 const DEAD_LETTERS = "x-dead-letter-exchange: '', x-dead-letter-routing-key: parked";
@@ -26,8 +26,8 @@ describe('the weaknesses of a run', () => {
     ['redeliveries with one success', '', 'fail: 30%, requeue: true', '', []],
   ])('with %s', (_, queueArguments, consumer, more, kinds) => {
     const { scenario, ...tried } = run(queueArguments, consumer, more);
-    const judge = new ImpactJudge(scenario, { maxOutage: null, duplicates: true });
-    expect(judge.listImpacts(tried, []).map(({ kind }) => kind)).toEqual(kinds);
+    const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: true });
+    expect(judge.listProblems(tried, []).map(({ kind }) => kind)).toEqual(kinds);
   });
 
   test.each([
@@ -36,8 +36,8 @@ describe('the weaknesses of a run', () => {
   ] as const)('include %s jobs (%s) that no cause or stall reports', (state, reason, kind) => {
     const { scenario, result, ...tried } = run('x-message-ttl: 100', 'start: 2s');
     const groups = [{ ...result.work.groups[0]!, state, reason }];
-    const judge = new ImpactJudge(scenario, { maxOutage: null, duplicates: false });
-    const impacts = judge.listImpacts(
+    const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: false });
+    const impacts = judge.listProblems(
       {
         ...tried,
 

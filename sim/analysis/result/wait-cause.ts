@@ -1,16 +1,16 @@
 /**
- * The two causes that a wait can have: a standstill of the cluster, or a reason that only some waits share. Neither is
+ * The two causes that a wait can have: a disruption of the cluster, or a reason that only some waits share. Neither is
  * a wait. Who waited, when, and how it ended is only in `ClientWait`, from which the functions here read it.
  */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import { SECOND_US } from '../../time.ts';
-import type { StallKind } from './headline-kind.ts';
+import type { WaitCauseKind } from './headline-kind.ts';
 import { compareKinds } from './headlines.ts';
 import type { ClientWait } from './wait.ts';
 
-/** What standstills and the causes of waits have in common. */
-interface TracedStall {
-  /** The hazard, such as `HAZ-60`; empty if the registry has none for the stall. */
+/** What disruptions and the causes of waits have in common. */
+interface TracedWaitCause {
+  /** The hazard, such as `HAZ-60`; empty if the registry has none for the wait cause. */
   readonly hazard: CitedHazard;
   /** The rule, such as `PAR-16`; empty if none is known. */
   readonly rule: string;
@@ -27,24 +27,24 @@ interface TracedStall {
 }
 
 /** In seconds. `until` is null if it lasts to the end of the run. */
-export interface StallPeriod {
+export interface PeriodInSeconds {
   readonly from: number;
   readonly until: number | null;
 }
 
 /** Something that is wrong with the cluster, a node or a queue, whether or not a client waits for it. */
-export interface MeasuredStandstill extends TracedStall, StallPeriod {
-  readonly kind: Exclude<StallKind, 'not_published' | 'long_wait'>;
+export interface MeasuredDisruption extends TracedWaitCause, PeriodInSeconds {
+  readonly kind: Exclude<WaitCauseKind, 'not_published' | 'long_wait'>;
 }
 
 /** The reason that one or more waits share. */
-export interface MeasuredSharedCause extends TracedStall {
-  readonly kind: Extract<StallKind, 'not_consumed' | 'not_published' | 'long_wait'>;
+export interface MeasuredSharedCause extends TracedWaitCause {
+  readonly kind: Extract<WaitCauseKind, 'not_consumed' | 'not_published' | 'long_wait'>;
 }
 
-export type MeasuredWaitCause = MeasuredStandstill | MeasuredSharedCause;
+export type MeasuredWaitCause = MeasuredDisruption | MeasuredSharedCause;
 
-interface StallSentences {
+interface WaitCauseSentences {
   /** What is stalled, and for whom. */
   readonly sentence: string;
   /** The reason; empty if no record shows it. */
@@ -53,50 +53,50 @@ interface StallSentences {
   readonly client_causes?: Readonly<Record<string, string>>;
 }
 
-export type Standstill = MeasuredStandstill & StallSentences;
-export type SharedCause = MeasuredSharedCause & StallSentences;
-export type WaitCause = Standstill | SharedCause;
+export type Disruption = MeasuredDisruption & WaitCauseSentences;
+export type SharedCause = MeasuredSharedCause & WaitCauseSentences;
+export type WaitCause = Disruption | SharedCause;
 
-export interface RunStalls {
+export interface RunWaitCauses {
   /** What is wrong with the cluster, its nodes and its queues, the worst first. */
-  readonly standstills: readonly Standstill[];
+  readonly disruptions: readonly Disruption[];
   /** Why clients waited for long, the worst first. */
   readonly wait_causes: readonly SharedCause[];
 }
 
-type WithWaits = Pick<TracedStall, 'waits'>;
+type WithWaits = Pick<TracedWaitCause, 'waits'>;
 
-export function isStandstill<Each extends MeasuredWaitCause>(
-  stall: Each,
-): stall is Each & MeasuredStandstill {
-  return 'from' in stall;
+export function isDisruption<Each extends MeasuredWaitCause>(
+  waitCause: Each,
+): waitCause is Each & MeasuredDisruption {
+  return 'from' in waitCause;
 }
 
-/** The worse stall comes first. */
-export function compareStalls(a: MeasuredWaitCause, b: MeasuredWaitCause): number {
+/** The worse wait cause comes first. */
+export function compareWaitCauses(a: MeasuredWaitCause, b: MeasuredWaitCause): number {
   return compareKinds(a.kind, b.kind) || b.messages - a.messages;
 }
 
-/** The standstills and the causes of waits in one order, the worst first. */
-export function listStalls({ standstills, wait_causes: causes }: RunStalls): readonly WaitCause[] {
-  return [...causes, ...standstills].toSorted(compareStalls);
+/** The disruptions and the causes of waits in one order, the worst first. */
+export function listWaitCauses({ disruptions, wait_causes: causes }: RunWaitCauses): readonly WaitCause[] {
+  return [...causes, ...disruptions].toSorted(compareWaitCauses);
 }
 
-export function divideStalls(stalls: readonly WaitCause[]): RunStalls {
+export function divideWaitCauses(waitCauses: readonly WaitCause[]): RunWaitCauses {
   return {
-    standstills: stalls.filter(isStandstill),
-    wait_causes: stalls.filter((stall): stall is SharedCause => !isStandstill(stall)),
+    disruptions: waitCauses.filter(isDisruption),
+    wait_causes: waitCauses.filter((waitCause): waitCause is SharedCause => !isDisruption(waitCause)),
   };
 }
 
 /** Thousands of workloads can share a cause, and each group of messages asks for them. */
-const stalledWorkloads = new WeakMap<readonly ClientWait[], readonly string[]>();
+const waitingWorkloads = new WeakMap<readonly ClientWait[], readonly string[]>();
 
-export function listStalledWorkloads({ waits }: WithWaits): readonly string[] {
-  const names = stalledWorkloads.get(waits) ?? [
+export function listWaitingWorkloads({ waits }: WithWaits): readonly string[] {
+  const names = waitingWorkloads.get(waits) ?? [
     ...new Set(waits.flatMap(({ owner, clients }) => owner ?? clients)),
   ];
-  stalledWorkloads.set(waits, names);
+  waitingWorkloads.set(waits, names);
   return names;
 }
 
@@ -111,15 +111,15 @@ export function spanWaits({ waits }: WithWaits): {
   };
 }
 
-export function getPeriod(stall: MeasuredWaitCause): StallPeriod {
-  if (isStandstill(stall)) return { from: stall.from, until: stall.until };
-  const { fromUs, untilUs } = spanWaits(stall);
+export function getPeriod(waitCause: MeasuredWaitCause): PeriodInSeconds {
+  if (isDisruption(waitCause)) return { from: waitCause.from, until: waitCause.until };
+  const { fromUs, untilUs } = spanWaits(waitCause);
   return { from: fromUs / SECOND_US, until: untilUs === null ? null : untilUs / SECOND_US };
 }
 
 /** True if it is not over when the run ends or its clients stop. */
-export function lastsToEnd(stall: MeasuredWaitCause): boolean {
-  return isStandstill(stall) ? stall.until === null : hasLastingWait(stall);
+export function lastsToEnd(waitCause: MeasuredWaitCause): boolean {
+  return isDisruption(waitCause) ? waitCause.until === null : hasLastingWait(waitCause);
 }
 
 export function hasLastingWait({ waits }: WithWaits): boolean {
@@ -132,11 +132,11 @@ export function isEndlessOutage({ waits }: WithWaits): boolean {
 }
 
 /** True if the publishers stopped while they waited, and nothing would hold them up at the end of the run. */
-export function isOutlived(stall: WithWaits & { readonly kind: StallKind }): boolean {
-  return stall.kind === 'not_published' && hasLastingWait(stall) && !isEndlessOutage(stall);
+export function isOutlived(waitCause: WithWaits & { readonly kind: WaitCauseKind }): boolean {
+  return waitCause.kind === 'not_published' && hasLastingWait(waitCause) && !isEndlessOutage(waitCause);
 }
 
 /** The names of the workloads, queues and nodes that it concerns. */
-export function listConcerned(stall: MeasuredWaitCause): readonly string[] {
-  return [...listStalledWorkloads(stall), ...stall.queues, ...stall.nodes];
+export function listConcerned(waitCause: MeasuredWaitCause): readonly string[] {
+  return [...listWaitingWorkloads(waitCause), ...waitCause.queues, ...waitCause.nodes];
 }

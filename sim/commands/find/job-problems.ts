@@ -7,7 +7,7 @@ import { rateGroup } from '../../analysis/result/ordering.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { ExpectedCount } from '../../scenario/results.ts';
-import type { JudgedImpact, WeaknessKind } from './impact-judge.ts';
+import type { JudgedProblem, WeaknessKind } from './problem-judge.ts';
 
 /** Refused jobs are no weakness, because their publishers know of them. */
 const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, ExpectedCount]>> = {
@@ -18,12 +18,12 @@ const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, ExpectedCount]>>
   parked: ['parked', 'parked'],
 };
 
-/** One impact for each way in which the jobs of `groups` ended badly. */
-export function listJobImpacts(
+/** One problem for each way in which the jobs of `groups` ended badly. */
+export function listJobProblems(
   groups: readonly JobGroup[],
   result: RunResult,
   classify: (queues: readonly string[]) => readonly string[],
-): readonly JudgedImpact[] {
+): readonly JudgedProblem[] {
   const { work, messages, by_workload: byWorkload } = result;
   const facts = {
     work,

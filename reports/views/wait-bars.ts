@@ -1,14 +1,14 @@
-/** The bars of the stall row: the waits of clients, and the stalls of queues and nodes. */
+/** The bars of the row of waits: those of clients, and the disruptions of queues and nodes. */
 import {
   type WaitCause,
-  type StallPeriod,
-  isStandstill,
-  listStalls,
-  listStalledWorkloads,
+  type PeriodInSeconds,
+  isDisruption,
+  listWaitCauses,
+  listWaitingWorkloads,
   getPeriod,
-} from '../../sim/analysis/result/stall.ts';
+} from '../../sim/analysis/result/wait-cause.ts';
 import { findLongestWait } from '../../sim/analysis/result/waits.ts';
-import { formatStallKind } from '../../sim/output/words/outcome-words.ts';
+import { formatWaitCauseKind } from '../../sim/output/words/outcome-words.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { LONG_DELAY_US } from '../../sim/analysis/result/ordering.ts';
 import {
@@ -22,20 +22,20 @@ import {
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
-import type { ChartedStall } from './chart-data.ts';
+import type { ChartedWait } from './chart-data.ts';
 
 /** Waits of one kind that begin and end within this share of the run are one bar. */
 const TOGETHER = 1 / 50;
 const CAUSES_MAX = 2;
 
-export function chartStalls({
+export function chartWaits({
   clientLanes,
   result,
   drainFromUs,
   endUs: lastUs,
-}: RunReport): readonly ChartedStall[] {
+}: RunReport): readonly ChartedWait[] {
   const endUs = drainFromUs ?? lastUs;
-  const toSpan = ({ from, until }: StallPeriod): TimeRange => ({
+  const toSpan = ({ from, until }: PeriodInSeconds): TimeRange => ({
     fromUs: Math.round(from * 1_000_000),
     toUs: until === null ? endUs : Math.round(until * 1_000_000),
   });
@@ -63,32 +63,37 @@ export function chartStalls({
     toUs < endUs &&
     longest.untilUs === toUs;
   const waitsOf = groupBy(waits, ({ name }) => name);
-  const stallsOf = groupBy(
-    listStalls(result).flatMap((stall) => listStalledWorkloads(stall).map((name) => ({ name, stall }))),
+  const waitCausesOf = groupBy(
+    listWaitCauses(result).flatMap((waitCause) =>
+      listWaitingWorkloads(waitCause).map((name) => ({ name, waitCause })),
+    ),
     ({ name }) => name,
   );
-  /** A stall explains the longest wait of each of its clients. Their other waits may have other causes. */
-  const findStall = (wait: (typeof waits)[number]): WaitCause | undefined =>
-    stallsOf.get(wait.name)?.find(({ stall }) => {
-      const span = toSpan(getPeriod(stall));
+  /** A wait cause explains the longest wait of each of its clients. Their other waits may have other causes. */
+  const findWaitCause = (wait: (typeof waits)[number]): WaitCause | undefined =>
+    waitCausesOf.get(wait.name)?.find(({ waitCause }) => {
+      const span = toSpan(getPeriod(waitCause));
       const measureUs = ({ fromUs, toUs }: TimeRange): number =>
         Math.min(toUs, span.toUs) - Math.max(fromUs, span.fromUs);
       return (
         measureUs(wait) > 0 && waitsOf.get(wait.name)!.every((other) => measureUs(other) <= measureUs(wait))
       );
-    })?.stall;
-  const ofClients = groups.map((group): ChartedStall => {
+    })?.waitCause;
+  const ofClients = groups.map((group): ChartedWait => {
     const { kind, noun } = group[0]!;
     const clients = [...new Set(group.map(({ name }) => name))];
     const fromUs = Math.min(...group.map((wait) => wait.fromUs));
     const toUs = Math.max(...group.map((wait) => wait.toUs));
     const found = group.flatMap((wait) => {
-      const stall = findStall(wait);
-      if (stall === undefined) return [];
-      const { from: began } = getPeriod(stall);
-      const beganUs = Math.min(began, stall.fault?.time ?? 0) * 1_000_000;
+      const waitCause = findWaitCause(wait);
+      if (waitCause === undefined) return [];
+      const { from: began } = getPeriod(waitCause);
+      const beganUs = Math.min(began, waitCause.fault?.time ?? 0) * 1_000_000;
       const since = beganUs - wait.fromUs >= LONG_DELAY_US ? `From ${formatMoment(began)}: ` : '';
-      return { stall, cause: stall.cause && since + (stall.client_causes?.[wait.name] ?? stall.cause) };
+      return {
+        waitCause,
+        cause: waitCause.cause && since + (waitCause.client_causes?.[wait.name] ?? waitCause.cause),
+      };
     });
     const causes = [...new Set(found.map(({ cause }) => cause))].filter(Boolean);
     const isPartial = group.some((wait) => wait.isPartial === true);
@@ -118,22 +123,25 @@ export function chartStalls({
         ? `${subject} ${kind} from ${from} to the end of the run.`
         : `${subject} ${kind} ${duration}, from ${from} to ${formatMoment(toSeconds(toUs))}.`,
       cause: causes.slice(0, CAUSES_MAX).join('. '),
-      queues: found[0]?.stall.queues ?? [],
+      queues: found[0]?.waitCause.queues ?? [],
       clients,
       isWait: true,
     };
   });
-  // A stall that only says that clients waited would repeat their bars. A partition is in the lanes of the nodes.
-  const others = listStalls(result)
+  // A wait cause that only says that clients waited would repeat their bars. A partition is in the lanes of the nodes.
+  const others = listWaitCauses(result)
     .filter(({ kind }) => kind !== 'partitioned')
-    .filter((stall) => isStandstill(stall) || !listStalledWorkloads(stall).some((name) => waitsOf.has(name)))
-    .map((stall): ChartedStall => {
-      const { kind, sentence, cause, queues, nodes } = stall;
-      const clients = listStalledWorkloads(stall);
-      const word = formatStallKind(kind);
+    .filter(
+      (waitCause) =>
+        isDisruption(waitCause) || !listWaitingWorkloads(waitCause).some((name) => waitsOf.has(name)),
+    )
+    .map((waitCause): ChartedWait => {
+      const { kind, sentence, cause, queues, nodes } = waitCause;
+      const clients = listWaitingWorkloads(waitCause);
+      const word = formatWaitCauseKind(kind);
       const who = quoteFew(queues, 'queues') || quoteFew(clients, 'clients') || listFew(nodes, 'nodes');
       return {
-        ...toSpan(getPeriod(stall)),
+        ...toSpan(getPeriod(waitCause)),
         labels: [...(who === '' ? [] : [`${word}: ${who}`]), word],
         sentence,
         cause,

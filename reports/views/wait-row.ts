@@ -10,8 +10,8 @@ const ROW_TITLE = ['Stalled', 'blocked'] as const;
 const TITLE = ROW_TITLE.join(' or ');
 const DESCRIBED_MAX = 12;
 
-export function buildStallsView(scene: ChartScene): ChartView {
-  const stalls = scene.stalls.filter(({ fromUs, toUs }) => fromUs <= scene.endUs && toUs >= scene.fromUs);
+export function buildWaitsView(scene: ChartScene): ChartView {
+  const waitBars = scene.waitBars.filter(({ fromUs, toUs }) => fromUs <= scene.endUs && toUs >= scene.fromUs);
   const view = {
     name: 'stalls',
     heading: TITLE,
@@ -19,7 +19,7 @@ export function buildStallsView(scene: ChartScene): ChartView {
       renderDataTable(
         TITLE,
         ['What', 'Cause', 'From', 'To'],
-        stalls.map(({ sentence, cause, fromUs, toUs }) => [
+        waitBars.map(({ sentence, cause, fromUs, toUs }) => [
           sentence,
           cause,
           formatTime(fromUs),
@@ -27,10 +27,10 @@ export function buildStallsView(scene: ChartScene): ChartView {
         ]),
       ),
   };
-  if (stalls.length === 0) return { ...view, ...buildEmptyRow(scene, ROW_TITLE, 'stalled') };
+  if (waitBars.length === 0) return { ...view, ...buildEmptyRow(scene, ROW_TITLE, 'stalled') };
   const { marks, heightPx, places } = packBars(
     scene,
-    stalls.map((stall) => ({ ...stall, tone: 'stalled' })),
+    waitBars.map((waitBar) => ({ ...waitBar, tone: 'stalled' })),
   );
   return {
     ...view,
@@ -39,10 +39,10 @@ export function buildStallsView(scene: ChartScene): ChartView {
     gutter: renderRowTitle(ROW_TITLE, 'stalled'),
     spots: places.map(({ index, ...place }) => ({
       ...place,
-      title: stalls[index]!.sentence,
-      subject: stalls[index]!,
+      title: waitBars[index]!.sentence,
+      subject: waitBars[index]!,
     })),
-    description: stalls
+    description: waitBars
       .slice(0, DESCRIBED_MAX)
       .map(({ sentence }) => sentence)
       .join(' '),

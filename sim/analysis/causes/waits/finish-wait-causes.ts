@@ -1,25 +1,27 @@
-/** Completes the stalls of a run with their resolved reasons and the steps behind them. */
+/** Completes the wait causes of a run with their resolved reasons and the steps behind them. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';
-import { compareStalls } from '../../result/stall.ts';
+import { compareWaitCauses } from '../../result/wait-cause.ts';
 import { getCauses, type Reason } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
-import type { StallDraft } from './facts.ts';
+import type { CauseDraft } from './facts.ts';
 import type { Reasons } from './reasons.ts';
-import type { FoundStall, StallFindings } from './stalls.ts';
+import type { FoundWaitCause, WaitCauseFindings } from './wait-causes.ts';
 import { resolveReason } from './resolve-reason.ts';
 
-export function finishStalls(drafts: readonly StallDraft[], reasons: Reasons): readonly FoundStall[] {
+export function finishWaitCauses(drafts: readonly CauseDraft[], reasons: Reasons): readonly FoundWaitCause[] {
   // All reasons are resolved before any cause is inferred, because a record would otherwise cite that cause.
   const resolved = drafts.map((draft) => resolveReasons(draft, reasons.history));
-  return drafts.map((draft, nth) => finishStall(draft, resolved[nth]!, reasons)).toSorted(compareStalls);
+  return drafts
+    .map((draft, nth) => finishWaitCause(draft, resolved[nth]!, reasons))
+    .toSorted(compareWaitCauses);
 }
 
-type ResolvedReasons = Pick<StallFindings, 'reason' | 'courses'>;
+type ResolvedReasons = Pick<WaitCauseFindings, 'reason' | 'courses'>;
 
-function resolveReasons(draft: StallDraft, history: History): ResolvedReasons {
+function resolveReasons(draft: CauseDraft, history: History): ResolvedReasons {
   const reason = draft.reason && resolveReason(history, draft.reason);
   const { ownReasons = [] } = 'ownReasons' in draft ? draft : {};
   const own = ownReasons.flatMap(([client, { course }]) =>
@@ -37,11 +39,11 @@ function resolveCourse(course: readonly WaitReason[], history: History): readonl
   return [...alike.values()].map(([first]) => first!);
 }
 
-function finishStall(
-  draft: StallDraft,
+function finishWaitCause(
+  draft: CauseDraft,
   resolved: ResolvedReasons,
   { backlogs, history }: Reasons,
-): FoundStall {
+): FoundWaitCause {
   const { reason } = resolved;
   if (reason !== null) backlogs.extend(reason);
   const step = reason && findStep(getCauses(reason), history);
@@ -56,9 +58,9 @@ function finishStall(
     ...resolved,
   };
   if ('fromUs' in draft) {
-    const { fromUs, untilUs, ...standstill } = draft;
+    const { fromUs, untilUs, ...disruption } = draft;
     return {
-      ...standstill,
+      ...disruption,
       ...traced,
       from: fromUs / SECOND_US,
       until: untilUs === undefined ? null : untilUs / SECOND_US,
