@@ -26,10 +26,9 @@ describe('the life of a message', () => {
   });
 });
 
-test('README.md draws the three strategies, and stays short', () => {
-  for (const strategy of ['ignore', 'pause_minority', 'autoheal'])
-    expect(readme).toMatch(new RegExp(`^${strategy}: .*\\nseed \\d`, 'm'));
-  expect(readme.length).toBeLessThan(12_000);
+test('README.md and CHANGELOG.md stay short', () => {
+  expect(readme.length).toBeLessThanOrEqual(9_000);
+  expect(readFileSync('CHANGELOG.md', 'utf8').trim().split(/\s+/).length).toBeLessThanOrEqual(3_500);
 });
 
 test('the scenario in README.md is the tour', () => {

@@ -112,7 +112,9 @@ describe('the packed package', () => {
         return file;
       });
     expect(linked).toContain('docs/images/playground.webp');
-    expect(linked.filter((file) => !existsSync(path.join(installed, file)))).toEqual([]);
+    // The README's map of the code links to sources, which only a clone has.
+    const packaged = linked.filter((file) => !/^(?:sim|reports)\//.test(file));
+    expect(packaged.filter((file) => !existsSync(path.join(installed, file)))).toEqual([]);
   });
 
   test('a stack trace of the installed library names its functions', () => {
