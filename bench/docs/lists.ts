@@ -17,7 +17,8 @@ const LISTS: Readonly<Record<string, () => readonly string[]>> = {
 };
 
 function formatKeys(keys: readonly string[]): readonly string[] {
-  return keys.toSorted().map((key) => `- \`${key}\``);
+  const names = keys.toSorted().map((key) => `\`${key}\``);
+  return [names.join(', ')];
 }
 
 export function fillLists(text: string): string {

@@ -18,7 +18,7 @@ export function formatType(schema: z.core.$ZodType): string {
     case 'pipe':
       return formatType((def as z.core.$ZodPipeDef).in);
     case 'boolean':
-      return '`true` or `false`';
+      return 'boolean';
     case 'literal':
       return (def as z.core.$ZodLiteralDef<z.core.util.Literal>).values
         .map((value) => `\`${value}\``)
