@@ -31,6 +31,7 @@ export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledg
     facts,
     resources,
     (publisher) => metrics.byWorkload.get(publisher)?.confirm_latency_p50,
+    metrics.waitCauses,
   );
   return {
     ...facts,

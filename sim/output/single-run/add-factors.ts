@@ -1,4 +1,5 @@
 /** Completes "Why" with the settings that decided the damage. */
+import { SECOND_US } from '../../time.ts';
 import { listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
@@ -35,6 +36,7 @@ export function addFactors(
     groups,
     queues,
     isLoop: waitCause?.isLoop === true,
+    staysUnavailable: facts.explainer.staysUnavailable(queues, (chain.links.at(-1)?.time ?? 0) * SECOND_US),
   });
   return factors.length === 0 ? chain : { ...chain, factors: factors.map(describeFactor) };
 }

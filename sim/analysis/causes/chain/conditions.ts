@@ -68,7 +68,14 @@ export class Conditions {
   /** The prefetch decides the size of a burst of duplicates. */
   addPrefetch(end: Explanation, queues: readonly string[]): Explanation {
     if (end.chain?.dependsOn !== 'prefetch') return end;
-    const subscribers = this.scenario.workloads.filter(isSubscriber).filter(({ ack }) => ack !== 'auto');
+    // A mirror that is promoted in a split-brain also redelivers what consumers acknowledged to the other leader.
+    const isSplit = (queue: string): boolean =>
+      this.history.queue(queue).replicas.claimants.at(end.timeUs).length > 1;
+    if (end.kind === 'took_over' && queues.some(isSplit)) return end;
+    // The prefetch limits neither automatic acknowledgements nor `basic.get`.
+    const subscribers = this.scenario.workloads
+      .filter(isSubscriber)
+      .filter(({ ack, pollUs }) => ack !== 'auto' && pollUs === undefined);
     const listHolders = (queue: string) => {
       const own = subscribers.filter((each) => getWorkloadQueues(each).includes(queue));
       const holders = this.history.queue(queue).requeuedFrom.get(end.record?.number ?? 0);

@@ -30,6 +30,8 @@ import { listOutages } from '../evidence/explanation-source.ts';
 import { findRecords, findStep, listAncestors } from '../evidence/trace.ts';
 import { SECOND_US } from '../../../time.ts';
 import { findRefusedSubscription } from './refused-subscriber.ts';
+import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
+import { omitRepublishing } from './republishing.ts';
 import { withholdTimers } from './timers.ts';
 import { waitBegan } from '../../../world/records/reasons.ts';
 import type { UnsentBatch } from '../../facts/jobs/unsent.ts';
@@ -67,6 +69,7 @@ export class Explainer {
     performed: PerformedChaos & { readonly durationUs: number },
     resources: ShortageFacts['resources'],
     findConfirmSeconds: ConfirmLatencyLookup,
+    private readonly waitCauses: readonly FoundWaitCause[],
   ) {
     this.backlogs = reasons?.backlogs;
     this.holdUps = new HoldUpTracer(
@@ -100,6 +103,16 @@ export class Explainer {
     return listKeys(workloads, keys)
       .map(this.context.locate)
       .filter(({ line }) => line !== null);
+  }
+
+  /** True if one of the queues is unavailable from this time to the end of the run. */
+  staysUnavailable(queues: readonly string[], timeUs: number): boolean {
+    return this.waitCauses.some(
+      (waitCause) =>
+        waitCause.kind === 'queue_down' &&
+        waitCause.from * SECOND_US <= timeUs + SHORT_WAIT_US &&
+        waitCause.queues.some((queue) => queues.includes(queue)),
+    );
   }
 
   /** `conditions` are other waits that keep this one from ending. */
@@ -138,7 +151,8 @@ export class Explainer {
       untilUs,
       isLasting: until === null,
     });
-    return clients.length === 0 ? chain : withholdTimers(chain);
+    // Republishing saves messages, but does not shorten a wait.
+    return clients.length === 0 ? chain : withholdTimers(omitRepublishing(chain));
   }
 
   /** The chain behind messages that were lost, duplicated, skipped or held back. */
@@ -417,12 +431,15 @@ export class Explainer {
     }));
     for (const end of ends) this.backlogs?.extend(end);
     const { acts, findings } = this.partitions.trace(ends, problem);
-    const chain = buildChain(
+    const built = buildChain(
       [...ends, ...findings, ...this.conditions.list(ends, problem)],
       acts,
       this.context,
     );
-    return ends[0]!.record?.type === waitBegan ? withholdTimers(chain) : chain;
+    const { timeUs, record } = ends[0]!;
+    const isFutile = this.staysUnavailable(problem.queues, Math.max(timeUs, record?.untilUs ?? 0));
+    const chain = isFutile ? omitRepublishing(built) : built;
+    return record?.type === waitBegan ? withholdTimers(chain) : chain;
   }
 }
 

@@ -17,6 +17,8 @@ export interface FactorCase {
   readonly groups: readonly JobGroup[];
   readonly queues: readonly string[];
   readonly isLoop: boolean;
+  /** True if one of the queues never accepts a message again. */
+  readonly staysUnavailable?: boolean;
   /** For a chain that ends with the cause of a disconnection: the client. */
   readonly disconnected?: string;
   /** The workloads that sent these jobs, and those that consume these queues. Only clients of AMQP 0-9-1. */

@@ -16,7 +16,7 @@ const FACTORS_MAX = 2;
 export function listFactors(
   subject: Pick<
     FactorCase,
-    'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop' | 'disconnected'
+    'scenario' | 'history' | 'links' | 'groups' | 'queues' | 'isLoop' | 'staysUnavailable' | 'disconnected'
   >,
 ): readonly (FoundFactor & { readonly kind: string })[] {
   const { scenario, links, groups, queues } = subject;

@@ -78,6 +78,11 @@ export function findDroppedInput(
   return null;
 }
 
+/** False if the queue never accepts a repeat, or if a link has already cited the key. */
+function wouldRepublishingHelp(facts: FactorCase, key: string): boolean {
+  return !isCited(facts, key) && facts.staysUnavailable !== true;
+}
+
 export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
   no_confirms: (facts) => {
     const sender = facts.senders.find((each) => !getOutput(each).confirms && !getOutput(each).transaction);
@@ -99,7 +104,8 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
     const isUnconfirmed = facts.groups.some(
       ({ reason }) => reason === 'unconfirmed' || (reason === 'nacked' && coversNacks),
     );
-    if (sender === undefined || !isUnconfirmed || isCited(facts, 'republish_unconfirmed')) return null;
+    if (sender === undefined || !isUnconfirmed || !wouldRepublishingHelp(facts, 'republish_unconfirmed'))
+      return null;
     return {
       statement: stateFactor('noRepublishing', sender.name),
       settings: citeKey(facts, sender, 'republish_unconfirmed', 'false'),
@@ -108,7 +114,7 @@ export const publisherFactors: Readonly<Record<string, FactorFinder>> = {
   no_republishing_of_nacked: (facts) => {
     const sender = facts.senders.find((each) => each.kind === 'publish' && each.republishNacked === false);
     const isNacked = facts.groups.some(({ reason }) => reason === 'nacked');
-    if (sender === undefined || !isNacked || isCited(facts, 'republish_nacked')) return null;
+    if (sender === undefined || !isNacked || !wouldRepublishingHelp(facts, 'republish_nacked')) return null;
     return {
       statement: stateFactor('noRepublishingOfNacked', sender.name),
       settings: citeKey(facts, sender, 'republish_nacked', 'false'),

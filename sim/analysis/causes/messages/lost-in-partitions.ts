@@ -37,6 +37,16 @@ const hadRivalLeader: Test = ({ queue, outage }) => {
   const leaders = queue?.replicas.claimants.at(outage!.fromUs - 1) ?? [];
   return leaders.length > 1 && leaders.some(({ node }) => node === outage!.node);
 };
+/** True for transient messages on a side that its node gave up when it came back, persistent messages included. */
+const wasDoomedBySplit: Test = (message) => {
+  const { queue, outage } = message;
+  if (!cites('BRK-19', 'BRK-21')(message) || !hadRivalLeader(message) || outage!.untilUs === Infinity)
+    return false;
+  const { replicas } = queue!;
+  return replicas.claimants
+    .at(outage!.fromUs - 1)
+    .some((rival) => rival.node !== outage!.node && replicas.findTerm(rival).untilUs > outage!.untilUs);
+};
 /**
  * True if the node paused because a peer opened a new connection (NET-11). The peer had given up the old connection, in
  * which the node still believed. The node saw its majority disappear, although the peer was there again at once.
@@ -159,7 +169,7 @@ export const inPartitions: LossCauseRows = [
       destroyed,
       ({ outage }) => outage !== null && outage.how !== 'frozen',
       not(promotedUnsynchronised),
-      wasSplit,
+      (message) => wasSplit(message) || wasDoomedBySplit(message),
     ),
     hazard: 'HAZ-9',
     rule: 'CLU-11',

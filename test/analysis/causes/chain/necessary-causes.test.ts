@@ -88,3 +88,44 @@ workloads:
   - { name: packer, consume: { queue: orders, ack: early, poison: 30% } }`);
   expect(answer.chain!.factors).toMatchObject([{ kind: 'no_dead_letter_exchange' }]);
 });
+
+const listCitedKeys = (result: RunResult, key: string): readonly string[] =>
+  findProblem(result, key).causes.flatMap(({ settings }) => settings.map((setting) => setting.key));
+
+test.each([
+  { length: ', for: 10s', keys: ['republish_unconfirmed'] },
+  { length: '', keys: [] },
+])('republishing is only missed if the queue takes messages again ($length)', ({ length, keys }) => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm]
+queues: [{ name: orders, declare_on: oak }]
+workloads: [{ name: till, publish: { routing_key: orders, via: elm, rate: 1/s, stop: 40s, confirms: true } }]
+chaos: [{ at: 5s, kill: oak${length} }]`);
+  expect(listCitedKeys(result, 'nacked:till').filter((key) => key.startsWith('republish'))).toEqual(keys);
+});
+
+test.each([
+  { poll: '', keys: ['prefetch'] },
+  { poll: ', poll: 1s', keys: [] },
+])('the prefetch only limits the duplicates of a consumer that subscribes ($poll)', ({ poll, keys }) => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: orders }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 5/s, stop: 20s, confirms: true } }
+  - { name: packer, consume: { queue: orders, prefetch: 20, concurrency: 20, processing_time: 3s${poll} } }
+chaos: [{ at: 10s, reset_client: packer }]`);
+  expect(listCitedKeys(result, 'duplicates:packer')).toEqual(keys);
+});
+
+test('transient messages are no cause on the side of a split-brain that is discarded', () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+net_ticktime: 10s
+queues: [{ name: orders, declare_on: elm }]
+policies: [{ name: ha, pattern: orders, definition: { ha-mode: all } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: oak, rate: 1/s, stop: 50s, confirms: true, persistent: false } }
+  - { name: packer, consume: { queue: orders, via: elm } }
+chaos: [{ at: 5s, partition: [oak], for: 40s }, { at: 55s, kill: oak, for: 5s }]`);
+  expect(listCauseKinds(result, 'lost:packer')).toEqual(['found_restarted_after_split']);
+});
