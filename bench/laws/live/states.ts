@@ -70,6 +70,7 @@ const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   paused: onAnyNode((sheet, node) => ['paused', 'stopping'].includes(sheet.get(`state of ${node}`)![0]!)),
   hangsInGlobal: nodeAway,
   notStarted: nodeAway,
+  noNodeRan: nodeAway,
   healing: nodeAway,
   tooFewStarted: nodeAway,
   unfit: nodeAway,

@@ -96,12 +96,14 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   if (ANSWERED_REFUSALS.has(kind) && !isFew) return placeBefore('wait');
   // Any reconnect skips a few turns of a publisher.
   if (kind === 'never sent' && evidence.waitCauses.length === 0 && isFew) return placeBefore('queued_twice');
-  // Messages that got no confirm while their publisher stalled are part of that wait.
+  // Messages that got no confirm while their publisher stalled are part of that wait. A publisher that only waited to
+  // publish had sent them at another time.
   const hasStalled = (name: string): boolean =>
     facts.waitCauses.some(
       (waitCause) =>
         waitCause.kind === 'not_published' &&
         listWaitingWorkloads(waitCause).includes(name) &&
+        waitCause.waits.some(({ awaited }) => awaited !== 'publish') &&
         !isCountedInMessages(waitCause, evidence.groups),
     );
   return kind === 'unconfirmed' && evidence.clients.every(hasStalled)

@@ -134,9 +134,23 @@ class WaitLister {
           parts: divided.parts.map((part) => nameFault(part, this.facts.faults)),
           recorded_seconds: divided.recorded_seconds,
         }),
-        waitCauses: this.listWaitCauses(node),
+        waitCauses: this.listCausesOfLongest(node, wait),
       },
     ];
+  }
+
+  /** Leaves out the cause of another wait that held up messages, because it explains their problem instead. */
+  private listCausesOfLongest(node: ServiceNode, { from, until }: LaneWait): readonly FoundWaitCause[] {
+    const waitCauses = this.listWaitCauses(node);
+    const overlaps = (waitCause: FoundWaitCause): boolean => {
+      const period = getPeriod(waitCause);
+      return period.from < until && (period.until ?? Infinity) > from;
+    };
+    return waitCauses.some(overlaps)
+      ? waitCauses.filter(
+          (waitCause) => overlaps(waitCause) || lastsToEnd(waitCause) || !holdsDamage(waitCause, this.facts),
+        )
+      : waitCauses;
   }
 
   /**

@@ -89,6 +89,7 @@ const TEXTS: StatementTexts<ReasonSubjects> = {
     isPartial
       ? `${list(nodes)} detected a partial partition, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can reach every node`
       : `${list(nodes)} cannot see ${nameNeededPeers(strategy)}, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
+  noNodeRan: () => 'No node was running',
   notStarted: (outages) => {
     const sequel =
       listStopped(outages).length === outages.length

@@ -3,8 +3,9 @@ import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { type Reason, listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
+import { createEnding, findTimerNode } from '../evidence/wait-ending.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
-import type { HeldPeriod } from '../waits/obstacles/obstacle.ts';
+import { type HeldPeriod, intersect } from '../waits/obstacles/obstacle.ts';
 import type { ExplainedPiece, Obstacles } from '../waits/obstacles/obstacles.ts';
 import { resolveReason } from '../waits/resolve-reason.ts';
 
@@ -20,11 +21,17 @@ export class WaitExplainer {
 
   divide(period: HeldPeriod): readonly ResolvedPiece[] {
     const resolved = new Map<WaitReason | null, Reason | null>();
-    return this.obstacles.divide(period).map((piece) => ({
-      ...piece,
-      step: this.findConcurrentStep(piece) ?? piece.step,
-      reason: getOrInsert(resolved, piece.reason, () => this.resolve(piece.reason)),
-    }));
+    const pieces = this.obstacles.divide(period).map((piece) => {
+      const concurrent = explainConcurrent(piece);
+      // A piece without an ending is described by its reason, which must then be the fault's.
+      const reason = (piece.ending ? null : concurrent) ?? piece.reason;
+      return {
+        ...piece,
+        step: (concurrent && findStep(listRecords(concurrent), this.history)) ?? piece.step,
+        reason: getOrInsert(resolved, reason, () => this.resolve(reason)),
+      };
+    });
+    return pieces.flatMap((piece) => this.splitAtFreeze(piece));
   }
 
   explain(period: HeldPeriod): Reason | null {
@@ -35,12 +42,35 @@ export class WaitExplainer {
     return this.resolve(this.obstacles.explainHeldDelivery(period));
   }
 
-  private findConcurrentStep({ path }: ExplainedPiece): ExplainedPiece['step'] {
-    const found = path.find(({ obstacle }) => obstacle.isConcurrent);
-    return found ? findStep(listRecords(found.obstacle.explain!(found.period)), this.history) : null;
+  /** A timer cannot expire while its node is frozen, so it only explains the time after the freeze. */
+  private splitAtFreeze(piece: ResolvedPiece): readonly ResolvedPiece[] {
+    const { ending, fromUs, untilUs } = piece;
+    const node = ending && findTimerNode(ending);
+    if (node === undefined) return [piece];
+    const freeze = this.history
+      .node(node)
+      .outages.between(fromUs, untilUs)
+      .findLast((outage) => outage.how === 'frozen' && outage.untilUs <= untilUs);
+    if (freeze === undefined) return [piece];
+    const frozen = {
+      ...piece,
+      ...intersect(freeze, piece),
+      ending: createEnding('node_thawed', [node]),
+      step: this.history.behind(freeze.number, 'step'),
+    };
+    return [
+      { ...piece, untilUs: frozen.fromUs, ending: undefined },
+      frozen,
+      { ...piece, fromUs: frozen.untilUs },
+    ].filter((each) => each.fromUs < each.untilUs);
   }
 
   private resolve(reason: WaitReason | null): Reason | null {
     return reason && resolveReason(this.history, reason);
   }
+}
+
+function explainConcurrent({ path }: ExplainedPiece): WaitReason | null {
+  const found = path.find(({ obstacle }) => obstacle.isConcurrent);
+  return found ? found.obstacle.explain!(found.period) : null;
 }

@@ -32,6 +32,7 @@ const CITATIONS: {
   paused: (nodes, isPartial) =>
     isPartial || nodes.length === 1 ? ['HAZ-53', 'PAR-15'] : ['HAZ-52', 'PAR-8'],
   notStarted: NONE,
+  noNodeRan: NONE,
   healing: ['', 'PAR-24'],
   tooFewStarted: ['HAZ4-16', 'K-16'],
   unfit: (_nodes, _failure, rule) => [MISFITS[rule] ?? '', rule],

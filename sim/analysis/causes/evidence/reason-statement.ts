@@ -37,6 +37,7 @@ export interface ReasonSubjects {
   hangsInGlobal: [node: string, peer: string];
   paused: [nodes: NodeNames, isPartial: boolean, strategy: string];
   notStarted: [outages: readonly NodeOutage[]];
+  noNodeRan: [];
   healing: [nodes: NodeNames];
   tooFewStarted: [nodes: NodeNames, failure: string | undefined];
   unfit: [nodes: NodeNames, failure: string, rule: string];

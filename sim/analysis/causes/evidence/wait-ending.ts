@@ -136,13 +136,19 @@ export function createClientEnding(
   return { kind, subjects: [other], client, settings };
 }
 
-const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
+/** The timers that run on the node which is their first subject. */
+const NODE_TIMERS: readonly WaitEnding['kind'][] = [
   'net_tick_timeout',
   'net_setup_timeout',
   'broker_timeout',
+  'node_paused',
+];
+
+const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
+  ...NODE_TIMERS,
   'heartbeat_timeout',
   'session_kept',
-  'node_paused',
+  'watchdog',
   'reconnect_delay',
   'connect_timeout',
   'retry_delay',
@@ -151,6 +157,11 @@ const TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
 /** True if a timer ran out, which explains no time before it was started. */
 export function isTimeout({ kind }: WaitEnding): boolean {
   return TIMERS.has(kind);
+}
+
+/** The node on which the timer ran. Undefined for other endings. */
+export function findTimerNode({ kind, subjects }: WaitEnding): string | undefined {
+  return NODE_TIMERS.includes(kind) ? (subjects[0] as string) : undefined;
 }
 
 /** Equal for endings that are the same event, or rounds of the same one. */

@@ -7,6 +7,7 @@ import type { Span } from '../../facts/cluster/spans.ts';
 import { listWaitingWorkloads, spanWaits, hasLastingWait, isOutlived } from '../../result/wait-cause.ts';
 import type { CauseDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import { ALIKE_SHARE, pickLongest } from '../../result/waits.ts';
+import { listBlackouts } from './obstacles/node-obstacles.ts';
 import { stateWait } from './wait-statement.ts';
 
 export function stateMissingBroker(drafts: readonly CauseDraft[], facts: WaitFacts): readonly CauseDraft[] {
@@ -45,9 +46,8 @@ function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: WaitFa
   const last = pickLongest(own.waits.filter(({ end }) => end === 'cut_short')) ?? { fromUs, untilUs: endUs };
   const waitCause = { fromUs, untilUs: untilUs ?? fromUs + last.untilUs - last.fromUs };
   const nodes = scenario.nodes.map(({ name }) => reasons.history.node(name));
-  const blackouts = nodes.reduce<readonly Span[]>(
-    (spans, node) => spans.flatMap((span) => node.absences().flatMap((each) => intersect(span, each))),
-    [{ fromUs: 0, untilUs: endUs }],
+  const blackouts = listBlackouts(reasons.history, scenario.nodes).flatMap((span) =>
+    intersect(span, { fromUs: 0, untilUs: endUs }),
   );
   const blackout = blackouts.find((span) =>
     intersect(span, waitCause).some((both) => measureS(both) >= measureS(waitCause) * ALIKE_SHARE),

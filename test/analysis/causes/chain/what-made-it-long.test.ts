@@ -50,6 +50,34 @@ chaos: [{ at: 20s, kubectl: drain machine-0 }, { at: 60s, power_off: machine-1, 
   expect(parts!.find(({ kind }) => kind === 'heartbeat_timeout')!.from).toBeGreaterThan(150);
 });
 
+test('a heartbeat explains no time in which no node ran, although it expires first', () => {
+  const result = simulateResult(`nodes: [oak, elm]
+queues: [{ name: orders, declare_on: elm }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: [oak, elm], heartbeat: 20s, rate: 1/s, stop: 70s, confirms: true } }
+chaos: [{ at: 10s, power_off: oak }, { at: 14s, kill: elm, for: 90s }]`);
+  expect(listKinds(findProblem(result, 'wait:till'))).not.toContain('heartbeat_timeout');
+});
+
+test('a timer of a node explains no time in which that node was frozen', () => {
+  const result = simulateResult(`rabbitmq: "4.1"
+nodes: [oak, elm, ash]
+net_ticktime: 8s
+queues: [{ name: orders, declare_on: oak }]
+workloads: [{ name: till, publish: { routing_key: orders, via: elm, rate: 2/s, stop: 70s, confirms: true } }]
+chaos: [{ at: 8s, partition: [oak], for: 30s }, { at: 20s, freeze: elm, for: 30s }]`);
+  expect(listKinds(findProblem(result, 'wait:till'))).toEqual(['net_tick_timeout', 'node_thawed']);
+});
+
+test('a short stall at another time does not outrank the messages of a long wait', () => {
+  const { answer } = simulateResult(`rabbitmq: "3.13"
+nodes: { kind: StatefulSet, name: mq, replicas: 3, operator: "0.48", podManagementPolicy: Parallel }
+queues: [{ name: orders }]
+workloads: [{ name: till, publish: { routing_key: orders, rate: 1/s, stop: 5m, confirms: true } }]
+chaos: [{ at: 30s, replace_machines: [machine-0, machine-1, machine-2], for: 3m }]`);
+  expect(answer.lead?.problem).toBe('unconfirmed:till');
+});
+
 test('a publisher whose queue stays down waits until that node is declared down', () => {
   const result = simulateResult(`rabbitmq: "3.13"
 nodes: [oak, elm, ash]

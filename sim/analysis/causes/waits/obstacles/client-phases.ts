@@ -6,6 +6,7 @@ import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LoggedRecord, SettingCitation } from '../../../facts/cluster/record-log.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
+import { findWorkloadName } from '../../../result/client-names.ts';
 import { listStepActions, type TracedScenario } from '../../evidence/traced-scenario.ts';
 import { createClientEnding, createEnding, type WaitEnding } from '../../evidence/wait-ending.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
@@ -28,7 +29,7 @@ export class ClientPhases {
   constructor(
     private readonly history: History,
     private readonly network: NetworkObstacles,
-    private readonly chaos: TracedScenario['chaos'],
+    private readonly scenario: Pick<TracedScenario, 'chaos' | 'workloads'>,
   ) {}
 
   /** `delayUs` is the client's longest delay between two attempts to connect. */
@@ -57,7 +58,7 @@ export class ClientPhases {
       case 'connect_unread':
         return describeAlarmEnd(history, wait) ?? this.describeDisconnection(client, on, untilUs);
       case 'process_restart': {
-        const actions = listStepActions(this.chaos, history.behind(record.number, 'step'));
+        const actions = listStepActions(this.scenario.chaos, history.behind(record.number, 'step'));
         // A restart is only planned if its record cites no setting, because a supervisor's restart cites its delay.
         const isPlanned =
           record.settings.length === 0 &&
@@ -100,9 +101,7 @@ export class ClientPhases {
       .find(({ type }) => type === connectionLost);
     if (loss === undefined) return undefined;
     if (history.waits.hasWatchdogFired(client, loss.timeUs))
-      return createClientEnding('watchdog', client, [
-        { scope: 'client', subject: client, key: 'watchdog', value: '' },
-      ]);
+      return this.describeWatchdog(client, loss.timeUs);
     const { code, node } = history.records.read(loss, connectionLost);
     const outage = history.behind(loss.number, 'outage');
     const silence = history.waits
@@ -116,6 +115,17 @@ export class ClientPhases {
         ? createClientEnding('connection_lost', client, [], server || node)
         : createClientEnding('connection_closed', client, [], server || node))
     );
+  }
+
+  private describeWatchdog(client: string, untilUs: number): WaitEnding {
+    const workload = this.scenario.workloads.find(({ name }) => name === findWorkloadName(client));
+    const lengthUs = workload && 'watchdogUs' in workload ? workload.watchdogUs : undefined;
+    return {
+      ...createClientEnding('watchdog', client, [
+        { scope: 'client', subject: client, key: 'watchdog', value: '' },
+      ]),
+      ...(lengthUs !== undefined && { timer: { fromUs: untilUs - lengthUs, untilUs } }),
+    };
   }
 
   listBehind(client: string, wait: RecordedWait, period: Span): readonly WaitObstacle[] {

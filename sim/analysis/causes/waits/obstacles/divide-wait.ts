@@ -179,6 +179,8 @@ function createPiece(span: Span, path: readonly PathStep[]): WaitPiece {
   for (const { obstacle } of path.toReversed()) {
     const ending = obstacle.findEnding?.(span.untilUs);
     if (ending !== undefined) return { ...span, path, ending };
+    // A timer that expires while a fault lasts has freed nothing.
+    if (obstacle.isConcurrent) break;
   }
   return { ...span, path };
 }

@@ -8,7 +8,7 @@ import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import { state } from '../../evidence/reason-statement.ts';
-import { during, follows, type WaitObstacle } from './obstacle.ts';
+import { during, follows, intersect, type WaitObstacle } from './obstacle.ts';
 
 /** The states through which a node goes until it runs again. They divide a wait into parts, but give no reason. */
 export function listOutagePhases(history: History, node: string, period: Span): readonly WaitObstacle[] {
@@ -20,6 +20,40 @@ export function listOutagePhases(history: History, node: string, period: Span): 
       ...during([span], () => describeStateEnd(history, node, span)),
       listBehind: () => (span.state === 'down' ? listPodPhases(history, node, false) : []),
     }));
+}
+
+/** The periods in which none of these nodes ran. */
+export function listBlackouts(
+  history: History,
+  nodes: readonly { readonly name: string }[],
+): readonly Span[] {
+  return nodes.reduce<readonly Span[]>(
+    (spans, { name }) =>
+      history
+        .node(name)
+        .absences()
+        .flatMap((absence) => spans.map((span) => intersect(span, absence)))
+        .filter(({ fromUs, untilUs }) => fromUs < untilUs),
+    [{ fromUs: 0, untilUs: Infinity }],
+  );
+}
+
+/** A blackout begins with the outage of the last node, and lasts until the first one runs again. */
+export function listBlackoutObstacles(
+  history: History,
+  nodes: readonly { readonly name: string }[],
+): readonly WaitObstacle[] {
+  return listBlackouts(history, nodes).map((blackout) => {
+    const [last] = nodes
+      .flatMap(({ name }) => history.node(name).outages.at(blackout.fromUs))
+      .toSorted((a, b) => b.fromUs - a.fromUs);
+    const first = nodes.find(({ name }) => history.node(name).at(blackout.untilUs) === 'running');
+    return {
+      spans: [blackout],
+      explain: () => createReason(history, state('noNodeRan'), last ?? blackout),
+      listBehind: (period) => (first ? listOutagePhases(history, first.name, period) : []),
+    };
+  });
 }
 
 /** Undefined if a further fault has ended the state. */
@@ -68,10 +102,13 @@ export function describeStrategyStop(history: History, outage: OutageFact | null
   if (outage?.how !== 'paused') return undefined;
   const lost = history.behind(outage.number, 'lost_peer', ({ reason }) => reason === 'net_tick_timeout');
   const cited = history.records.get(lost?.number ?? 0)?.settings ?? [];
-  return {
-    ...createEnding('node_paused', [outage.node], cited),
-    ...(lost && { timer: { fromUs: 0, untilUs: history.partitions.findNoticedUs(lost) } }),
-  };
+  const ending = createEnding('node_paused', [outage.node], cited);
+  if (lost === null) return ending;
+  const untilUs = history.partitions.findNoticedUs(lost);
+  const silence = history.waits
+    .listFor('host', lost.node, lost.peer)
+    .find((each) => each.untilUs === untilUs);
+  return { ...ending, timer: { fromUs: silence?.fromUs ?? 0, untilUs } };
 }
 
 /** Names the last alarm that ended with the wait, since another alarm may have prolonged the first one's block. */

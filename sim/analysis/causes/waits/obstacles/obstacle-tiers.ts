@@ -23,6 +23,7 @@ import { LastingObstacles } from './lasting-obstacles.ts';
 import { LinkObstacles } from './link-obstacles.ts';
 import { MessagePaths } from './message-paths.ts';
 import { NetworkObstacles } from './network-obstacles.ts';
+import { listBlackoutObstacles } from './node-obstacles.ts';
 import { type HeldPeriod, limitTo, subtractSpans, type WaitObstacle, hasResumed } from './obstacle.ts';
 import { listQueueClients } from './queue-clients.ts';
 import { QueueObstacles } from './queue-obstacles.ts';
@@ -58,7 +59,7 @@ export class ObstacleTiers {
     private readonly users: QueueUsers,
   ) {
     const network = (this.network = new NetworkObstacles(history, scenario.chaos));
-    const phases = new ClientPhases(history, network, scenario.chaos);
+    const phases = new ClientPhases(history, network, scenario);
     this.clients = new ClientObstacles(history, scenario, phases);
     this.queues = new QueueObstacles(history);
     this.replicas = new ReplicaObstacles(
@@ -180,7 +181,7 @@ export class ObstacleTiers {
     const own = clients.list(client.workload, client.name, period).map((each) => ({
       ...each,
       ...(TIMED_WAITS.has(each.kind) && {
-        listBehind: (held: Span) => this.listBehindTimer(each, context, held),
+        listBehind: (held: Span) => this.listBehindTimer(each, context, held, period),
       }),
       spans: subtractSpans(each.spans, skipped),
     }));
@@ -214,16 +215,30 @@ export class ObstacleTiers {
    * A timer explains no time in which a fault made the work impossible, since a shorter one would have gained nothing
    * then. A brief fault is left to the timer.
    */
-  private listBehindTimer(wait: WaitObstacle, context: AbsenceContext, held: Span): readonly WaitObstacle[] {
+  private listBehindTimer(
+    wait: WaitObstacle,
+    context: AbsenceContext,
+    held: Span,
+    period: Span,
+  ): readonly WaitObstacle[] {
     const phases = wait.listBehind?.(held) ?? [];
-    if (phases.length > 0 || (context.wants !== 'confirm' && context.wants !== 'delivery')) return phases;
+    if (phases.length > 0) return phases;
+    const ofQueue =
+      context.wants === 'confirm' || context.wants === 'delivery'
+        ? [
+            ...this.queues.listLostQuorum({ ...held, queue: context.queue }),
+            ...this.replicas.listUnreplacedOutages(context, held),
+          ]
+        : [];
+    // A queue that is still unavailable when the timer expires only counts if the wait goes on. The client may
+    // otherwise have declared it again, or got confirms for unroutable messages.
+    const hasHeldUp = ({ untilUs }: Span): boolean =>
+      untilUs < held.untilUs || Math.min(untilUs, period.untilUs) > held.untilUs + LONG_WAIT_US;
     return [
-      ...this.queues.listLostQuorum({ ...held, queue: context.queue }),
-      ...this.replicas.listUnreplacedOutages(context, held),
+      ...ofQueue.filter(({ spans }) => spans.some(hasHeldUp)),
+      ...listBlackoutObstacles(this.history, this.scenario.nodes),
     ]
-      .filter(({ spans }) =>
-        spans.some((span) => span.untilUs < held.untilUs && measureOverlapUs(span, held) >= LONG_WAIT_US),
-      )
+      .filter(({ spans }) => spans.some((span) => measureOverlapUs(span, held) >= LONG_WAIT_US))
       .map((obstacle) => ({ ...obstacle, isConcurrent: true }));
   }
 
