@@ -63,7 +63,7 @@ export interface CuredFailures {
   readonly advise: () => Rounds<Advice | null>;
 }
 
-/** Null if no change helps. */
+/** Searches for one fix of all the failures. Returns null if no change helps. */
 export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | null> {
   const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
   // The whole runs are kept here, because the caller's judge reads more than a trial stores.

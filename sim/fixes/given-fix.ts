@@ -13,7 +13,10 @@ interface FixOutcome {
   readonly isWorse: boolean;
 }
 
-/** Null if the changes are not valid or change nothing, or if the run with them does not end within its limits. */
+/**
+ * Runs the scenario with the given changes. Returns null if they are invalid or change nothing, or if the run does not
+ * end within its limits.
+ */
 export async function testGivenFix(
   scenario: Scenario,
   run: TriedRun,

@@ -55,7 +55,7 @@ export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'wa
   readonly waitsByWorkload: ReadonlyMap<string, readonly ClientWait[]>;
   readonly deliveryPause: RunResult['delivery_pause'];
   readonly waitCauses: readonly FoundWaitCause[];
-  /** Absent if the ledger does not know the whole scenario. */
+  /** How each client ended the run. Absent if the ledger does not know the whole scenario. */
   readonly clients?: RunResult['clients'];
   readonly subscribers: readonly MeasuredSubscriber[];
   readonly busy: Pick<BusyPeriods, 'listBusyParts' | 'listIdleParts'>;

@@ -36,7 +36,10 @@ function locateExcess(
   return own.length > 0 && own.length < all.length ? { brokenBy: own } : {};
 }
 
-/** True if the messages are those of the run, the queue or the consumer. Other workloads have those they published. */
+/**
+ * True if the group counts towards the subject of a limit: the run, a queue or a workload. A consumer counts the
+ * messages that it should process, and any other workload the messages that it published.
+ */
 export function isOfSubject(
   { queue, consumers, publishers }: JobGroup,
   subject: OutcomeLimit['subject'],

@@ -45,7 +45,7 @@ export interface Judgement extends JudgedRun {
   readonly failures: readonly Failure[];
 }
 
-/** A run passes if every check holds: the written ones, and those of `passing-rule.ts`. */
+/** Makes all checks of `expect`: the written ones, and the implied ones of `passing-rule.ts`. */
 export function judge(expect: Expectations | null, evidence: RunEvidence): JudgedRun {
   if (expect === null) return { checked: [], anyOf: [], sometimes: null, hazard: null };
   const blocks = expect.anyOf.map((block) => checkWithDoubts(evidence, (seen) => checkBlock(block, seen)));

@@ -105,7 +105,7 @@ export type CheckRemark = Statement<CheckRemarkSubjects>;
 export interface JudgedCheck extends Omit<CheckedExpectation, 'expected' | 'observed' | 'cause'> {
   /** A text is the expectation as the scenario wrote it. */
   readonly expected: string | Statement<DemandSubjects>;
-  /** Null if nothing was observed. */
+  /** The value that the run showed, or a statement about it. Null if nothing was observed. */
   readonly observed: Scalar | Statement<SightingSubjects>;
   /** Why it has failed. */
   readonly remarks?: readonly CheckRemark[];

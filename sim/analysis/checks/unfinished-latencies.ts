@@ -33,7 +33,7 @@ interface LatencySample {
   readonly unfinished: number;
 }
 
-/** Each method returns only the metrics that differ from those of the result. */
+/** Each method returns only the metrics that unfinished messages change. */
 export class UnfinishedLatencies {
   private readonly open: readonly JobGroup[];
   private readonly byQueue: ReadonlyMap<string, readonly JobGroup[]>;

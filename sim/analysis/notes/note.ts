@@ -57,8 +57,8 @@ interface FactsOfFile {
     isBound: boolean;
   };
   /**
-   * Messages of `workload` with a short life wait in a queue behind those of `behind` with a longer one, because a
-   * queue gives up expired messages only at its head.
+   * Messages of `workload` with a short TTL wait behind messages of `behind` with a longer one, because a queue only
+   * expires messages at its head.
    */
   expires_late: {
     line: number;
@@ -290,7 +290,7 @@ interface FactsOfRun {
   };
   /** Consumers take several messages at a time, and most messages wait there for a long time. */
   waits_for_slow_work: {
-    /** The queue belongs to one subscriber, as that of an MQTT session does. */
+    /** True if the queue belongs to one subscriber, like the queue of an MQTT session. */
     isPrivate: boolean;
     /** Some messages take longer than others. */
     isUneven: boolean;

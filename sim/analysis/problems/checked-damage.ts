@@ -32,7 +32,9 @@ export function findCheckedDamage(
   };
 }
 
-/** The wait causes during the workload's longest wait: its own, or else those of the nearest source that has any. */
+/**
+ * Lists the causes of the workload's longest wait. If it has none, the nearest upstream service with any supplies them.
+ */
 function listWaitCausesBehind(
   workload: string,
   graph: ServiceGraph,

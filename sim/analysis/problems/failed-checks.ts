@@ -58,7 +58,7 @@ function isAbout({ brokenBy }: JudgedCheck, groups: readonly JobGroup[]): boolea
   return brokenBy === undefined || groups.length === 0 || groups.some((group) => brokenBy.includes(group));
 }
 
-/** Undefined unless the expectation is about one workload. */
+/** Returns the workload that an expectation is about, if it is about a single one. */
 export function findCheckedWorkload({ service, path }: JudgedCheck): string | undefined {
   const at = path.indexOf('workloads');
   return service?.workload ?? (at === -1 ? undefined : String(path[at + 1]));

@@ -62,7 +62,7 @@ function listServiceDamage(facts: ProblemFacts): readonly ProblemDraft[] {
       const fails = failsAt(node.name, own[0]!.outcome, groups, failed);
       const isOutput = node.kind === 'publisher' || own.every(({ place }) => place === 'publish');
       const heirs = [...new Set(inheritance.get(key)?.map(({ name }) => name))];
-      // A server's failed calls follow from those of its caller, because both count the same calls.
+      // A server's failed calls follow from its caller's problem, because both count the same calls.
       const caller = isOutput
         ? undefined
         : node.sources.find(({ name }) => failedCalls.has(`${kind}:${name}`));

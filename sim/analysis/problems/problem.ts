@@ -33,16 +33,16 @@ export interface Evidence {
   readonly waitCauses: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
   /** The queue of a backlog that has drained by the end, but late. */
   readonly laggingQueue?: string;
-  /** Present if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
+  /** True if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
   readonly failsWorkload?: true;
   readonly queues: readonly string[];
   /** The publishers of the messages, or the clients that waited. */
   readonly clients: readonly string[];
   /** Its entries in the run's list of causes. Empty if no record shows one, and for what a setting dropped. */
   readonly causes: readonly DescribedCause[];
-  /** Present if no record shows a cause for one of the ways in which its messages ended. */
+  /** True if no record shows a cause for one of the ways in which its messages ended. */
   readonly lacksCause?: true;
-  /** That of its first cause, or of the setting that dropped its messages; empty if the catalog has none. */
+  /** The hazard of its first cause, or of the setting that dropped its messages. Empty if the catalog has none. */
   readonly hazard: CitedHazard;
 }
 
@@ -72,7 +72,7 @@ export interface ProblemFacts
   readonly faults: readonly DamageFault[];
   readonly checked: readonly JudgedCheck[];
   readonly checkedDamage?: CheckedDamage;
-  /** Present if a limit ended the run. */
+  /** The limit that ended the run early, if any. */
   readonly brokenOff?: BrokenOff | null;
   readonly durationUs: number;
   readonly lateBacklog?: LateBacklog | null | undefined;

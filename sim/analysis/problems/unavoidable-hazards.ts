@@ -79,7 +79,7 @@ export function findColumnHazards(
   return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
 }
 
-/** Empty unless hazards explain each of the columns. */
+/** Lists the hazards that explain these columns of the scorecard. Empty if any column is unexplained. */
 export function findHazardsOfColumns(
   run: RunWithProblems,
   columns: readonly ScorecardColumn[],
@@ -99,7 +99,7 @@ function nameLosses({ problems, result }: RunWithProblems): readonly (Unavoidabl
   );
 }
 
-/** Empty for the columns that no wait cause explains. */
+/** Lists the wait causes behind a column of the scorecard. Empty for columns that waits do not explain. */
 function listLastingDamage(
   { problems, result }: RunWithProblems,
   column: ScorecardColumn,

@@ -25,7 +25,7 @@ export interface StepTable {
 
 export interface OpenProblem {
   readonly problem: RunProblem;
-  /** Present if the run as written has it for the same reasons, so that "Why" explains it. */
+  /** True if the run as written has it for the same reasons, so that "Why" explains it. */
   readonly is_explained?: true;
   /** What else would help, if the catalog knows. */
   readonly way_out?: string;
@@ -35,7 +35,7 @@ export interface OpenProblem {
 export interface StepEffect extends ProblemComparison, BeforeAndAfter<RepeatableRun> {
   /** How the run differs from the user's, as a noun phrase: `a partition of 73 s`. Absent for the user's own. */
   readonly fault?: string;
-  /** Present if the run has less traffic than the scenario. Its counts then only apply as shares. */
+  /** True if the run has less traffic than the scenario. Its counts then only apply as shares. */
   readonly is_light?: true;
 }
 
@@ -52,7 +52,7 @@ export interface AdviceStep {
   readonly note: string;
   /** This step alone, as arguments of `--set`. */
   readonly changes: readonly string[];
-  /** Present if a developer has to write code for it, because no option of the client provides it. */
+  /** True if a developer has to write code for it, because no option of the client provides it. */
   readonly needs_code?: true;
   /** All steps so far, as arguments of `--set`. */
   readonly set: readonly string[];
@@ -78,6 +78,6 @@ export interface StepPart {
 export interface StepRun extends RunWithScorecard {
   /** `value` is null if the figure is not one number. */
   readonly other_metric?: { readonly name: string; readonly value: number | null; readonly text: string };
-  /** Present if the run ended before it was quiet, or before its steps had finished. */
+  /** True if the run ended before it was quiet, or before its steps had finished. */
   readonly is_unsettled?: true;
 }

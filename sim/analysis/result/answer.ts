@@ -25,7 +25,7 @@ export interface Answer {
   readonly sentence: string;
   /** For a page, which has no label beside its heading. Absent if `sentence` can stand alone. */
   readonly heading?: string;
-  /** Present if the sentence counts lost or duplicated messages, which have colours of their own. */
+  /** Selects the colour of a sentence that counts lost or duplicated messages. */
   readonly tone?: 'lost' | 'duplicated';
   readonly gravity: Rating;
   /** For one run: `sentence` in parts. The first is the headline. */
@@ -38,7 +38,7 @@ export interface Answer {
   readonly hit_services?: readonly HitServices[];
   /** Why it happened; empty if there is nothing to explain. */
   readonly why: string;
-  /** Present if nothing in the run needs a cause, so that `why` only lists its faults. People do not see it then. */
+  /** True if nothing in the run needs a cause, so that `why` only lists its faults. People do not see it then. */
   readonly is_uneventful?: true;
   /** For one run: what is still wrong when it ends. Absent if nothing is. */
   readonly at_end?: readonly FinalCondition[];
@@ -73,7 +73,7 @@ export interface Answer {
   readonly assumed?: readonly string[];
   /** What was guessed or not checked, in a sentence each. */
   readonly caveats: readonly string[];
-  /** For one run: those of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
+  /** For one run: the entries of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
   readonly limits?: readonly ModelLimit[];
   /** What a clean result does not prove. Absent from other answers. */
   readonly not_covered?: string;
@@ -120,7 +120,7 @@ export interface AnswerLead {
   /** The key of its problem. */
   readonly problem: string;
   readonly kind: HeadlineKind;
-  /** Absent for what the scorecard leaves out, such as a backlog that drains late. */
+  /** The column of the scorecard that counts it. Absent if there is none, as for a backlog that drains late. */
   readonly column?: ScorecardColumn;
   /** For a wait cause: its index in `listWaitCauses`. */
   readonly waitCause?: number;
@@ -129,7 +129,7 @@ export interface AnswerLead {
   /** The number of messages in the headline, and the number that it compares them with. */
   readonly count?: number;
   readonly of?: number;
-  /** Present if they have broken the limit of a workload. The same damage elsewhere is not meant. */
+  /** True if they have broken the limit of a workload. The same damage elsewhere is not meant. */
   readonly fails_workload?: true;
 }
 
@@ -153,7 +153,7 @@ export interface ServiceEffect {
   /** How often it happened. For lost redundancy, the number of queues. */
   readonly count: number;
   readonly sentence: string;
-  /** Present for lost redundancy that nodes which are down at the end account for. */
+  /** True for lost redundancy that nodes which are down at the end account for. */
   readonly is_expected?: true;
 }
 
@@ -236,7 +236,7 @@ export interface AdviceLine {
   readonly steps?: readonly string[];
   /** For a change of pods: present if the line or its value is described in words, so that it cannot be pasted. */
   readonly in_words?: true;
-  /** Present if the user's release lacks what the line needs. A comment in `text` says what. */
+  /** True if the user's release lacks what the line needs. A comment in `text` says what. */
   readonly needs_upgrade?: true;
 }
 

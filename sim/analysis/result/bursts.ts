@@ -1,6 +1,6 @@
 /** Bursts: runs of lost, duplicated or redelivered messages that a reader sees as one event. */
 
-/** Messages that are close in time. `atUs` is the time of the earliest one, `untilUs` that of the latest if known. */
+/** Messages that are close in time. `atUs` is the earliest time among them, and `untilUs` the latest, if known. */
 export interface CountedCell {
   readonly atUs: number;
   readonly untilUs?: number | undefined;

@@ -15,20 +15,20 @@ export interface Chain<Link extends LinkFacts = ChainLink> {
   /** For a wait that is over: when it ended, in seconds. */
   readonly wait_ended?: number;
   readonly factors?: readonly ChainFactor[];
-  /** Present if the chain explains an outage that failed an expectation, although it is too short for a headline. */
+  /** Set if the chain explains an outage that failed an expectation, although it is too short for a headline. */
   readonly column?: 'outage';
-  /** Present if a repeated fault lost or duplicated messages in several bursts, of which the links explain one. */
+  /** The bursts in which a repeated fault lost or duplicated messages, if there were several. The links explain one. */
   readonly bursts?: readonly { readonly from: number; readonly until: number; readonly count: number }[];
 }
 
 export interface ChainShare {
   readonly messages: number;
   readonly of: number;
-  /** Present if the headline counts several services: the one whose messages these are. */
+  /** The service whose messages these are. Only given if the headline counts several services. */
   readonly service?: string;
   /** What became of them, as in `work.groups`. */
   readonly reason: JobReason;
-  /** Present if the cause struck several times, of which the links show one. */
+  /** True if the cause struck several times, of which the links show one. */
   readonly recurred?: true;
   /** The times of the other rounds in seconds, if there are only a few. */
   readonly recurred_at?: readonly number[];
@@ -67,7 +67,7 @@ export interface LinkFacts {
    * several records, `found_` and its kind.
    */
   readonly kind: string;
-  /** Absent for faults, and for links that only connect the others. */
+  /** The part that the link plays in the chain. Absent for faults, and for links that only connect the others. */
   readonly role?: LinkRole;
   /**
    * `recorded`: the record of a later link names it as a cause, or it is the record of the affected messages.
@@ -81,11 +81,11 @@ export interface LinkFacts {
   readonly identity?: string;
   /** The rule, such as `BRK-45`; empty if the record cites none. */
   readonly rule: string;
-  /** Present if the link is a step of `chaos`: its line, and the time at which it began. */
+  /** For a step of `chaos`: its line, and the time at which it began. */
   readonly fault?: { readonly line: number; readonly time: number };
-  /** Present if the scenario takes this step several times: the lines of all of them. */
+  /** For a step that the scenario takes several times: the lines of all occurrences. */
   readonly repeated_at?: readonly number[];
-  /** Present if the link needs no earlier event: the workload and the settings explain it. */
+  /** True if the link needs no earlier event: the workload and the settings explain it. */
   readonly origin?: true;
   /** For the cause of a wait without end: present if it ended at this time, and no record explains the rest. */
   readonly ended_at?: number;

@@ -15,9 +15,9 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   /** The observed value; null if nothing was observed. */
   readonly observed: Scalar;
   readonly held: boolean;
-  /** Present if the expectation has not held only because the run leaves its count in doubt. */
+  /** True if the expectation has not held only because the run leaves its count in doubt. */
   readonly isUndecided?: true;
-  /** Present if the file does not spell it out. */
+  /** What implies the expectation, if the file does not spell it out: the rule for passing, or `strict`. */
   readonly impliedBy?: 'default' | 'strict';
   /** For a failed upper limit that is no column: the value that a higher limit has to allow. */
   readonly exceededWith?: number;
@@ -29,7 +29,7 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly unnamedAt?: readonly (readonly [consumer: string, count: number])[];
   /** The messages on which it has failed, if they are only a part of their column. */
   readonly brokenBy?: readonly JobGroup[];
-  /** Present for a workload's `unprocessed`, `duplicates` and `outage`. */
+  /** The service that was measured, for a workload's `unprocessed`, `duplicates` and `outage`. */
   readonly service?: MeasuredService;
   /** The metrics or reasons that broke a guarantee, or a limit that failed although its own figure was within it. */
   readonly brokenMetrics?: readonly string[];

@@ -4,7 +4,7 @@ import type { ScorecardColumn } from './scorecard-columns.ts';
 
 export interface RepeatableRun {
   readonly seed: number;
-  /** Empty if the name of the command is not known. */
+  /** The command line that repeats the run. Empty if the name of the command is not known. */
   readonly command: string;
 }
 
@@ -32,10 +32,10 @@ export interface Claim {
   readonly runs: readonly RepeatableRun[];
   /** The end of `text`, for a known hazard that the change has not brought about: what to do about it. */
   readonly way_out?: string | undefined;
-  /** Present if something remains in the user's own run. */
+  /** True if something remains in the user's own run. */
   readonly is_own?: true;
-  /** Present if the change causes what remains: the same run without it has clearly less. */
+  /** True if the change causes what remains: the same run without it has clearly less. */
   readonly is_trade_off?: true;
-  /** Present if something remains that the change cannot affect, and only runs without it have shown that. */
+  /** True if something remains that the change cannot affect, and only runs without it have shown that. */
   readonly as_written?: true;
 }

@@ -43,7 +43,7 @@ export interface MeanRange {
   readonly error: number;
 }
 
-/** Null if no value was measured. */
+/** Computes the mean of the measured values and the range around it. Null if no value was measured. */
 export function computeRange(values: readonly (number | null)[]): MeanRange | null {
   const measured = values.filter((value) => value !== null);
   const { length } = measured;

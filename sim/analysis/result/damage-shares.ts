@@ -7,7 +7,7 @@ export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redeliv
 export interface DamagedService {
   readonly name: string;
   readonly count: number;
-  /** Present if the records do not show how its damage divides among several causes. */
+  /** True if the records do not show how its damage divides among several causes. */
   readonly is_estimate?: true;
   /** All its own damage with this outcome. */
   readonly of: number;

@@ -2,7 +2,7 @@
 import type { ProtocolName } from '../../world/records/protocols.ts';
 import type { RunResult } from './result.ts';
 
-/** Empty for AMQP 0-9-1. `common` is for clients of several protocols. */
+/** Selects a protocol's terms. It is empty for AMQP 0-9-1, and `common` for clients of several protocols. */
 export type Dialect = '' | 'common' | 'mqtt' | 'stomp' | 'amqp10';
 
 /** The outcome `nacked` as the `refusals` of a scorecard have it. Only AMQP 0-9-1 has a nack. */
@@ -14,7 +14,7 @@ export const NACKED: Readonly<Record<Dialect, string>> = {
   amqp10: 'rejected',
 };
 
-/** Undefined stands for AMQP 0-9-1. */
+/** Returns the dialect that fits all these protocols. An undefined entry stands for AMQP 0-9-1. */
 export function findDialect(protocols: readonly (ProtocolName | undefined)[]): Dialect {
   return mergeDialects(protocols.map((protocol) => (protocol === 'mqtt5' ? 'mqtt' : (protocol ?? ''))));
 }

@@ -4,7 +4,7 @@ import type { CoverageGapKind } from '../../scenario/results.ts';
 
 /** The messages that are published to one exchange with one routing key. */
 export interface MessageFlowKey {
-  /** Absent for the default virtual host. */
+  /** The virtual host, unless it is the default one. */
   readonly vhost?: string | undefined;
   readonly exchange: string;
   readonly key: string;
@@ -14,7 +14,7 @@ export interface ReceivedFlow extends MessageFlowKey {
   /** The part of the flow that was routed to the consumer's queues, above 0 and up to 1. */
   readonly share: number;
   readonly queues: readonly string[];
-  /** Present if these queues made fewer first deliveries of the flow, to any consumer, than they got messages. */
+  /** How much of the flow these queues delivered to any consumer. Absent if they delivered all that they got. */
   readonly delivered?: 'none' | 'some' | undefined;
 }
 
@@ -51,7 +51,7 @@ export interface FaultEffect {
   readonly subject: string;
   readonly how: OutageKind | 'isolated' | 'crashed';
   readonly fromUs: number;
-  /** Null if it lasts to the end of the run. */
+  /** When the effect ended. Null if it lasts to the end of the run. */
   readonly untilUs: number | null;
   /** After a power failure: the consumed queues that were still unavailable when the node started again. */
   readonly unavailableQueues?: readonly string[];
@@ -80,7 +80,7 @@ export interface MeasuredFailover {
 export interface SetupCoverage {
   readonly failovers: readonly MeasuredFailover[];
   readonly faultEffects: readonly FaultEffect[];
-  /** Empty, too, if the steps do not show which nodes they hit. */
+  /** The nodes that no fault hit. Also empty if the steps do not show which nodes they hit. */
   readonly sparedNodes: readonly string[];
   readonly gaps: readonly CoverageGap[];
 }

@@ -68,7 +68,7 @@ export function isRedelivered({ redeliveries }: { readonly redeliveries: number 
   return redeliveries > 0;
 }
 
-/** Null if nothing is wrong with the jobs. */
+/** Returns the outcome of a group of jobs, or null if nothing is wrong with them. */
 export function classifyGroup(job: EndedJobs, routing: RoutingCounts): JobOutcome | null {
   if (isLost(job, routing)) return 'lost';
   if (isDropped(job, routing)) return 'dropped';

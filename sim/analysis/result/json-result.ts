@@ -96,7 +96,7 @@ export interface JsonScorecard extends OutcomeCounts {
   readonly absent_nodes?: readonly string[];
   /** The messages that would have been lost if the other side of a split-brain had been kept. */
   readonly at_stake?: number;
-  /** Present if a limit ended the run, so that all figures are lower bounds. */
+  /** True if a limit ended the run, so that all figures are lower bounds. */
   readonly is_incomplete?: true;
 }
 
@@ -118,7 +118,7 @@ export interface JsonAnswer {
   readonly problems?: readonly JsonProblem[];
   /** For several runs, and for the tools: why it happened. */
   readonly why?: string;
-  /** Null if there is nothing to change, or if nothing is known to help. */
+  /** The recommended fix. Null if there is nothing to change, or if nothing is known to help. */
   readonly do_this: JsonAdvice | null;
   /** What was guessed, ignored or not checked, in a sentence each. */
   readonly caveats: readonly string[];
@@ -203,8 +203,8 @@ export interface JsonStep {
 }
 
 export interface JsonChange extends ProblemChange {
-  /** Present if it shows in another run than the user's: `a partition of 73 s`. */
+  /** The fault of the run that shows the change, unless that is the user's own run: `a partition of 73 s`. */
   readonly fault?: string;
-  /** Present if that run has less traffic, so that only shares carry over. */
+  /** True if that run has less traffic, so that only shares carry over. */
   readonly is_light?: true;
 }

@@ -19,7 +19,7 @@ export interface StatePeriod extends LanePeriod {
   /** `frozen`, `no leader`, or the name of the leader's node. Empty for a node that simply runs. */
   readonly state: string;
   readonly is_healthy: boolean;
-  /** Present while autoheal restarts a node. */
+  /** Marks the period in which autoheal restarts a node. */
   readonly by?: 'autoheal';
 }
 
@@ -42,9 +42,9 @@ export interface CountLane {
 export type TrafficMeasure = 'published' | 'confirmed' | 'received' | 'answered' | 'declared';
 
 export interface LaneWait extends LanePeriod, Pick<LongestOutage, 'end'> {
-  /** Present if it is the wait of all consumers that compete for this queue, and not the workload's own. */
+  /** Names the queue if the wait is shared by all its competing consumers, and is not the workload's own. */
   readonly queue?: string;
-  /** Present if an alarm blocked the client for most of the wait. */
+  /** True if an alarm blocked the client for most of the wait. */
   readonly is_blocked?: true;
 }
 

@@ -26,7 +26,7 @@ export interface Scorecard extends Readonly<Record<CountColumn, number>> {
   readonly outage: LongestOutage;
   /** The number of clients that have not recovered at the end. */
   readonly not_recovered: number;
-  /** Empty if the cluster has recovered as far as the scenario lets it. */
+  /** What is still wrong with the cluster at the end. Empty if it has recovered as far as the scenario lets it. */
   readonly ends: readonly BadEnding[];
   /**
    * Members that the scenario itself leaves down or cut off, if `ends` is empty and there are any. The cluster then
@@ -49,13 +49,13 @@ export interface TriedVariation {
   readonly faultSeconds: number | null;
   /** False if the fault has its length from the scenario. */
   readonly isResized: boolean;
-  /** Present if the run ended before it was quiet, or before its steps had finished. No answer quotes it. */
+  /** True if the run ended before it was quiet, or before its steps had finished. No answer quotes it. */
   readonly isUnsettled?: true;
-  /** Present if publishers go on for longer than the scenario says, so that they outlast the longer fault. */
+  /** True if publishers go on for longer than the scenario says, so that they outlast the longer fault. */
   readonly hasMoreTraffic?: true;
-  /** Present if it has less traffic than the scenario, so that its counts are lower too. */
+  /** True if it has less traffic than the scenario, so that its counts are lower too. */
   readonly isLight?: true;
-  /** Present if the fault comes so much later than the scenario says, so that it falls on a publish. */
+  /** How much later than written the fault begins, so that it coincides with a publish. */
   readonly delaySeconds?: number;
   readonly seed: number;
   readonly scorecard: Scorecard;

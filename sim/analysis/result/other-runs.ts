@@ -30,9 +30,9 @@ export interface OtherRun extends BeforeAndAfter {
   readonly fault: string;
   /** Null if the fault has no length. */
   readonly fault_seconds: number | null;
-  /** Present if the fault or the clients are on other nodes. */
+  /** True if the fault or the clients are on other nodes. */
   readonly is_elsewhere?: true;
-  /** Present if it has less traffic than the scenario. */
+  /** True if it has less traffic than the scenario. */
   readonly is_light?: true;
 }
 
@@ -41,7 +41,7 @@ export interface WorseRun extends RepeatableRun {
   /** A noun phrase: `a partition of 80 s on mq2`. */
   readonly fault: string;
   /**
-   * Present if the run has less traffic than the user's, because a full one was too long or ended differently. Its
+   * True if the run has less traffic than the user's, because a full one was too long or ended differently. Its
    * counts then only apply as shares.
    */
   readonly is_light?: true;

@@ -32,7 +32,8 @@ export interface OutcomeRow {
   /** Such as `shop-17`, or `shop-unsent-1` if it was never sent. A range reads `shop-17..shop-900`. */
   readonly message: string;
   /**
-   * More than 1 for a range of a fast-forwarded period. Its IDs are evenly spaced, and its times those of the first.
+   * How many messages the row stands for. Only a fast-forwarded period has more than 1: the IDs are then evenly spaced,
+   * and the times apply to the first message.
    */
   readonly messages: number;
   /** The publishing workload. */

@@ -68,7 +68,7 @@ export function sortByProblem<Name extends string>(
   return [...names].sort((a, b) => rankKind(findKind(a)) - rankKind(findKind(b)));
 }
 
-/** Undefined for a kind that no total counts, such as an interrupted handler. */
+/** Returns the total that counts this kind of problem. Undefined if none does, as for an interrupted handler. */
 export function findProblemMeasure(kind: ProblemKind): Measure | undefined {
   return ENTRIES.find(({ kinds }) => kinds.includes(kind))!.measure;
 }

@@ -11,7 +11,7 @@ export interface ProblemSize {
   readonly size: number;
   /** For messages: how many were due to the service, or how many it had to send. */
   readonly of?: number;
-  /** Present if a wait had not ended when its client stopped (`cut_short`), or when the run did (`never`). */
+  /** Marks a wait that had not ended when its client stopped (`cut_short`), or when the run did (`never`). */
   readonly end?: 'cut_short' | 'never';
 }
 
@@ -22,14 +22,14 @@ export interface ProblemMetrics extends ProblemSize {
   readonly kind: ProblemKind;
   /** The name of its node in `services`. Empty for a problem of the cluster, of a queue or of the whole run. */
   readonly service: string;
-  /** Present for messages in a queue that has no subscriber. */
+  /** The queue that holds the messages, if it has no subscriber. */
   readonly queue?: string;
-  /** Present if the messages are ones that the service publishes. */
+  /** True if the messages are ones that the service publishes. */
   readonly is_output?: true;
   readonly substantial: boolean;
-  /** Present for the downtime of a deployment. */
+  /** True for the downtime of a deployment. */
   readonly planned?: true;
-  /** Present for a wait beside the longest of its service, which has another cause. */
+  /** True for a wait beside the longest of its service, which has another cause. */
   readonly is_further?: true;
   /** The key of the problem from which this one merely follows, such as the wait of its source. */
   readonly follows?: string;
@@ -47,7 +47,7 @@ export interface MeasuredProblem extends ProblemMetrics {
   readonly is_unrecovered?: true;
   /** For a bad ending: the queues or nodes that it concerns. */
   readonly subjects?: readonly string[];
-  /** Present if an expectation fails on it. */
+  /** True if an expectation fails on it. */
   readonly fails?: true;
 }
 
@@ -57,7 +57,7 @@ export interface RunProblem extends MeasuredProblem {
   readonly recurrence?: WaitRecurrence;
   /** The headline if it is about this problem. Absent if it is too small for one. */
   readonly headline?: { readonly kind: HeadlineKind; readonly sentence: string };
-  /** Present if the chain of "Why" explains it, or a part of it. */
+  /** True if the chain of "Why" explains it, or a part of it. */
   readonly in_chain?: true;
   /** The largest first. Empty if none was traced, as for most waits, whose `parts` explain them. */
   readonly causes: readonly ProblemCause[];
@@ -68,9 +68,9 @@ export interface ProblemCause extends Pick<ChainLink, 'kind' | 'text' | 'setting
   readonly actor?: string;
   /** The earlier link without which `text` would not be understood, such as the error that closed a channel. */
   readonly decided_by?: Pick<ChainLink, 'text' | 'settings'>;
-  /** Present if this is only the most frequent cause of these messages. */
+  /** True if this is only the most frequent cause of these messages. */
   readonly is_mixed?: true;
-  /** Present for lost messages whose publishers asked for no confirms. */
+  /** True for lost messages whose publishers asked for no confirms. */
   readonly without_confirms?: true;
   /** For duplicates: how often one of them was processed at most. Absent if the records do not tell them apart. */
   readonly processed_max?: number;
@@ -83,7 +83,7 @@ export interface ProblemCause extends Pick<ChainLink, 'kind' | 'text' | 'setting
   readonly number?: number;
   /** The steps of `chaos` to which its records lead. */
   readonly faults: readonly DamageFault[];
-  /** Present if the chain of "Why" states this cause, and all steps that led to it. */
+  /** True if the chain of "Why" states this cause, and all steps that led to it. */
   readonly in_chain?: true;
 }
 

@@ -4,7 +4,7 @@ import type { ProofGapKind } from '../../scenario/results.ts';
 export interface RunProof {
   /** Messages that were processed. With fan-out, a message counts once for each subscriber. */
   readonly processed: number;
-  /** Empty if the run has put everything in the scenario to the test. */
+  /** What the run did not test. Empty if it has tested everything in the scenario. */
   readonly gaps: readonly ProofGap[];
 }
 

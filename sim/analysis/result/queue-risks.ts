@@ -24,7 +24,7 @@ export interface SurveyedQueue {
 }
 
 export interface QueueSurvey {
-  /** The queues that the rules judged: not exclusive and server-named ones, nor those of a second cluster. */
+  /** The queues that the rules judged. Exclusive queues, server-named ones and a second cluster are left out. */
   readonly queues: readonly SurveyedQueue[];
   /** The most severe first. */
   readonly risks: readonly QueueRisk[];

@@ -13,7 +13,7 @@ export interface RecoveryStep {
   readonly sentence: string;
   /** What the commands need, such as a plugin, a login or a variable. */
   readonly notes: readonly string[];
-  /** Empty if no command of RabbitMQ does it, as for a step in an application or the network. */
+  /** The commands for the step. Empty if RabbitMQ has none, as for a step in an application or the network. */
   readonly commands: readonly RecoveryCommand[];
   /** How to see that the step has finished. It completes "Done when". */
   readonly done_when: string;
@@ -30,7 +30,8 @@ export interface RehearsedPlan {
   readonly set: readonly string[];
   readonly command: string;
   /**
-   * The most messages that a run lost or dropped beyond those of the run as written. Null if the traffic is assumed.
+   * The most messages that the plan lost or dropped in any run, in addition to the original run's. Null if the traffic
+   * is assumed.
    */
   readonly lost: number | null;
 }
@@ -40,7 +41,7 @@ export interface DiscardedDefinition {
   readonly name: string;
   /** True if one with the same name and other content is kept. */
   readonly has_other_version: boolean;
-  /** Present if some runs of the plan kept it. */
+  /** True if some runs of the plan kept it. */
   readonly depends_on_timing?: true;
 }
 

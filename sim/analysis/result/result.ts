@@ -49,7 +49,7 @@ export interface Failure {
   readonly origins?: readonly string[];
   /** What the run did not test, if this is the failure. */
   readonly gap?: ProofGapKind;
-  /** Present if no expectation is written for it, and it fails by the rule for passing. */
+  /** True if no expectation is written for it, and it fails by the rule for passing. */
   readonly by_default?: true;
   /** The limit that ended the run early, if this is the failure. */
   readonly limit?: LimitName;
@@ -175,7 +175,7 @@ export interface RunResult extends RunWaitCauses {
   readonly scenario: string;
   /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
   readonly rabbitmq?: BrokerVersion;
-  /** The scenario's release, if it is older than any model and so ran on that of `rabbitmq`. */
+  /** The scenario's release, if it is older than any model. The run then used the model that `rabbitmq` names. */
   readonly release?: string;
   /** With `release`: the issue numbers of its known bugs that this run can meet. They are not simulated. */
   readonly known_bugs?: readonly string[];
@@ -204,9 +204,9 @@ export interface RunResult extends RunWaitCauses {
   readonly breakdown: OutcomeBreakdown;
   /** The timeline of the first screen. Absent from results of real clusters. */
   readonly lanes?: RunLanes;
-  /** Absent unless the run was made with `fast_forward`. */
+  /** What was fast-forwarded, if the run was made with `fast_forward`. */
   readonly fast_forward?: FastForwardSummary;
-  /** Absent unless a split-brain ended in favour of a side that alone had some messages. */
+  /** The messages that only the winning side of a split-brain had, if there were any. */
   readonly at_stake?: readonly MessagesAtStake[];
   /** Memory and disk, by node. Absent from results of real clusters. */
   readonly resources?: Readonly<Record<string, NodeResources>>;
@@ -215,7 +215,7 @@ export interface RunResult extends RunWaitCauses {
   readonly waits: readonly ClientWait[];
   /** The longest time in which a queue had messages and delivered none, even to busy consumers, as in recordings. */
   readonly delivery_pause?: ClientWait;
-  /** Absent unless a message spent a second or more in an outbox. The longest comes first. */
+  /** The waits of a second or more in an outbox, longest first. Absent if there were none. */
   readonly outbox_waits?: readonly OutboxWait[];
   /** By the name of each client. Absent from results of real clusters. */
   readonly clients?: Readonly<Record<string, ClientEnding>>;

@@ -125,7 +125,7 @@ export function buildServiceTree({ nodes }: ServiceGraph, { includesAll = false 
 function fitRows(paths: readonly (readonly ServiceNode[])[]): ReadonlySet<ServiceNode> {
   const all = new Set(paths.flat());
   if (all.size <= ROWS_MAX) return all;
-  // Rows for the brief waits of a failover would bury those of the damage.
+  // Rows for the brief waits of a failover would bury the rows that show damage.
   const notable = paths.filter(([node]) => wasHit(node!) || node!.own.some(isServiceDamage));
   const drawn = new Set<ServiceNode>();
   for (const path of notable.length > 0 ? notable : paths) {

@@ -49,9 +49,9 @@ export type ServiceDoubt = {
       readonly queue: string;
       /** The time that it would still take, at the recent rate. Null if the run has not shown one. */
       readonly seconds: number | null;
-      /** Present if a limit may discard messages before they are processed. */
+      /** The kind of limit that may discard messages before they are processed, if there is one. */
       readonly limit?: 'ttl' | 'length' | 'retention';
-      /** Present if the queue dead-letters what that limit discards. */
+      /** True if the queue dead-letters what that limit discards. */
       readonly dead_letters?: true;
     }
   /** Deduplication discarded messages because others, which stand for other work, had the same IDs. */
@@ -77,7 +77,7 @@ export interface ServiceSource {
   /** The queues from which the subscriber takes its messages. */
   readonly queues: readonly string[];
   readonly due: number;
-  /** Present if these are messages that the source gave up on, and not its outputs. */
+  /** True if these are messages that the source gave up on, and not its outputs. */
   readonly is_diverted?: true;
 }
 
@@ -113,19 +113,19 @@ export interface ServiceNode {
   readonly inherited: readonly InheritedDamage[];
   /** Its longest wait. `instances` is how many of them waited, if only some did. */
   readonly wait: (Omit<LaneWait, 'queue'> & { readonly instances?: number }) | null;
-  /** Present if a subscriber's `wait` has ended, but a shorter one was cut short. */
+  /** A shorter wait that was cut short, if the subscriber's longest `wait` has ended. */
   readonly unfinished_wait?: Omit<LaneWait, 'queue'>;
-  /** Present if its queue, or one upstream, has held messages since `from`, because its last consumer has stopped. */
+  /** Its queue, or one upstream, that has held messages since `from` because the last consumer has stopped. */
   readonly deserted?: { readonly queue: string; readonly from: number };
   /**
    * The longest time from when a message was first due until the attempt that succeeded, which began `at` this time.
    */
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
-  /** Present if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
+  /** True if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;
-  /** Present if repeated work cannot be told from new work: behind a handler module, or with such a doubt. */
+  /** True if repeated work cannot be told from new work: behind a handler module, or with such a doubt. */
   readonly may_have_repeated_more?: true;
-  /** Its own and those of the nodes before it, one of each kind. Absent if there are none. */
+  /** The doubts about this service and the services upstream, one of each kind. Absent if there are none. */
   readonly doubts?: readonly ServiceDoubt[];
 }
 
@@ -163,7 +163,7 @@ export function mayHideDuplicates({ kind }: ServiceDoubt): boolean {
   return kind === 'repeated_ids' || kind === 'replayed';
 }
 
-/** Those of one workload, or of all. */
+/** Lists the doubts about one workload, or about all. */
 export function listDoubts(graph: ServiceGraph | undefined, workload?: string): readonly ServiceDoubt[] {
   const nodes = (graph?.nodes ?? []).filter(
     ({ workloads }) => workload === undefined || workloads.includes(workload),

@@ -1,7 +1,7 @@
 import type { RunResult } from './result.ts';
 import type { StepOutcome } from './step-outcome.ts';
 
-/** True if `other` missed a fault that `original` had. Such a run says nothing about the same faults. */
+/** True if a fault happened in `original` but not in `other`. The two runs then cannot be compared. */
 export function missesFault(
   other: Pick<RunResult, 'failures'>,
   original: Pick<RunResult, 'failures'>,

@@ -7,11 +7,11 @@ export interface WaitPart extends LanePeriod {
   readonly kind: string;
   /** The words that follow its length, such as `until rabbit3 declared rabbit1 down`. */
   readonly text: string;
-  /** Present for the downtime of a deployment or a handover. */
+  /** True for the downtime of a deployment or a handover. */
   readonly is_planned?: true;
-  /** Present if the same event ended several pieces in a row, such as attempts to connect: their number. */
+  /** How many pieces in a row the same event ended, such as attempts to connect. Absent for a single one. */
   readonly rounds?: number;
-  /** Present if the service only waited for this workload, which is further upstream. */
+  /** The upstream workload for which the service only waited, if any. */
   readonly behind?: string;
   /** The timer that ended the part, if the scenario can set it. */
   readonly settings: readonly ChainSetting[];
@@ -25,7 +25,7 @@ export interface WaitDivision<Part = WaitPart> {
   readonly parts: readonly Part[];
   /** How much of the wait the records explain. A part can include short pieces that they do not. */
   readonly recorded_seconds: number;
-  /** Present if the service only waited for this workload, which is further upstream. */
+  /** The upstream workload for which the service only waited, if any. */
   readonly behind?: string;
 }
 
@@ -34,6 +34,6 @@ export interface WaitRecurrence {
   readonly first: number;
   readonly count: number;
   readonly seconds: number;
-  /** Present if there were too many waits to examine them all. */
+  /** True if there were too many waits to examine them all. */
   readonly is_lower_bound?: true;
 }

@@ -34,7 +34,7 @@ export function findLongestWait(result: WaitedResult, awaited: WaitedFor): Clien
   return pickLongest(selectWaits(result, awaited).filter(({ isIdle }) => !isIdle));
 }
 
-/** The longest wait of a publisher for a confirm, and that of a consumer for a delivery. */
+/** Lists the longest wait of any publisher for a confirm, and the longest wait of any consumer for a delivery. */
 export function listLongestWaits(result: WaitedResult): readonly ClientWait[] {
   return (['confirm', 'delivery'] as const).flatMap((awaited) => findLongestWait(result, awaited) ?? []);
 }

@@ -71,7 +71,7 @@ export interface JobGroup {
   readonly jobs: number;
   /** Their messages. A message whose jobs share an outcome counts in only one of their groups. */
   readonly messages: number;
-  /** For gone jobs: those of `messages` that a consumer had received, from any queue. Absent if there are none. */
+  /** For gone jobs: how many of `messages` a consumer had received, from any queue. Absent if it is zero. */
   readonly delivered?: number;
   /** For duplicates: how often handlers processed these jobs in all, and a single one at most. */
   readonly processed?: number;
@@ -80,9 +80,9 @@ export interface JobGroup {
   readonly confirmed: boolean;
   /** True if no attempt to process the messages can succeed. */
   readonly poison: boolean;
-  /** Present if the messages or their dead letters were unroutable because their route had been taken away. */
+  /** True if the messages or their dead letters were unroutable because their route had been taken away. */
   readonly had_route?: true;
-  /** Present if the jobs wait for a retry or a delay that a longer run would have finished. */
+  /** True if the jobs wait for a retry or a delay that a longer run would have finished. */
   readonly cut_off?: true;
   /** The queue in which the jobs ended up; empty if they reached none. */
   readonly queue: string;
@@ -100,7 +100,7 @@ export interface JobGroup {
   readonly from: number;
 }
 
-/** Jobs over time, in bins as those of `RunSeries`. Each list adds up to the jobs that it names. */
+/** Jobs over time, in the same bins as `RunSeries`. Each list adds up to the jobs that it names. */
 export interface WorkSeries {
   /** Gone jobs, when they vanished. */
   readonly gone: readonly SeriesPoint[];
@@ -128,11 +128,11 @@ export interface WorkStage {
   readonly publishers: readonly string[];
   /** The messages that were sent to it, whether or not they arrived. */
   readonly messages: number;
-  /** Those of them that the broker confirmed. */
+  /** How many of `messages` the broker confirmed. */
   readonly confirmed: number;
-  /** Those that it processed. For a service, this includes publishing the output. */
+  /** How many it processed. For a service, this includes publishing the output. */
   readonly processed: number;
-  /** Those that it processed again under another ID, because a service before it had. Absent if there are none. */
+  /** How many it processed again under another ID, because an upstream service had repeated them. Absent if zero. */
   readonly repeated?: number;
 }
 
@@ -145,7 +145,7 @@ export interface EndToEndCounts {
 }
 
 export interface Work extends WorkCounts {
-  /** Absent unless a service has published a message. */
+  /** The counts along the chain of services. Absent unless a service has published a message. */
   readonly end_to_end?: EndToEndCounts;
   /** Workloads that compete for a queue share its jobs, so each of them counts all. */
   readonly by_consumer: Readonly<Record<string, WorkCounts>>;

@@ -4,7 +4,7 @@ import type { LongestOutage } from './measured-run.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { listWaiting, measureOutage, type WaitedResult } from './waits.ts';
 
-/** The outage of some workloads, with all their instances. That of the run is the longest of all its workloads. */
+/** Measures the outage of these workloads, with all their instances. A run's outage is the longest of any workload. */
 export function measureWorkloadOutage(
   { waits }: WaitedResult,
   workloads: readonly Workload[],

@@ -42,20 +42,22 @@ const ENDINGS: Partial<Record<WaitCauseKind, BadEnding>> = {
   node_down: 'node_down',
 };
 
-/** Undefined if nothing is wrong with the jobs. */
+/** Returns the column that counts a group of jobs. Undefined if nothing is wrong with them. */
 export function findGroupColumn(group: JobGroup, messages: RoutingCounts): CountColumn | undefined {
   const outcome = classifyGroup(group, messages);
   return outcome === null ? undefined : getColumn(outcome);
 }
 
-/** Undefined unless the disruption lasts to the end, and is one of the cluster. */
+/** Returns the bad ending that a disruption of the cluster amounts to. Undefined unless it lasts to the end. */
 export function findEnding(waitCause: MeasuredWaitCause): BadEnding | undefined {
   return isDisruption(waitCause) && waitCause.until === null ? ENDINGS[waitCause.kind] : undefined;
 }
 
 export type ClusterAtEnd = Pick<RunResult, 'nodes' | 'members' | 'running'>;
 
-/** The members that running nodes miss, as `cluster_status` shows them. In a partition, those of the smallest side. */
+/**
+ * Finds the members that running nodes miss, as `cluster_status` shows them. In a partition, that is the smallest side.
+ */
 function findAbsentNodes({ nodes, members, running }: ClusterAtEnd): readonly string[] | undefined {
   const isRunning = (node: string): boolean => nodes[node]?.state === 'running';
   return Object.entries(members)

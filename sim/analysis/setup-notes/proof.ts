@@ -107,7 +107,7 @@ function listIdleConsumers(
   });
 }
 
-/** The gaps that a check judges: those of the run, and those that only matter because it is checked. */
+/** Lists the gaps that can fail a check: `ofRun`, and the gaps that only matter if the run is checked. */
 export function listGapsOfCheck(
   scenario: Scenario,
   { byWorkload }: LedgerMetrics,

@@ -92,7 +92,7 @@ export function findLead(own: Contender, rival: Contender): ScorecardColumn | 'l
     : findLeadInAmounts(omitLostRaces(own), omitLostRaces(rival));
 }
 
-/** Null unless the tick time of `own` lies beyond both the default and that of `rival`. */
+/** Says whether the tick time of `own` is lower or higher than both the default and the rival's. Null if neither. */
 function compareTicks({ ticktimeOffsetUs: own = 0 }: Contender, { ticktimeOffsetUs: rival = 0 }: Contender) {
   if (own < Math.min(0, rival)) return 'lower';
   return own > Math.max(0, rival) ? 'higher' : null;

@@ -30,7 +30,7 @@ export interface RankedRun extends StoredVocabulary {
   /** A run can do all its work and still be no all-clear, as when it risks an OOM kill. */
   readonly isGreen: boolean;
   readonly failedExpectations: number;
-  /** Undefined for a stored result without a service graph. */
+  /** Which services were hit. Undefined for a stored result without a service graph. */
   readonly hits?: RunHits | undefined;
 }
 

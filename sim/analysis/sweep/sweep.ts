@@ -95,7 +95,7 @@ export interface RunStatistics extends StoredVocabulary {
 export interface DrawnRun {
   readonly seed: number;
   readonly durationSeconds: number;
-  /** Undefined for a result that was saved without `--details`. */
+  /** The timeline of the run. Undefined for a result that was saved without `--details`. */
   readonly lanes: RunLanes | undefined;
   readonly scorecard: Scorecard;
   readonly answer: Answer;
@@ -111,7 +111,7 @@ export interface WrittenFault {
 }
 
 export interface ConfigurationRisk extends Liability {
-  /** Present if `check` reports it. `kind` is the id of the rule, and `message` says what can happen. */
+  /** The finding, if `check` reports this risk. `kind` is the id of the rule, and `message` says what can happen. */
   readonly finding?: { readonly kind: string; readonly severity: Severity; readonly message: string };
 }
 
@@ -120,7 +120,7 @@ export interface ConfigurationTraits {
   /** The release series of its oldest node, as a number that grows with the version. */
   readonly series: number;
   readonly liabilities: readonly ConfigurationRisk[];
-  /** Absent if no fault of the scenario has a length. */
+  /** The fault as the scenario writes it. Absent if no fault has a length. */
   readonly fault?: WrittenFault | undefined;
   /**
    * The number of broker settings and policy keys that differ from RabbitMQ's defaults; absent if that is not known.
@@ -219,7 +219,7 @@ export interface SweepReport {
   readonly cells: readonly SweepCell[];
   /** The recommended configurations; empty if there is nothing to choose. */
   readonly recommendations: readonly Recommendation[];
-  /** Present if runs that a choice depends on were not made. The answer then recommends nothing. */
+  /** True if runs that a choice depends on were not made. The answer then recommends nothing. */
   readonly isWithheld?: true | undefined;
   /** The answer and the choices before a map changed them, or before they were withheld. */
   readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;

@@ -52,7 +52,7 @@ const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.'
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
 const BLANK = { gain: '', price: '', lines: [], command: '' };
 
-/** Null if the run is green, and there is nothing to say. */
+/** Writes the advice for the steps that were found. Null if nothing went wrong and there is nothing to say. */
 export function* adviseOnCure(context: CureContext, worse?: WorseCase): Steps<Advice | null> {
   const { cure, run } = context;
   const { trials, untested } = cure.searcher;

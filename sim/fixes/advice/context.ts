@@ -32,7 +32,7 @@ export interface CureContext {
   readonly run: TriedRun;
   readonly runner: ChangeWriter;
   readonly options: AdviceOptions;
-  /** Present if the search ran on a reduced scenario. */
+  /** How the scenario was made smaller, if the search ran on a reduced one. */
   readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words' | 'changes'> & {
     /** Extends edits of the reduced scenario to all queues. */
     readonly extend: (edits: Edits) => Edits;

@@ -31,7 +31,7 @@ export function* compareCases(
   });
 }
 
-/** Undefined if there are too few runs for a table, or if a caller judges them itself. */
+/** Builds the table of the other runs. Undefined if there are too few, or if the caller judges them itself. */
 export function tabulateEvidence(
   context: CureContext,
   compared: readonly PairedRuns[],

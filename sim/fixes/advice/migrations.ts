@@ -29,7 +29,7 @@ export function listGrownQueues(before: Scenario, after: Scenario): readonly str
   );
 }
 
-/** Undefined unless a mirrored queue becomes a quorum queue. */
+/** Returns the migration guide if a mirrored queue becomes a quorum queue. */
 export function findMigrationGuide(before: Scenario, after: Scenario): string | undefined {
   const converted = listNamedQueues(after).filter((queue) => queue.arguments['x-queue-type'] === 'quorum');
   const leavesMirrors = listNamedQueues(before).some(

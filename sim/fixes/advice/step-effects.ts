@@ -37,7 +37,7 @@ export function* measureSteps(
 }
 
 /**
- * Measures a step in the user's run. After a search on a reduced scenario, the figures are those of the reduced runs,
+ * Measures a step in the user's run. After a search on a reduced scenario, the figures come from the reduced runs,
  * unless the fix has only one step: then both of its runs exist at full size.
  */
 function measureOwn(

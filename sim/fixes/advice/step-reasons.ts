@@ -6,7 +6,7 @@ import { type Edit, type Edits } from '../edits/edit.ts';
 export function findReason(edit: Edit): ChangeReason | undefined {
   const { target, entryName, key, frameworkKey, standsFor = [], changes, direction, recipe } = edit;
   const { path = '', value } = changes[0] ?? {};
-  // The entry's name is removed for the lookup, because a path such as that of a node's disk ends in it.
+  // The entry's name is removed for the lookup, because some paths end in it, such as the path of a node's disk.
   const unnamed = `${target}.`.replace(`.${entryName}.`, '.').slice(0, -1);
   return findChangeReason({
     names: frameworkKey === undefined ? [unnamed, target, path] : [frameworkKey, ...standsFor],

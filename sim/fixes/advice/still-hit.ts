@@ -5,7 +5,10 @@ import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../an
 import { getColumn, type Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../output/words/phrases.ts';
 
-/** Empty unless the graph shows who waited, or who was hit in a system. Those at which the damage began come first. */
+/**
+ * Names the services that are still affected, beginning with the origin of the damage. Empty unless the service graph
+ * shows who waited, or who was hit in a system of several services.
+ */
 export function nameStillHit(
   graph: ServiceGraph | undefined,
   scorecard: Scorecard,

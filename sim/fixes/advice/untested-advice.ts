@@ -27,7 +27,7 @@ export function toMildest(edits: Edits): Edits {
   return edits.map((edit) => (edit.direction === 'higher' ? { ...edit, ...edit.milder?.[0] } : edit));
 }
 
-/** Empty unless the budget has ended the search. */
+/** Says what was left untested because the search ran out of budget. Empty if the budget was enough. */
 export function describeUntested({ untested: all, trials }: FixSearcher, patch: Edits = []): string {
   const untested = all.filter(({ target }) => !patch.some((edit) => edit.target === target));
   if (untested.length > 0)

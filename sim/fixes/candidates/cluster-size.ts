@@ -45,7 +45,7 @@ function countHitNodes(scenario: Scenario): readonly number[] {
   });
 }
 
-/** Null unless it is a quorum queue that can have more replicas. */
+/** Builds the edit that adds replicas to a queue. Null unless it is a quorum queue that can have more. */
 export function growQueue(scenario: Scenario, queue: NamedQueue): Edit | null {
   const changes = isQuorum(queue) ? addReplicas(scenario, queue) : [];
   if (changes.length === 0) return null;

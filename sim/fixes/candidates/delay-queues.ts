@@ -19,7 +19,10 @@ const isDelaying = (workload: Workload): boolean =>
 
 const nameEntrance = ({ name }: Exchange): string => `${name}.delay`;
 
-/** Empty if the scenario does not show all delays of the exchange. `shownName` includes its virtual host. */
+/**
+ * Lists the changes that replace a delayed exchange with queues. Empty if the scenario does not show all its delays.
+ * `shownName` includes the virtual host.
+ */
 export function planDelayQueues(scenario: Scenario, shownName: string): readonly Change[] {
   const { topology, workloads } = scenario;
   const delayed = topology.exchanges.filter(({ type }) => type === DELAYED_MESSAGE);
@@ -27,7 +30,7 @@ export function planDelayQueues(scenario: Scenario, shownName: string): readonly
     listExchangeUsers(scenario, formatDisplayName(vhost, name));
   const exchange = delayed.find(({ vhost, name }) => formatDisplayName(vhost, name) === shownName);
   const senders = exchange === undefined ? [] : listUsers(exchange).filter(isDelaying);
-  // A delay that reaches the exchange another way, as that of a dead letter does, would be skipped.
+  // A delay that reaches the exchange another way, for example on a dead letter, would be skipped.
   const direct = new Set(delayed.flatMap(listUsers));
   const hasOtherDelays = workloads.some(
     (each) =>

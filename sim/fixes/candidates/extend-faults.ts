@@ -14,7 +14,7 @@ export function extendFaults(scenario: Scenario, added: readonly string[]): read
   });
 }
 
-/** Null if the step is about particular nodes. */
+/** Rewrites the action of a step to include the `added` nodes. Null if the step is about particular nodes. */
 function extendAction(scenario: Scenario, action: ChaosAction, added: readonly string[]): FieldValue {
   const { nodes } = scenario;
   const isWholeCluster = (named: readonly string[]): boolean =>

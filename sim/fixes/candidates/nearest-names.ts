@@ -42,7 +42,7 @@ function findNearest(written: Data | undefined, names: readonly string[]): strin
   );
 }
 
-/** True for siblings such as `billing.us` and `billing.eu`, or `shard10` and `shard11`, which are no misspellings. */
+/** True for siblings such as `billing.us` and `billing.eu`, or `shard10` and `shard11`, which are not misspellings. */
 function differsInWord(written: string, name: string): boolean {
   const [ofWritten, ofName] = [written, name].map((each): readonly string[] => each.match(WORD) ?? []);
   const [own, other] = [without(ofWritten!, ofName!), without(ofName!, ofWritten!)];

@@ -116,7 +116,9 @@ const replicate: FixRecipe = (ingredients) =>
 
 export const STRATEGY_KEY = 'cluster_partition_handling';
 
-/** Empty if the scenario has this strategy, or cannot have any. */
+/**
+ * Builds the edit that sets a partition handling strategy. Empty if the scenario has it already, or cannot have any.
+ */
 export function switchStrategy(scenario: Scenario, strategy: string): Edits {
   return (scenario.partitionHandling.kind === strategy ? [] : listSites(scenario, []))
     .filter(({ path }) => path === STRATEGY_KEY)

@@ -18,7 +18,7 @@ import { toQueueId } from '../edits/declarations.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
 
-/** Empty for a part that the scenario has, or cannot have. */
+/** The edits that each standard practice needs. Empty for a practice that the scenario has, or cannot have. */
 export type MissingParts = Readonly<Record<StandardPractice, Edits>>;
 
 /** True if a node or a link fails. False for a rehearsed upgrade, which has to work for the cluster as it is. */

@@ -25,7 +25,7 @@ export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
 const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
 const NAMES_MAX = 10;
 
-/** Empty unless the site is the type of a queue. */
+/** Finds all declarations of the queue whose type this setting holds. Empty for any other setting. */
 function findGroup({ path, context }: SettingSite): readonly WrittenDeclaration[] {
   return TYPE_PATH.test(path)
     ? (groupDeclarations(context.scenario).get(path.replace(TYPE_PATH, '')) ?? [])
@@ -127,7 +127,7 @@ function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDecla
     .filter((each) => each.fields['exclusive'] !== true && findObstacle(each) !== null);
 }
 
-/** Empty if there are none. */
+/** Says which queues cannot become quorum queues, and why. Empty if there are none. */
 export function describeUnconvertible(
   fixed: Scenario,
   edits: Edits,

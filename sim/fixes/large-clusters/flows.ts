@@ -15,7 +15,7 @@ export interface QueueFlow {
   /** Names include the virtual host. In flows with the same signature, the nth queues and clients correspond. */
   readonly queues: readonly string[];
   readonly clients: readonly FlowClient[];
-  /** Null for a flow that nothing else can stand for. */
+  /** Equal for flows that differ only in their names. Null for a flow that no other can stand for. */
   readonly signature: string | null;
 }
 

@@ -9,7 +9,7 @@ import { needsLoad } from './needs-load.ts';
 /** The publish rate of the reduced scenario, which is enough to show what a failover does. */
 const RATE_PER_SECOND = 0.5;
 
-/** Null if the run is small or green, or if its queues are too unlike. */
+/** Returns the smaller scenario. Null if the run is small or has no problem, or if its queues differ too much. */
 export function reduceLargeRun(scenario: Scenario, run: TriedRun): Scenario | null {
   const { headline, verdict } = run.result;
   if (!isLargeRun(run) || headline.gravity === 'good' || verdict === 'unknown') return null;

@@ -82,7 +82,7 @@ function isIdle(key: string, value: Data): boolean {
   return IDLE_IF_EMPTY.has(key) && Object.keys(value ?? {}).length === 0;
 }
 
-/** Ignores the order of keys, and with `sortsRows` that of the outermost lists. */
+/** Normalises data so that the order of keys does not matter. `sortsRows` also sorts the outermost lists. */
 function normalise(data: Data, sortsRows = false): Data {
   if (Array.isArray(data)) {
     const rows = toList(data).map((row) => normalise(row));

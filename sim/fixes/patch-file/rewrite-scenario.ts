@@ -55,7 +55,10 @@ export function rewriteScenario(text: string, change: (data: Data) => Data): str
   return rewriteYaml(text, (written) => carry(written, data, change(data), []) ?? null);
 }
 
-/** Undefined if the alternative key cannot express the value, as `auto_ack` cannot express `early`. */
+/**
+ * Converts a value for an alternative key. Undefined if that key cannot express it, as `auto_ack` cannot express
+ * `early`.
+ */
 function spellValue({ values, unit, under }: RenamedKey, value: OptionalData): OptionalData {
   if (values !== undefined) return values.find(([, means]) => means === value)?.[0];
   if (unit !== undefined && typeof value === 'string' && value === `${Number.parseInt(value, 10)}${unit}`)

@@ -69,7 +69,7 @@ export function listLastingWaitCauses({ result }: EndState, ...kinds: WaitCauseK
   );
 }
 
-/** For each side of a partition, the nodes outside it. Those of the largest side come first. */
+/** Lists, for each side of a partition, the nodes outside it. The entry for the largest side comes first. */
 export function listOtherSides(state: EndState): readonly (readonly string[])[] {
   const { nodes, members, running } = state.result;
   const misses = (node: string, peer: string): boolean =>

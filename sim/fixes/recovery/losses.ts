@@ -6,7 +6,7 @@ import type { ClientCopies } from './client-copies.ts';
 import type { EndState, ReplicaGap } from './end-state.ts';
 
 export interface PlanLosses {
-  /** The messages that are lost or dropped, beyond those of the run as written. */
+  /** How many more messages are lost or dropped than in the run as written. */
   readonly lost: number;
   /** The queues that they were in. */
   readonly losingQueues: readonly string[];

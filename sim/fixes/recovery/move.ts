@@ -145,7 +145,7 @@ export function typeForQueues<Named extends { readonly name: string }>(
   });
 }
 
-/** Empty if the move has nothing to do. */
+/** Wraps a move as a candidate for the plan. Empty if the move has nothing to do. */
 export function offerMove(move: RecoveryMove, traits: Omit<RecoveryOffer, 'moves'> = {}): RecoveryOffer[] {
   return move.acts.length === 0 ? [] : [{ moves: [move], ...traits }];
 }

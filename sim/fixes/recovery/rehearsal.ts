@@ -184,7 +184,7 @@ export class Rehearsals {
     const state = { ...plan, ...losses, scenario, result, clients, waitingClients };
     const waiting = work.groups.filter(({ reason }) => reason === 'stalled' || reason === 'unreachable');
     const hasOtherOutage = scorecard.outage.end === 'never' && scorecard.not_recovered + waiting.length === 0;
-    // Mixed tables are a problem too: nodes that restart in turn can load those of different sides of a partition.
+    // Mixed tables are a problem too: nodes that restart in turn can load tables from different sides of a partition.
     const hasMixedTables = inventory.inconsistentIds.some(
       (id) => !written.inventory.inconsistentIds.includes(id),
     );

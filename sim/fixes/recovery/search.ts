@@ -123,7 +123,7 @@ export class RecoverySearch {
     const bare = mustRescue ? null : yield* this.tryMoves(state, moves);
     if (bare === null && !mustRescue) return [];
     const runs = bare === null ? [] : [bare];
-    // Rescues of all queues follow those of the losing ones, because draining one queue can fill the next.
+    // First rescue only the queues that lose messages. Then try all queues, because draining one can fill the next.
     const rescues = [
       ...(bare === null ? [] : rescue((queue) => bare.losingQueues.includes(queue))),
       ...ofAll,

@@ -90,7 +90,10 @@ export class SafetyGate {
     return count(added) === 0 ? added : [];
   }
 
-  /** Null if the caller has no rules, or if they cannot read the scenario again, as when an imported file is gone. */
+  /**
+   * Lists the findings that the fix introduces. Null if the caller has no rules, or if they cannot read the scenario
+   * again, as when an imported file is gone.
+   */
   private listNewFindings(fixed: Scenario): readonly string[] | null {
     const { listFindings } = this;
     if (listFindings === undefined) return null;

@@ -20,7 +20,7 @@ export interface FoundCure {
   readonly searcher: FixSearcher;
   readonly cases: RunCases;
   readonly limits: readonly DamageLimit[];
-  /** Present if the scenario is a reduced one. */
+  /** Runs a fix at full size. Only given if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
   /** The required steps. */
   readonly steps: readonly CureStep[];
@@ -34,7 +34,7 @@ export interface FoundCure {
 interface CureRequest {
   readonly limits: readonly DamageLimit[];
   readonly hardens: boolean;
-  /** Present if the scenario is a reduced one. */
+  /** Runs a fix at full size. Only given if the scenario is a reduced one. */
   readonly fullSize?: FullSize | undefined;
   readonly proposed: Plan;
   readonly variationsMax?: number | undefined;
@@ -101,7 +101,10 @@ function* omitHarmful(
   return yield* omitHarmful(searcher, base, steps.slice(0, -1));
 }
 
-/** The missing practices whose lack is a known risk. Only those of consumers apply unless a node or a link fails. */
+/**
+ * Lists the missing practices whose lack is a known risk. Unless a node or a link fails, only practices for consumers
+ * apply.
+ */
 function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   const { scenario } = searcher.trials;
   if (scenario.chaos.length === 0) return [];

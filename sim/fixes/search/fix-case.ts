@@ -18,7 +18,7 @@ export interface FixCase {
   readonly traffic: 'own' | 'light' | 'extended';
   /** The same case at the user's traffic, if this one has only lowered the rates. */
   readonly withFullTraffic?: FixCase;
-  /** Null if the run cannot be made. */
+  /** Runs the case with these edits. Returns null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => Required<RunTotals>;

@@ -144,7 +144,7 @@ function isSubstantialSize(measure: Measure, size: number, countsAny: boolean): 
   return column === undefined ? size > 0 : isSubstantial(column, size, countsAny);
 }
 
-/** Undefined unless `expect` has an upper limit for the measure. */
+/** Returns a test for the upper limit that `expect` puts on the measure. Undefined if it has none. */
 function findExpectedLimit({ expect }: Scenario, measure: Measure): DamageLimit['isTolerated'] | undefined {
   if (expect?.openColumns?.some((column) => column === toScorecardColumn(measure))) return () => true;
   if (measure === 'latency') {

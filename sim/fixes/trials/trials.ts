@@ -77,7 +77,7 @@ export interface TrialBatch {
   readonly events: number;
 }
 
-/** Null for a scenario whose cluster could not form. */
+/** The runs of a batch. An entry is null if the cluster of its scenario could not form. */
 export type BatchRuns = readonly (TriedRun | null)[];
 
 /** A part of the search. It yields batches, and gets their runs. */
@@ -241,7 +241,10 @@ export class Trials {
     return { seed, changes: [...changes, ...lighter], isLight: lighter.length > 0, full: { seed, changes } };
   }
 
-  /** Null if the edits do not fit the case, or if the run is beyond the budget or does not end. */
+  /**
+   * Runs a case with these edits, or returns the cached run. Null if the edits do not fit the case, or if the run is
+   * beyond the budget or does not end.
+   */
   *test(edits: Edits, each = this.own): Steps<Trial | null> {
     const changes = listChanges(edits);
     const known = getOrInsert(this.trials, each, () => new Map<string, Trial | null>());

@@ -23,7 +23,10 @@ export interface BufferDrop {
   readonly messages: number;
 }
 
-/** Null unless a buffer dropped most of the group. `findHoldUp` says why the messages were in the buffer. */
+/**
+ * Finds the drops from a publisher's buffer that explain most of these unsent messages, or else returns null.
+ * `findHoldUp` says why the messages were in the buffer.
+ */
 export function findBufferDrop(
   { records }: History,
   { publishers, messages: unsent }: JobGroup,

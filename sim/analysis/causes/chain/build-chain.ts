@@ -69,7 +69,7 @@ interface DraftLink extends Omit<TracedLink, 'because' | 'time'> {
   readonly record: LoggedRecord | null;
 }
 
-/** `ends` has the end of the chain first, and then those of its side branches. */
+/** Builds a chain backwards from `ends`. The first entry ends the main chain, and the others end its side branches. */
 export function buildChain(
   ends: readonly Explanation[],
   acts: readonly PartitionAct[],
@@ -256,7 +256,7 @@ function draftRecord(
   };
 }
 
-/** Null unless the record is that of a shortage. */
+/** States that a node ran short of memory or disk. Returns null for any other kind of record. */
 function stateShortage(
   { number }: LoggedRecord,
   { history, shortageFacts: facts }: ChainContext,

@@ -33,7 +33,7 @@ export interface RecordedCause {
   readonly fault: { readonly line: number; readonly timeUs: number } | null;
   /** The moment and the node of the decision, and the numbers of its record and of the record behind it. */
   readonly decision?: CauseDecision;
-  /** Absent unless the cause goes back to a node that ran short of memory or disk. */
+  /** The memory or disk shortage that the cause goes back to, if any. */
   readonly shortage?: Shortage;
   readonly outcome: MessageOutcome | typeof WAIT_CAUSE_OUTCOME;
   /** The kind of the wait cause; absent for a cause that affects messages. */
@@ -63,7 +63,7 @@ export interface TracedCause extends RecordedCause {
   /** The messages that have it, or the wait cause that it explains. */
   readonly basis: CauseAcrossQueues | FoundWaitCause;
   readonly parts?: readonly TracedCause[];
-  /** Absent for the reason of a wait cause, which is explained with the wait cause. */
+  /** The explanation of the cause. Absent for the reason of a wait, because its wait cause carries the explanation. */
   readonly explanation?: Explanation;
 }
 

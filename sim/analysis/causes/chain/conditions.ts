@@ -299,8 +299,9 @@ export class Conditions {
   }
 
   /**
-   * Packet loss under `links` is no step, so nothing records it as a cause. This is the last timeout on such a link
-   * before the problem, whichever connection the chain names: nodes answer a timeout by closing others too.
+   * Finds the last timeout on a lossy network link before the problem. Packet loss under `links` is not a step, so
+   * nothing records it as a cause. It does not matter which connection the chain names, because nodes answer a timeout
+   * by closing other connections too.
    */
   private findLossyLink(
     [problem]: readonly Explanation[],

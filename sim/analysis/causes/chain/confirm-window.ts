@@ -12,7 +12,7 @@ import { conclude } from '../evidence/chain-finding.ts';
 /** The median time that the confirms of a publisher took, in seconds, if it got any. */
 export type ConfirmLatencyLookup = (publisher: string) => number | null | undefined;
 
-/** Null unless one of the publishers of these unsent messages is too slow for its rate. */
+/** Explains unsent messages by a publisher whose confirm window is too small for its rate. Null if there is none. */
 export function explainConfirmWindow(
   { publishers }: JobGroup,
   workloads: readonly Workload[],

@@ -19,7 +19,7 @@ export interface ShortageFacts {
 }
 
 interface ShortageExplanation {
-  /** That of the shortage itself, or of the crash that began its crash loop. */
+  /** The context of the shortage. In a crash loop, it is the context of the first crash. */
   readonly context: ShortageContext;
   readonly crashes: readonly Shortage[];
   readonly cited: Pick<Answer, 'hazard' | 'rule'>;

@@ -247,7 +247,7 @@ export class Explainer {
     return own?.kind === 'wait_server' || own?.kind === 'wait_reconnect' ? own : null;
   }
 
-  /** Null unless the jobs were never sent because a publisher's buffer dropped them. */
+  /** Builds the chain for messages that a publisher's buffer dropped before they were sent. Null for other jobs. */
   explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: TracedChain; messages: number } | null {
     if (group.reason !== 'unsent') return null;
     const drop = findBufferDrop(this.history, group, () => this.holdUps.findUnsent(group, leads));
@@ -283,8 +283,8 @@ export class Explainer {
   }
 
   /**
-   * The chain behind a wait that is too short to have a cause of its own. `queue` is that of a publisher, and null for
-   * a consumer.
+   * Builds the chain behind a wait that is too short to have a cause of its own. `queue` is the queue that a publisher
+   * sends to, and null for a consumer.
    */
   explainWait(wait: ClientWait, queue: string | null): TracedChain {
     const end = this.holdUps.findWait(wait, queue);

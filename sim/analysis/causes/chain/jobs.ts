@@ -56,7 +56,7 @@ export class JobTracer {
     private readonly findConfirmSeconds: ConfirmLatencyLookup,
   ) {}
 
-  /** Null if the journal has nothing about the jobs. */
+  /** Explains what finally happened to the jobs, which ends their chain. Null if the journal has nothing about them. */
   findEnd(group: JobGroup, leads: JobLeads): Explanation | null {
     const end = this.traceReason(group, leads);
     return end && { ...end, affected: leads.affected };
@@ -155,7 +155,7 @@ export class JobTracer {
     }
   }
 
-  /** Null unless a publisher has republished messages. */
+  /** Returns the explanation that a publisher republished messages, or null if none did. */
   findRepublishing(): Explanation | null {
     const [record, another] = this.history.records.listSeries(messages.publishRepeated);
     if (record === undefined) return null;

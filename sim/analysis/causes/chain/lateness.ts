@@ -10,7 +10,10 @@ import { measureSpansUs, subtractSpans } from '../waits/obstacles/obstacle.ts';
 import { createConclusion, listKeys } from './conclusions.ts';
 import { conclude } from '../evidence/chain-finding.ts';
 
-/** Null unless the work on `repeats` takes these consumers at least half as long as the period. */
+/**
+ * Explains lateness by the time spent on `repeats`. Returns null if that work takes these consumers less than half of
+ * the period.
+ */
 export function explainRepeatedWork(
   workloads: readonly Workload[],
   repeats: number,
@@ -31,7 +34,10 @@ export function explainRepeatedWork(
   });
 }
 
-/** Null unless some competing consumers were busy for most of the period, while others were connected and idle. */
+/**
+ * Explains lateness by uneven load: some competing consumers were busy for most of the period, while others were
+ * connected and idle. Returns null otherwise.
+ */
 export function explainUnevenLoad(
   { waits }: History,
   { queue, clients, hasSingleActive }: MeasuredSubscriber,

@@ -247,7 +247,7 @@ export class PartitionTracer {
     }));
   }
 
-  /** Undefined unless the node paused with exactly half of its cluster. */
+  /** Explains a pause by an even split. Undefined unless the node paused with exactly half of its cluster. */
   private explainTie(outage: OutageFact): ChainFinding | undefined {
     const { history, scenario } = this;
     const { node, how } = outage;

@@ -13,7 +13,7 @@ import { createConclusion } from './conclusions.ts';
 import { explainRecord } from '../waits/resolve-reason.ts';
 import { conclude } from '../evidence/chain-finding.ts';
 
-/** `period` is that of the problem that `ends` explain. */
+/** Lists what kept a queue or the cluster down. `ends` explain a problem, and `period` is when it lasted. */
 export function listOutageConditions(
   history: History,
   scenario: Scenario,

@@ -40,7 +40,7 @@ export interface TracingFacts
     > {
   /** The causes of all effects, the worst first. */
   readonly causes: readonly TracedCause[];
-  /** Absent without the journal of the run. */
+  /** Builds the causal chains. Absent if the journal of the run is not available. */
   readonly explainer?: Explainer | undefined;
 }
 

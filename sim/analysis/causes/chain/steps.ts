@@ -123,7 +123,7 @@ export class StepIndex {
     return this.byNumber.get(number)?.report.outcome === 'took_effect';
   }
 
-  /** Null for a step that was taken by hand. */
+  /** Looks up the action of a step and its duration. Null for a step that was taken by hand. */
   private find(step: StepFact): { readonly action: ChaosAction; readonly forUs: number | null } | null {
     const { chaos, rowsOfSteps, drawnSteps } = this.performed;
     const row = rowsOfSteps.get(step.number);

@@ -39,7 +39,7 @@ export interface CauseNames {
   readonly deletedExchange: string;
   /** The error with which the broker closed a channel. */
   readonly reply: { readonly code: number; readonly text: string } | null;
-  /** The dialect of the publisher, and that of the queue's consumers. */
+  /** `dialect` has the terms of the publisher's protocol, and `consumerDialect` the terms of the queue's consumers. */
   readonly dialect: Dialect;
   readonly consumerDialect: Dialect;
 }

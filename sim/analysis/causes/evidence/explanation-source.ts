@@ -21,7 +21,7 @@ export interface SaturationSource {
   readonly saturation: LinkSaturation;
   /** The queue that sent its messages to a mirror over this link, if there is one. */
   readonly synchronised: string | undefined;
-  /** Present if packet loss made a node declare its peer down. */
+  /** The node that declared its peer down because of packet loss, if any did. */
   readonly timeout?: { readonly node: string; readonly peer: string } | undefined;
 }
 
@@ -55,7 +55,7 @@ export interface RowSource {
   readonly type: 'row';
   readonly row: FateCauseKind | CauseVariant;
   readonly names: CauseNames;
-  /** That of its cause. */
+  /** The key of the cause that the row produced. */
   readonly key: string;
   readonly outage: NodeOutage | undefined;
   readonly event: ChainEvent | undefined;

@@ -17,7 +17,9 @@ export interface PlaceInChain {
   readonly dependsOn?: 'prefetch' | 'via' | 'confirm_timeout' | 'persistent' | 'ha-promote-on-shutdown';
   /** True if a connection that an alarm had blocked leaves these messages unread. */
   readonly mayFollowAlarm?: true;
-  /** Present if it says so little that the chain prefers what lies behind it. */
+  /**
+   * Marks an explanation that only says that the run ended, or that an alarm was raised. The chain prefers its cause.
+   */
   readonly onlySays?: 'run_ended' | 'alarm';
 }
 
@@ -36,7 +38,7 @@ export interface Explanation {
   readonly actor: string;
   /** The record that the sentence is about; null if there is none. */
   readonly record: LoggedRecord | null;
-  /** The main cause first. Absent if they are those of `record`, to which the analysis may yet add. */
+  /** The records that caused it, the main one first. If absent, the causes of `record` apply, which may still grow. */
   readonly causes?: readonly LoggedRecord[];
   /** The causes that the messages' own record names. Absent if the analysis inferred the explanation. */
   readonly recordedCauses?: readonly LoggedRecord[];
@@ -68,7 +70,7 @@ export interface Reason extends Explanation {
   readonly key: string;
   /** The key without the name of the queue, if the reason is the same for other queues. */
   readonly ofAnyQueue: string;
-  /** Absent unless the reason goes back to a node that ran short of memory or disk. */
+  /** The memory or disk shortage that the reason goes back to, if any. */
   readonly shortage?: Shortage;
   /** For a wait: the queue for which the clients waited, if it is known. */
   readonly queue?: string;

@@ -57,7 +57,9 @@ export function nameKind(record: LoggedRecord, history: History): string {
   return `wait_${history.records.read(record, waitBegan).kind}`;
 }
 
-/** The kind of an explanation as a chain names it. That of a record stays, however a statement interprets it. */
+/**
+ * Returns the kind under which a chain lists an explanation. A record keeps its own kind, however it is interpreted.
+ */
 export function nameLinkKind({ source, kind }: Explanation, history: History): string {
   if (source.type === 'record') return nameKind(source.record, history);
   return source.type === 'saturation' ? 'saturated_link' : kind;

@@ -10,7 +10,7 @@ export type UnreadyPodState = Exclude<PodPeriod['state'], 'ready'>;
 
 export interface QueueWithType {
   readonly name: string;
-  /** Absent if it is not known. */
+  /** The type of the queue, if known. */
   readonly type?: QueueTypeName;
 }
 

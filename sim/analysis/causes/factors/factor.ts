@@ -31,7 +31,7 @@ export interface FoundFactor {
   readonly settings: readonly ChainSetting[];
 }
 
-/** Null unless the factor had a part in this case. */
+/** Looks for one factor. Returns null if it played no part in this case. */
 export type FactorFinder = (facts: FactorCase) => FoundFactor | null;
 
 export function hasLink({ links }: FactorCase, ...kinds: readonly string[]): boolean {

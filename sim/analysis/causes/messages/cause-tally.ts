@@ -16,7 +16,7 @@ export interface DatedRange {
   /** The times of the first message and of the last one. */
   readonly atUs: number;
   readonly untilUs: number;
-  /** The cause of these very messages. That of their group may be an earlier round of the same fault. */
+  /** The cause of exactly these messages. The cause of their group may be an earlier occurrence of the same fault. */
   cause: Cause;
   readonly isConfirmed: boolean;
   readonly isNacked: boolean;
@@ -35,7 +35,7 @@ export interface CauseGroup {
   unread: number;
   /** The time of the earliest message, which says nothing about the others: see `listGroupBursts`. */
   timeUs: number;
-  /** Empty for messages that were only reordered or held back. */
+  /** The ranges of messages with their times. Empty for messages that were only reordered or held back. */
   readonly dated: DatedRange[];
   readonly first: string;
   /** The first ranges of the group, at most `RANGES_MAX`. */

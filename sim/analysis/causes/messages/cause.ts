@@ -20,11 +20,13 @@ import { findConsumerDialect } from '../evidence/client-dialects.ts';
 /** The hazard of messages whose fate no row explains. */
 export const UNEXPLAINED = 'unexplained';
 
-/** The reason for the fate of messages. Its time is that of the decision, or the end of the run if they only wait. */
+/**
+ * The reason for the outcome of messages. `timeUs` is when that was decided, or the end of the run if they still wait.
+ */
 export interface Cause extends Reason {
   readonly outcome: MessageOutcome;
   readonly decision: CauseDecision;
-  /** That of the publisher's protocol. */
+  /** Selects the terms of the publisher's protocol. */
   readonly dialect: Dialect;
   /**
    * The step of the scenario behind the cause; null if there is none. `line` is its line in the file. A step that a
@@ -57,7 +59,7 @@ export interface CauseTraits {
   readonly narrows?: FateCauseKind | CauseVariant;
   readonly chain?: PlaceInChain | undefined;
   readonly hazard: CitedHazard;
-  /** Absent if the record behind the cause cites the rule. */
+  /** The ID of the catalog's rule to cite. If absent, the record behind the cause cites the rule. */
   readonly rule?: string | undefined;
   /** The outage of `node` that is stated before the sentence. */
   readonly after?: NodeOutage['how'] | undefined;
@@ -151,7 +153,7 @@ export function lookUpCause<Case>(table: readonly CauseRow<Case>[], about: CaseO
   );
 }
 
-/** A cause. Its rule is that of its traits, or else the one that the record of the moment cites. */
+/** Creates a cause. It cites the rule in its traits, or else the rule that the record of the moment cites. */
 export function createCause(
   history: History,
   outcome: MessageOutcome,

@@ -277,7 +277,7 @@ export class LossCauses {
     return { awaited: silent?.queue ?? null, isAwaitedQueueUp: true };
   }
 
-  /** The fields that all cases have. `judgeCopy` adds those of a copy. */
+  /** Returns the fields that all cases have. `judgeCopy` adds the fields that describe a copy in a queue. */
   private plainCase({ flags, publisher }: MessageRange, endDecision: number): KnownCase {
     return {
       idFlags: flags,
@@ -357,7 +357,7 @@ function findLossCause(known: KnownCase): Cause {
   });
 }
 
-/** Null unless a dead letter found no queue. */
+/** Finds out why a dead letter was unroutable. Null for any other loss. */
 function findLetterRoute({ decision, history }: LostCase): RouteFailure | null {
   if (decision?.kind !== 'letter_unrouted') return null;
   const alike = history.records.selectSeries(deadLetterUnrouted, {

@@ -27,7 +27,7 @@ const traits = indexByKind({
   },
 });
 
-/** Null if no record shows it. */
+/** Finds why a delivery had the `redelivered` flag. Null if no record shows it. */
 export function findRedeliveryCause(
   { queue: name, timeUs, copy, again }: RedeliveredCase,
   history: History,

@@ -35,9 +35,9 @@ export interface RepeatedCase {
   readonly republished: Decision | null;
   /** Number of queues to which the message was routed. */
   readonly queues: number;
-  /** Absent for AMQP 0-9-1. */
+  /** The protocol of the publisher. Absent for AMQP 0-9-1. */
   readonly publisherProtocol?: ProtocolName | undefined;
-  /** True if one of the deliveries was that of an MQTT retained message. */
+  /** True if the message was once delivered as an MQTT retained message. */
   readonly wasRetained?: boolean;
   readonly queue: QueueHistory;
   readonly history: History;

@@ -3,7 +3,7 @@ import { type BurstSpan, cutBursts } from '../../result/bursts.ts';
 import type { IdRange } from './cause-index.ts';
 import type { CauseGroup, DatedRange } from './cause-tally.ts';
 
-/** `cause` and `first` are those of the burst's earliest message. */
+/** Messages with one cause that are close in time. `cause` and `first` describe the earliest message. */
 export interface GroupBurst
   extends BurstSpan, Readonly<Pick<CauseGroup, 'cause' | 'confirmed' | 'nacked' | 'first'>> {
   readonly listRanges: () => readonly IdRange[];

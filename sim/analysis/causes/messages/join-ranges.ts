@@ -28,7 +28,10 @@ export function* joinFastForwarded<Item extends Joinable>(items: Iterable<Item>)
   yield* open.values();
 }
 
-/** With rotating routing keys, the messages that share a fate are not neighbours, but those of one key. */
+/**
+ * Splits a range by routing key. If keys rotate, the messages with the same key share an outcome, and neighbours do
+ * not.
+ */
 function splitByRoute({ range, routes }: Joinable): readonly OutcomeRange[] {
   const { first, messages, published_s: firstS, last_published_s: lastS } = range;
   if (messages >= routes) return [range];

@@ -38,11 +38,11 @@ export interface SeriesCell {
   /** The time of the earliest message. */
   readonly atUs: number;
   readonly count: number;
-  /** Empty for messages that reached no queue. */
+  /** The queue of the messages. Empty if they reached none. */
   readonly queue: string;
   /** The publisher of lost and unconfirmed messages; the consumer of duplicates and redeliveries. */
   readonly client: string;
-  /** Null for a redelivery whose cause no record shows. */
+  /** The cause that the messages share. Null for a redelivery whose cause no record shows. */
   readonly cause: Cause | null;
   /** The id of one of the messages. */
   readonly example: string;

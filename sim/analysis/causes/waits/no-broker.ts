@@ -55,7 +55,7 @@ function stateBlackout(own: WaitCauseDraft, { scenario, reasons, endUs }: WaitFa
   if (blackout === undefined || nodes.length === 0) return undefined;
   const middleUs = (blackout.fromUs + blackout.untilUs) / 2;
   const states = new Map(nodes.map((node) => [node.name, node.at(middleUs)]));
-  // The unsent messages are those of the whole run, which one of several outages does not explain.
+  // Unsent messages are counted for the whole run, so one of several outages does not explain them.
   const longestUs = Math.max(...blackouts.map((span) => span.untilUs - span.fromUs));
   const summary = { states, count: blackouts.length, longestUs };
   return {

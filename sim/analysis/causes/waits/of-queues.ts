@@ -83,8 +83,8 @@ function listNamedQueues(client: Workload): readonly string[] {
 }
 
 /**
- * Durable queues that nobody has deleted, and that no running node knows anymore: the cluster lost its metadata. The
- * reason is that of the cluster's disruption.
+ * Finds durable queues that nobody has deleted, and that no running node knows anymore: the cluster lost its metadata.
+ * They take their reason from the disruption of the cluster.
  */
 export function findForgottenQueues(
   facts: WaitFacts,
@@ -144,7 +144,7 @@ function isUsable(queue: ObservedQueue): boolean {
   return queue.state === 'running' || queue.state === 'syncing';
 }
 
-/** True if this disruption is that of the queue, and concerns the node of the client. */
+/** True if the disruption affects this queue, and concerns the node of the client. */
 export function isDownFor(
   { kind, queues, nodes = [] }: DisruptionDraft,
   queue: string,

@@ -91,7 +91,9 @@ export function assignToConsumer(wait: DeliveryWait, history: History): Delivery
   return { owner: name, ...wait };
 }
 
-/** What becomes of each wait, once its end is known. Those of a subscriber that never works again become one. */
+/**
+ * Decides what becomes of each wait, once its end is known. If a subscriber never works again, its waits are merged.
+ */
 export function endDeliveryWaits(
   waits: readonly DeliveryWait[],
   waitCauses: readonly CauseDraft[],

@@ -19,7 +19,7 @@ import { type WaitStatement, stateWait } from './wait-statement.ts';
 /** Outages of nodes that should serve. */
 const UNWANTED_OUTAGES = ['boot_failed', 'paused', 'autoheal'];
 
-/** The rounds of one recovery follow each other within seconds, and those of a loop after a minute (PAR-23). */
+/** Tells a loop from one recovery: rounds of a recovery are seconds apart, and rounds of a loop a minute (PAR-23). */
 const LOOP_GAP_MIN_US = 45_000_000;
 
 export class ReasonsOfNodes {

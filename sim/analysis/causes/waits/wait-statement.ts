@@ -80,7 +80,7 @@ export type WaitStatement<Kinds extends keyof WaitSubjects = keyof WaitSubjects>
 
 export const stateWait = defineStatements<WaitSubjects>();
 
-/** Undefined if the publishers sent all their messages. */
+/** Adds up the unsent and the planned messages of these waits. Undefined if all were sent. */
 export function countUnsentMessages(waits: readonly StatedWait[]): UnsentMessages | undefined {
   const unsent = waits.reduce((sum, wait) => sum + wait.unsent, 0);
   return unsent === 0 ? undefined : { unsent, planned: waits.reduce((sum, wait) => sum + wait.planned, 0) };

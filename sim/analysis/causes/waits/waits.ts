@@ -162,7 +162,7 @@ export class Consumers {
     return queues.flatMap((queue): readonly IdleLink[] => {
       const { name, isStream, unforwarded } = queue;
       const { link, linkType } = findLink(name);
-      // Consumers take the messages of a queue in place of its link, but not those of a stream.
+      // On a queue, consumers compete with a shovel or federation link. On a stream, they all read every message.
       const hasReaders = isStream && this.stays.possibleConsumers(name).length > 0;
       const left = hasReaders ? unforwarded.messages : queue.left - queue.leftByLink;
       const waitingSinceUs = hasReaders

@@ -74,7 +74,7 @@ export class DelayHistory {
     return this.leastUs.get(client) ?? 0;
   }
 
-  /** Undefined if no delayed message was meant for the queue. */
+  /** Returns the delays of the messages for this queue. Undefined if no delayed message was meant for it. */
   find(queue: string): QueueDelays | undefined {
     return this.byQueue.get(queue);
   }

@@ -37,7 +37,7 @@ export interface AlarmFact extends FactBase, Span {
   readonly kind: 'alarm';
   /** `memory` or `disk`. */
   readonly resource: string;
-  /** Present if it was never cleared, because its node went down or stopped first. */
+  /** True if it was never cleared, because its node went down or stopped first. */
   endedWithNode?: true;
 }
 
@@ -48,7 +48,7 @@ export interface Shortage extends FactBase {
   effect: 'alarm' | 'exceeded' | 'crash';
   readonly resource: Resource;
   readonly owner: OwnerKind;
-  /** Empty if the owner has no queue. */
+  /** The queue of the owner; empty if it has none. */
   readonly queue: string;
   readonly retained: RetentionReason;
   readonly isFollower: boolean;

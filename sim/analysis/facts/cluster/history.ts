@@ -72,7 +72,7 @@ export class History extends FactLog {
   /** Losses of connections between nodes. */
   readonly peers: LostPeers;
   readonly separations: Separations;
-  /** The steps of the scenario, those of a nemesis included. */
+  /** The steps of the scenario, including the random ones that a nemesis drew. */
   readonly steps = new Spans<StepFact>(STEPS_MAX);
   readonly alarms: AlarmHistory;
   readonly waits: WaitHistory;

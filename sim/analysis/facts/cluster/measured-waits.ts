@@ -17,7 +17,7 @@ export interface MeasuredWait extends Span {
   readonly kind: MeasuredWaitKind;
   readonly host: string;
   readonly on: readonly string[];
-  /** Empty unless the wait is about a queue. */
+  /** The queue that the wait is about; empty if there is none. */
   readonly queue: string;
   readonly group: SystemGroup | '';
   readonly ending: MeasuredWaitEnd;

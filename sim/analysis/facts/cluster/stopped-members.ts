@@ -8,7 +8,7 @@ import { type Span, Spans } from './spans.ts';
 
 const STOPS_MAX = 100;
 
-/** It lasts until the member leads or follows again. `number` is that of its record. */
+/** The period until a stopped member leads or follows again. `number` identifies the record of the stop. */
 interface MemberStop extends Span {
   readonly number: number;
 }
@@ -24,7 +24,7 @@ export class StoppedMembers {
       own.begin({ number, fromUs: timeUs, untilUs: Infinity });
     };
     journal.on(records.memberStopped, begin);
-    // A leader records its end as that of the queue.
+    // A leader that is stopped records that its queue is down.
     journal.on(records.queueDown, (record) => {
       if (journal.text(record.why) === 'shutdown' && log.at(record.because)?.kind === 'step') begin(record);
     });

@@ -52,7 +52,7 @@ export class Ancestry {
     return this.inputs.hasAny(publisher) || this.bulk.has(publisher);
   }
 
-  /** Undefined for a root. */
+  /** Returns the message that a service processed to produce this output. Undefined if it began its chain. */
   findInput(output: MessageKey): MessageKey | undefined {
     const { publisher, sequence } = output;
     const ranges = this.bulk.get(publisher);

@@ -157,7 +157,7 @@ function measureArrivals(
   return isArriving ? (jobs * SECOND_US) / (endUs - oldestUs) : 0;
 }
 
-/** Compares the recent rate of processing with that of arrivals. */
+/** Projects a backlog by comparing the recent rate of processing with the rate of arrivals. */
 function projectBacklog(
   groups: readonly OpenGroup[],
   { progress, lastAckUs, lastRedeliveryUs }: Subscription,

@@ -30,7 +30,7 @@ export class Inboxes {
     });
   }
 
-  /** Empty if nobody consumes the queue. */
+  /** Lists the inboxes of a queue: one for each reader of a stream, otherwise one, or none if nobody consumes it. */
   listOfQueue(queue: string): readonly Inbox[] {
     const { clients, isConsumed } = this.context.subscribers.get(queue);
     if (this.isStream(queue)) return clients.map((reader) => this.get(queue, reader));

@@ -168,7 +168,7 @@ export class JobBook {
   readonly flags: StateTable;
   /** Numbers of marks. */
   readonly marks: StateTable;
-  /** Absent until a message is delivered again, or with the `redelivered` flag. */
+  /** Tracks repeated deliveries. Created when a message is first delivered again, or with the `redelivered` flag. */
   repetitions: Repetitions | undefined;
   /** The lowest sequence number received, and the highest processed. A stream reader skipped the gaps between them. */
   lowest = Infinity;
@@ -246,7 +246,7 @@ export class JobAccounts {
   acknowledgedEarly = 0;
   /** By queue: the handlers that were interrupted and whose messages came again, and the workloads that ran them. */
   readonly interruptions = new Map<string, { handlers: number; readonly workloads: Set<string> }>();
-  /** The queues to which any message has moved from each queue, and those of them to which one moved by expiring. */
+  /** For each queue, the queues to which messages moved from it. The next map has only the moves by expiry. */
   readonly routes = new Map<string, Set<string>>();
   readonly expiryRoutes = new Map<string, Set<string>>();
   /** The workloads that have rejected, discarded or failed any message of a queue, by that reason and the queue. */

@@ -36,7 +36,7 @@ export class JobSources {
   /** The number of jobs with a `LineageBreak`, minus the number of jobs without one. */
   private breakMajority = 0;
 
-  /** Undefined unless it explains at least half of the jobs. */
+  /** The first break in the lineage of these jobs. Undefined unless it explains at least half of them. */
   get lineageBreak(): LineageBreak | undefined {
     return this.breakMajority >= 0 ? this.firstBreak : undefined;
   }

@@ -9,7 +9,7 @@ import type { JobDeliveries } from './repetitions.ts';
 export interface TracedJob {
   readonly state: JobState;
   readonly reason: JobReason;
-  /** The queue in which the job ended, and that of its subscriber. Empty if there is none. */
+  /** `queue` is where the job ended, and `home` is the queue of its subscriber. Each is empty if there is none. */
   readonly queue: string;
   readonly home: string;
   readonly consumers: readonly string[];
@@ -25,7 +25,7 @@ export interface TracedJob {
   readonly isFailedOutput?: boolean;
   /** How often it was processed. */
   readonly successes: number;
-  /** Absent if it was never delivered. */
+  /** The deliveries of the message to its subscriber. Absent if there were none. */
   readonly received?: JobDeliveries | undefined;
   readonly isPoison: boolean;
   /** It was unroutable because its route had been taken away. */

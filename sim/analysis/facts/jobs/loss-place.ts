@@ -9,7 +9,7 @@ export interface LossPlace {
   readonly isInFlight: boolean;
 }
 
-/** Undefined if no record names a node. */
+/** Finds where a message was when it was lost. Undefined if no record names a node. */
 export function findLossPlace(
   jobs: JobAccounts,
   { publisher, sequence }: MessageKey,

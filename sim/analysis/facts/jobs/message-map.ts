@@ -12,7 +12,7 @@ interface MappedMessages {
   readonly publishers: PublisherAccount[];
   /** The place in `publishers`, from 1. */
   readonly places: StateTable;
-  /** The value's sequence number less that of the key. */
+  /** The sequence number of the value minus the sequence number of the key. */
   readonly offsets: StateTable;
 }
 

@@ -33,7 +33,10 @@ export function rotateRoutes(count: number, publisher: PublisherAccount): RouteN
   };
 }
 
-/** Null if neither the scenario nor the run shows them, as for a real client. */
+/**
+ * Numbers the routes that a publisher's messages take. Null if neither the scenario nor the run shows the routes, as
+ * for a real client.
+ */
 export function findMessageRoutes(
   { jobs, roles }: { readonly jobs: JobAccounts; readonly roles: Roles },
   publisher: PublisherAccount,

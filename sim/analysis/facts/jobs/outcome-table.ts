@@ -20,9 +20,9 @@ export type TableOutcome = JobOutcome | 'processed once' | 'queued' | 'intended'
 /** The columns that messages with the same history share. */
 export interface RowFate {
   readonly outcome: TableOutcome;
-  /** Absent for a message without a subscriber. */
+  /** The job that the rows describe. Absent for a message without a subscriber. */
   readonly job?: TracedJob | undefined;
-  /** Absent unless the job counts in `result.work`. */
+  /** The group under which `result.work` lists the job, if it does. */
   readonly group?: JobGroup | undefined;
   readonly origin: JobOrigin;
   /** Another subscriber's row has the same message and outcome, and counts in its place. */
@@ -35,7 +35,7 @@ export interface RowFate {
 export interface SettledRange {
   readonly fate: RowFate;
   readonly client: string;
-  /** Absent for messages that were never sent. These have no sequence numbers, and are counted from 1. */
+  /** The account of the publisher. Absent for messages that were never sent, which are counted from 1. */
   readonly publisher?: PublisherAccount | undefined;
   readonly from: number;
   readonly to: number;
@@ -48,7 +48,7 @@ export interface TableSource {
   readonly context: SettleContext;
   readonly clock: OutcomeClock;
   readonly routing: RoutingCounts;
-  /** Undefined for a job that ended as the scenario intends. */
+  /** Finds the group of a job. Undefined for a job that ended as the scenario intends. */
   readonly findGroup: (job: TracedJob, origin: JobOrigin) => JobGroup | undefined;
 }
 

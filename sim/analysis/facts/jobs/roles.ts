@@ -10,7 +10,7 @@ export interface ClientRole {
   readonly spec: Workload | null;
   /** A single request of `chaos`, which subscribes to nothing. */
   readonly isStep: boolean;
-  /** Null if only the deliveries show it. */
+  /** True if the client consumes with automatic acknowledgement. Null if only its deliveries can show that. */
   readonly isAutoAck: boolean | null;
   /** The client records the end of its work on a message that was acknowledged automatically. */
   readonly reportsWork: boolean;

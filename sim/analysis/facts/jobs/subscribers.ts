@@ -10,7 +10,9 @@ import type { Roles } from './roles.ts';
 export interface JobSubscriber {
   /** The clients that consume the queue, or are meant to. */
   readonly clients: readonly string[];
-  /** Their workloads. For a queue without consumers, those of the queues to which its messages move on. */
+  /**
+   * The consuming workloads. For a queue without consumers: the consumers of the queues that its messages move on to.
+   */
   readonly workloads: readonly string[];
   readonly isConsumed: boolean;
   /** A shovel or federation link reads the queue. */
@@ -94,7 +96,7 @@ export class Subscribers {
     return consumed;
   }
 
-  /** The consumers of a federated queue compete with those of its upstream queue. */
+  /** Lists the queues that federate from this one. Their consumers compete with this queue's consumers. */
   private listDownstreams(queue: string): readonly string[] {
     const upstream = this.history.queue(queue);
     if (upstream.linkType !== 'federation' || upstream.type === 'stream') return [];
@@ -124,7 +126,7 @@ export class Subscribers {
     const seen = [...this.jobs.getSubscription(nameId).clients].map((id) =>
       this.jobs.accounts.journal.text(id),
     );
-    // A subscription is recorded under the name of the workload, and deliveries under that of the client.
+    // A subscription is recorded under the workload's name, and deliveries under the client's name.
     const clients = new Set([...planned, ...seen]);
     const workloads = [...clients].flatMap((client) => {
       const { workload } = this.roles.find(client);

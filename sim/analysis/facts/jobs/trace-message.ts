@@ -70,7 +70,7 @@ function traceLinkBesideReaders(context: TraceContext, stream: Stop): TracedJob 
   return { ...decideState(context, stream, [stream], 0), consumers };
 }
 
-/** Gives each delivery to one job: that of its queue, or else the first whose copies led there. */
+/** Assigns each delivery to one job: the job of the delivering queue, or else the first job whose copies led there. */
 function shareDeliveries(homes: ReadonlyMap<Stop, ReadonlySet<Stop>>): ReadonlyMap<Stop, JobDeliveries> {
   const owners = new Map([...homes.keys()].map((home) => [home, home]));
   for (const [home, stops] of homes) for (const stop of stops) if (!owners.has(stop)) owners.set(stop, home);

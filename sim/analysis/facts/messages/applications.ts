@@ -132,7 +132,7 @@ export class Applications {
     return new Map(callers.map(([client, { latency }]) => [this.journal.text(client), latency]));
   }
 
-  /** Null if no call of the clients with these names timed out. */
+  /** Sums up the RPC calls of these clients and their timeouts. Null if no call timed out. */
   unansweredCalls(names: readonly string[]): UnansweredCalls | null {
     const own = this.named(names);
     if (own.every(({ timedOut }) => timedOut === 0)) return null;

@@ -182,7 +182,10 @@ class ClientAvailability {
   published = 0;
   readonly waits: ClientWait[] = [];
   readonly stopUs: number;
-  /** Null unless the client is idle between its messages, so that a gap between two of them is no wait. */
+  /**
+   * Measures the waits of a publisher that is idle between its messages, without that idle time. Null for other
+   * clients.
+   */
   readonly slow: SlowPublisher | null;
   private longestConfirm: GapSpan = { fromUs: 0, untilUs: 0 };
   private lastConfirmUs: number;
@@ -243,7 +246,7 @@ class ClientAvailability {
     this.awaitPublish(last.fromUs, last.untilUs, endUs);
   }
 
-  /** The longest time without a confirm, however short. That of a slow publisher omits the time between its turns. */
+  /** Finds the longest time without a confirm, however short. A slow publisher's idle time does not count. */
   findLongestPause(untilUs: number, endUs: number): GapSpan | null {
     const gap = this.meters.outages(untilUs, endUs).confirm;
     return gap !== null && this.slow !== null ? this.longestConfirm : gap;
@@ -355,8 +358,7 @@ export class Availability {
   }
 
   /**
-   * Notes that a client has handled a message. The metrics of a publisher are those of its messages; the metrics of any
-   * other client are those of the messages that it has handled.
+   * Notes that a client has handled a message. The latency counts both for this client and for the message's publisher.
    */
   handled({ workload }: PublisherAccount, client: number, latencyUs: number, messages = 1): void {
     this.client(client)?.meters.endToEnd.add(latencyUs, messages);

@@ -106,7 +106,7 @@ export const Again = {
   promoted: 4,
 } as const;
 
-/** The kinds whose `because` is always that of their record. */
+/** The kinds of decision that always take `because` from their own record. */
 const NAME_THEIR_CAUSE: ReadonlySet<DecisionKind> = new Set([
   'destroyed',
   'requeued',

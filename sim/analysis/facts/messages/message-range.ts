@@ -57,7 +57,10 @@ export function walkMessageRanges(publisher: PublisherAccount, visit: (range: Me
   });
 }
 
-/** The decision by which a link last published the messages from a queue other than that of `except`; 0 if none did. */
+/**
+ * Finds the decision by which a shovel or federation link last forwarded the messages, ignoring the copies in `except`.
+ * Returns 0 if there is none.
+ */
 export function findLastForwarding(
   { flags, copies }: MessageRange,
   decisions: Decisions,

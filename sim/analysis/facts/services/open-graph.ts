@@ -17,7 +17,7 @@ const RANGES_MAX = 40_000;
 
 export class WorkSet {
   count = 0;
-  /** Null if there are too many. */
+  /** The ranges of the affected messages. Null once there are too many to keep. */
   ranges: WorkRange[] | null = [];
 
   add({ client, from, to }: WorkRange): void {
@@ -31,7 +31,7 @@ export class WorkSet {
 /** How work ended. Only the whole tally decides the outcome of a group. */
 export type WorkEnding = Pick<OwnDamage, 'place' | 'queue'> & {
   readonly group: OpenGroup;
-  /** Present if the graph knows more than the group. */
+  /** Refines the outcome of the group, where the service graph knows more. */
   readonly outcome?: 'duplicates' | 'diverted' | undefined;
   /** For inherited damage: the workload at which it began. */
   readonly origin?: string | undefined;

@@ -293,7 +293,7 @@ export class ServiceTally implements JobObserver {
       .work.add(range);
   }
 
-  /** Undefined unless a service sent the work again. */
+  /** Names the service that sent this work more than once. Undefined if none did. */
   private findRepeatOrigin({ job, arrivals = [] }: OwedJob, { client, from }: WorkRange): string | undefined {
     if (arrivals.length > 1) return this.findWorkload(this.repeatOrigins.find(arrivals));
     const { deliveries = 0, redeliveries = 0 } = job.received ?? {};
@@ -338,7 +338,7 @@ export class ServiceTally implements JobObserver {
   }
 }
 
-/** The plan of one piece of work, from those of its outputs. */
+/** Merges the plans of several outputs for the same input, so that they count as one piece of work. */
 function joinOutputs(outputs: readonly PlannedOutput[]): WorkPlan {
   const attempts = outputs.flatMap((output) => output.plan.owed.map((owed) => ({ owed, output })));
   const owed = [...groupBy(attempts, (each) => each.owed.inbox).values()].map((own): OwedJob => {

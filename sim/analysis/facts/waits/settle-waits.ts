@@ -409,7 +409,7 @@ class WaitSettlement {
     return [...feeds.values()].filter((feed) => this.meter.estimateDelayUs(feed) !== Infinity);
   }
 
-  /** The subscribers whose messages a service turns into those of the feed. */
+  /** Lists the subscribers that receive the inputs of the service which publishes this feed. */
   private listInputs({ copies }: MessageFeed): readonly SubscriberLog[] {
     return this.byClient.get(copies.publisher.name) ?? [];
   }

@@ -22,7 +22,7 @@ function discard(queue: string, how: string, reason: string): RecordTraits {
   return how === 'purged' ? { actor: queue } : { actor: queue, identity: `${how} ${reason}`, isOrigin: true };
 }
 
-/** Undefined unless the outage is a pause or a restart by autoheal. */
+/** Names the partition handling behind an outage. Undefined unless it is a pause or a restart by autoheal. */
 function identifyStrategy(outage: OutageFact | null, { partitions }: History): string | undefined {
   if (outage?.how === 'paused') return partitions.isPartialPause(outage) ? 'partial_partition' : 'minority';
   const round = outage && partitions.findRound(outage);

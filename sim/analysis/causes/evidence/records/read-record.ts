@@ -15,7 +15,7 @@ export function stripHostPrefix(host: string): string {
 
 const RECORD_TRAITS = new Map([...BROKER_TRAITS, ...CLIENT_TRAITS]);
 
-/** Null if the record only passes its causes on. */
+/** Returns what a record means for a chain, or null if it only connects its causes to later records. */
 export function readRecord(record: LoggedRecord, history: History): RecordReading | null {
   const cited = (key: string): string | undefined => record.settings.find((each) => each.key === key)?.value;
   const context = { record, history, cited };

@@ -94,7 +94,7 @@ export class AbsenceReasons {
     return { ...citeRecord(history, record, statement), ...(isBypassed && { despite: 'net_ticktime' }) };
   }
 
-  /** Null if the queue is not known. */
+  /** Finds the roles of the queue's replicas at this time. Null if the queue is not known. */
   private findRoles(name: string, timeUs: number): QueueRoles | null {
     const { type, mirrored, replicas, members } = this.history.queue(name);
     const [leader] = replicas.claimants.at(timeUs).map(({ node }) => node);
@@ -152,7 +152,7 @@ export class AbsenceReasons {
     return nodes.flatMap((each) => (each.cluster === cluster ? each.name : []));
   }
 
-  /** Null unless the node led a quorum queue without a majority of its members, until another node was elected. */
+  /** States that the node led a quorum queue without a majority until another node was elected. Null if it did not. */
   private stateOutvoting(node: string, name: string, { fromUs, untilUs }: Span): ReasonStatement | null {
     const { type, promotions, replicas } = this.history.queue(name);
     if (type !== 'quorum' || !replicas.claimants.at(fromUs).some((leader) => leader.node === node))
@@ -193,7 +193,7 @@ export class AbsenceReasons {
     );
   }
 
-  /** Null unless the work went on waiting after the node had lost half of its cluster. */
+  /** Explains a wait that went on after the node had lost half of its cluster. Null for other waits. */
   private explainMinority(node: string, context: AbsenceContext, period: Span): WaitReason | null {
     const { history } = this;
     const { queue, wants, server, workload } = context;

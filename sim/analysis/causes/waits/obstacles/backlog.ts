@@ -231,7 +231,9 @@ export class BacklogExplainer {
     return findRecords(this.history, sync?.record);
   }
 
-  /** At most one record: that of the affected messages in this queue, of the first of these types that has one. */
+  /**
+   * Finds the record about the affected messages in this queue, trying `types` in order. Returns one record at most.
+   */
   private findOwn(
     affected: MessageSet | undefined,
     types: readonly RecordType[],

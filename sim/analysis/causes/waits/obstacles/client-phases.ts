@@ -92,7 +92,7 @@ export class ClientPhases {
     return kind === 'stopped' ? createClientEnding('client_gave_up', client) : undefined;
   }
 
-  /** Undefined unless the client lost a connection at about this time. */
+  /** Describes how the client lost a connection at about this time. Undefined if it lost none. */
   describeDisconnection(client: string, server: string, timeUs: number): WaitEnding | undefined {
     const { history, network } = this;
     const loss = history.waits

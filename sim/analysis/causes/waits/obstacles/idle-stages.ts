@@ -46,7 +46,10 @@ export function listOwnFailures(history: History, workload: Workload): readonly 
   }));
 }
 
-/** Null unless a fault made the handlers of one of these workloads fail during the period, for `leastUs` or longer. */
+/**
+ * Finds a fault that made the handlers of one of these workloads fail during the period, for `leastUs` or longer. Null
+ * if there is none.
+ */
 export function findFailingHandlers(
   { records }: History,
   workloads: readonly Workload[],

@@ -214,7 +214,7 @@ export class NetworkObstacles {
       : createClientEnding('heartbeat_timeout', client, settings);
   }
 
-  /** Undefined unless this record is the decision of a proxy to close a session. */
+  /** Describes why a proxy closed a session. `because` is a record number. Undefined for other kinds of record. */
   describeProxyClose(because: number): WaitEnding | undefined {
     const { records } = this.history;
     const record = records.get(because);

@@ -56,7 +56,7 @@ export function listBlackoutObstacles(
   });
 }
 
-/** Undefined if a further fault has ended the state. */
+/** Describes what ended this state of the node. Undefined if a further fault ended it. */
 function describeStateEnd(
   history: History,
   node: string,

@@ -11,7 +11,7 @@ import type { WaitReason } from '../../evidence/wait-reason.ts';
 export interface HeldPeriod extends Readonly<Span> {
   /** The workloads of which any one could have ended the period. */
   readonly workloads: readonly Workload[];
-  /** Empty if the work needs no queue, or if the queue is not known. */
+  /** The queue that the waiting client needs. Empty if it needs none, or if the queue is not known. */
   readonly queue: string;
   /**
    * `relief`: a queue wants its consumers to take messages before a limit is reached. `episode`: publishers were held
@@ -39,7 +39,7 @@ export interface WaitObstacle {
   readonly listBehind?: (period: Span) => readonly WaitObstacle[];
   /** What ended it at about this time; undefined if it went on. */
   readonly findEnding?: (timeUs: number) => WaitEnding | undefined;
-  /** Present if this obstacle stops the work altogether. It is the ending for the piece that it interrupts. */
+  /** For an obstacle that stops the client altogether: its start, as the ending of the piece that it interrupts. */
   readonly beginning?: WaitEnding | undefined;
   /**
    * True for a fault that would have stopped the work too. It has its piece of the wait, but does not change the reason,
@@ -48,7 +48,7 @@ export interface WaitObstacle {
   readonly isConcurrent?: true;
   /** Adds to the reason that the obstacles behind it give. */
   readonly remark?: ExplanationRemark;
-  /** Present if it held up a workload further upstream, for whose messages the client waited. */
+  /** The upstream workload that the obstacle held up, if the client only waited for that workload's messages. */
   readonly upstream?: string;
 }
 
