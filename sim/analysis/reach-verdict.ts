@@ -1,4 +1,10 @@
-/** The third stage of the analysis: decides whether a run passes, and what it proves. */
+/**
+ * The third stage of the analysis: checks the expectations of a run, and lists its other failures, such as a fault that
+ * never happened. It also reports the gaps, which are the parts of the scenario that the run did not test.
+ *
+ * `checks/passing-rule.ts` says what fails by default. `decideVerdict` in sim/output/single-run/run-result.ts turns the
+ * failures into `passed`, `failed` or `unknown`.
+ */
 import type { SettledFacts } from './causes/settle-facts.ts';
 import { collectEvidence } from './checks/evidence.ts';
 import { measureCoverage, type MeasuredCoverage } from './setup-notes/setup-coverage.ts';
@@ -14,17 +20,24 @@ import type { BrokenOff } from './result/broken-off.ts';
 import type { ChaosRow } from '../scenario/chaos/row-model.ts';
 import { type JudgedStep, judgeStep } from './setup-notes/step-outcomes.ts';
 
-/** A failure that is no expectation: the limit that stopped the run, or a fault in `chaos` that did not happen. */
+/**
+ * A failure that does not come from `expect`: a limit aborted the run, a fault waited for an event that never came, or
+ * a fault found no target.
+ */
 export type OtherFailure =
   | { readonly kind: 'limit'; readonly brokenOff: BrokenOff; readonly line: number }
   | { readonly kind: 'never_started'; readonly row: ChaosRow }
   | { readonly kind: 'skipped'; readonly step: RunFacts['skippedSteps'][number] };
 
 export interface RunVerdict {
+  /** Each expectation, and whether it held. */
   readonly judgement: JudgedRun;
   readonly moreFailures: readonly OtherFailure[];
+  /** How many messages the run processed, and its gaps. A pass means little if nothing was tested. */
   readonly proof: ReturnType<typeof measureProof>;
+  /** What each step of `chaos` achieved. */
   readonly stepOutcomes: readonly JudgedStep[];
+  /** Remarks for the reader, for example on a setting that had no effect. */
   readonly notes: readonly Note[];
   /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */
   readonly coverage?: MeasuredCoverage;
@@ -37,7 +50,8 @@ export function reachVerdict(
   const { metrics, scenario, performed, history, atEnd, flows } = facts;
   timeline.addMessages(metrics.groups);
   const notes = listRunNotes(performed, metrics, history, noteMoments, atEnd, facts);
-  const proof = measureProof(performed, metrics, history, notes, atEnd && facts);
+  const finishedRun = atEnd === null ? null : facts;
+  const proof = measureProof(performed, metrics, history, notes, finishedRun);
   const evidence = collectEvidence(metrics, atEnd ?? NOTHING_SEEN, {
     gaps: listGapsOfCheck(scenario, metrics, proof.gaps),
     flows,
@@ -45,7 +59,7 @@ export function reachVerdict(
     timeline: timeline.events,
     observations: facts.observations,
     durationUs: facts.durationUs,
-    exercised: listExercisedRules(facts.model, facts.coverage.exercised(), []),
+    exercisedRules: listExercisedRules(facts.model, facts.coverage.exercised(), []),
   });
   const hasCoverage = scenario.expect !== null && facts.brokenOff === null;
   const judgement = judge(scenario.expect, evidence);
@@ -71,17 +85,18 @@ function listOtherFailures({
   skippedSteps,
   brokenOff,
 }: RunFacts): readonly OtherFailure[] {
+  // A missed repair, such as a heal, is not a failure. A missed fault is, because the run has not tested it.
   if (brokenOff === null)
     return [
       ...unmetRows.filter((row) => !isRepair(row)).map((row) => ({ kind: 'never_started', row }) as const),
       ...skippedSteps.filter(({ row }) => !isRepair(row)).map((step) => ({ kind: 'skipped', step }) as const),
     ];
-  // A file without `limits:` has no better line to point at than the first.
-  const line = source.text.split('\n').findIndex((text) => text.startsWith('limits:'));
-  return [{ kind: 'limit', brokenOff, line: Math.max(line, 0) + 1 }];
+  // The failure points at the line of `limits:`, or at line 1 if the file has none.
+  const index = source.text.split('\n').findIndex((text) => text.startsWith('limits:'));
+  return [{ kind: 'limit', brokenOff, line: index === -1 ? 1 : index + 1 }];
 }
 
-/** Notes on the steps whose event never came, and on the first one that found no target. */
+/** Writes notes on the steps whose triggering event never came, and on the first fault that found no target. */
 function noteMissedSteps({ unmetRows, skippedSteps, brokenOff, history }: RunFacts): readonly Note[] {
   const waiting = brokenOff === null ? noteWaitingSteps(unmetRows, history) : [];
   const skipped = skippedSteps.find(({ row }) => !isRepair(row));

@@ -1,4 +1,7 @@
-/** The evidence of a run by which its expectations are judged. */
+/**
+ * Collects everything that the checks of `expect` can look at in a finished run: its metrics, its events, what became
+ * of its messages, and the state of the cluster.
+ */
 import { isDisruption } from '../result/wait-cause.ts';
 import type { Observation } from '../../world/records/observation.ts';
 import type { RunFlows } from '../result/flows.ts';
@@ -14,41 +17,50 @@ import type { WordedResult } from '../result/dialects.ts';
 import { UnfinishedLatencies } from './unfinished-latencies.ts';
 import type { KeptEvent } from './timeline.ts';
 
-/** All observations of a run that expectations can refer to. */
+/** The input of all checks. A `MetricSet` maps the name of a metric, such as `published`, to its value. */
 export interface RunEvidence {
   readonly messages: MetricSet;
   readonly availability: MetricSet;
   readonly byWorkload: ReadonlyMap<string, MetricSet>;
   readonly byQueue: ReadonlyMap<string, MetricSet>;
   readonly timeline: readonly KeptEvent[];
+  /** The state of the cluster at each moment that `expect.at` asks about, and at the end. */
   readonly observations: readonly Observation[];
   readonly causes: readonly CauseSummary[];
-  readonly exercised: readonly string[];
-  /** Only runs with a time window pay for it. */
+  /** The IDs of the catalog's rules that the simulated broker applied, such as `MIR-33`. */
+  readonly exercisedRules: readonly string[];
+  /** Returns losses, duplicates and redeliveries over time. It is lazy, because only `expect.series` needs it. */
   readonly listSeries: () => WindowSeries;
+  /** What became of each job, which is one message that one subscriber has to process. */
   readonly work: Work;
   readonly byPublisher: OutcomeBreakdown['byPublisher'];
-  /** Present if messages in doubt are assumed to be damaged: those of a workload, or all. They are in no group. */
+  /**
+   * Counts the messages whose outcome is uncertain, for one workload or for all. Only `doubts.ts` sets it, when it
+   * repeats the checks as if those messages were damaged. `work.groups` does not include them.
+   */
   readonly doubted?: (workload?: string) => Pick<Scorecard, 'dropped' | 'parked' | 'duplicates'>;
+  /** The run's totals: lost messages, duplicates, the outage and so on. */
   readonly scorecard: Scorecard;
   readonly services?: RunResult['services'];
+  /** What the run did not test, such as a fault that met no traffic. */
   readonly gaps?: readonly FoundGap[];
+  /** Which consumers received which routing keys. */
   readonly flows?: RunFlows;
   readonly resources?: RunResult['resources'];
-  /** The virtual time up to the drain. */
+  /** The virtual time until the drain, in which the remaining messages are collected from the queues. */
   readonly durationUs: number;
 }
 
 export function collectEvidence(
   metrics: LedgerMetrics,
   atEnd: ClusterAtEnd,
-  seen: Pick<
+  observed: Pick<
     RunEvidence,
-    'timeline' | 'observations' | 'exercised' | 'durationUs' | 'resources' | 'gaps' | 'flows'
+    'timeline' | 'observations' | 'exercisedRules' | 'durationUs' | 'resources' | 'gaps' | 'flows'
   >,
 ): RunEvidence {
   let series: WindowSeries | undefined;
-  const latencies = new UnfinishedLatencies(metrics, seen.durationUs);
+  const latencies = new UnfinishedLatencies(metrics, observed.durationUs);
   return {
     messages: { ...metrics.messages },
     availability: { ...metrics.availability, ...latencies.measureRun() },
@@ -63,12 +75,13 @@ export function collectEvidence(
     work: metrics.work,
     byPublisher: metrics.breakdown.byPublisher,
     services: metrics.services,
+    // The verdict is not known yet, so 'passed' is a placeholder.
     scorecard: measureLedger(metrics, atEnd, 'passed'),
-    ...seen,
+    ...observed,
   };
 }
 
-/** The scorecard of a run whose result has not been put together yet. */
+/** Computes the scorecard directly from the ledger's metrics, because the checks need it before the result exists. */
 export function measureLedger(
   metrics: LedgerMetrics,
   atEnd: ClusterAtEnd,

@@ -37,17 +37,17 @@ export function checkCause(row: CauseExpectation, causes: readonly CauseSummary[
 
 /**
  * True if the hazard shows in this run: its cause affected as many messages as the file says, and the block `shows`
- * holds. `blockHolds` is the result of this block, true if there is none. `exercised` are the rules of the run.
+ * holds. `blockHolds` is the result of this block, true if there is none. The run applied `exercisedRules`.
  */
 export function hazardShows(
   hazard: HazardExpectation,
   causes: readonly CauseSummary[],
   blockHolds: boolean,
-  exercised: readonly string[],
+  exercisedRules: readonly string[],
 ): boolean {
   const { cause, rules } = hazard;
   if (cause !== null) return holds(cause, countMessages(cause, causes)) && blockHolds;
-  return blockHolds && (rules.length === 0 || rules.some((rule) => exercised.includes(rule)));
+  return blockHolds && (rules.length === 0 || rules.some((rule) => exercisedRules.includes(rule)));
 }
 
 /**

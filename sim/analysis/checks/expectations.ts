@@ -85,7 +85,7 @@ function judgeHazard(
   evidence: RunEvidence,
 ): { readonly shown: boolean; readonly checked: JudgedCheck | null } {
   const block = expected.shows === null ? [] : checkBlock(expected.shows, evidence);
-  const shown = hazardShows(expected, evidence.causes, allHold(block), evidence.exercised);
+  const shown = hazardShows(expected, evidence.causes, allHold(block), evidence.exercisedRules);
   return { shown, checked: checkHazard(expected, evidence.causes, shown) };
 }
 

@@ -1,6 +1,20 @@
 /**
- * What a run has to meet besides its written limits: it proves something, and it has no damage that the scenario does
- * not name. Every check of a run goes through this.
+ * The rule for passing. Besides a written expectation that does not hold, these fail a checked run by default:
+ *
+ * - messages that were lost, dropped, stuck, unconfirmed, unroutable, or left blocked by an alarm
+ * - parked messages, except poison messages, which belong in a dead-letter queue
+ * - a client that has not recovered, or that waits forever
+ * - a cluster that ends with a lasting failure, such as a partition or an unavailable queue
+ * - a node that reaches its memory limit
+ * - a gap, which is something that the run did not test, such as a fault that met no traffic
+ *
+ * Duplicates, waits that end, and refusals that the publisher knows of pass by default, and fail under `strict`. Damage
+ * that an expectation names is judged by that expectation instead. `other_damage: any` turns this rule off, unless the
+ * check would then test nothing.
+ *
+ * This file only adds checks to the written ones. `../reach-verdict.ts` adds the faults that never happened, and
+ * `decideVerdict` in sim/output/single-run/run-result.ts makes the final decision: `unknown` if a limit aborted the
+ * run, `failed` if anything failed, and otherwise `passed`.
  */
 import type { ColumnExpectation, ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
 import { type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../scenario/results.ts';
@@ -26,15 +40,17 @@ import {
   isMeantToBeParked,
 } from './named-damage.ts';
 
-/** The part of each column that is damage unless the check is strict. All of any other column is. */
+/**
+ * Selects the messages of a column that fail a run by default. In the columns that are not listed, all messages count.
+ */
 const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) => boolean>>> = {
   parked: (group) => !isMeantToBeParked(group),
   // An alarm holds messages without refusing them, so their publisher may take them for sent.
   refused: ({ reason }) => reason === 'blocked',
 };
 
-/** A setup can be sound with these, so they only fail `strict` and `survives`. */
-const GAPS_OF_STRICT: ReadonlySet<ProofGapKind> = new Set([
+/** The gaps that only fail `strict` and `survives`, because a sound setup can have them. */
+const STRICT_ONLY_GAPS: ReadonlySet<ProofGapKind> = new Set([
   'nothing_consumed',
   'idle_consumer',
   'idle_policy',
@@ -42,8 +58,9 @@ const GAPS_OF_STRICT: ReadonlySet<ProofGapKind> = new Set([
 ]);
 
 /**
- * The checks that the file does not spell out. `written` are those that it does, and `matched` the nested blocks that
- * the run satisfies, which name damage too. Paths are relative to `expect`.
+ * Makes the checks that the file does not spell out. `written` are the checks that it does. `matched` are the nested
+ * blocks that the run satisfies, such as an entry of `any_of`, which can name damage too. Paths are relative to
+ * `expect`.
  */
 export function checkUnwritten(
   expect: Expectations,
@@ -54,11 +71,11 @@ export function checkUnwritten(
   const { otherDamage } = expect;
   const blocks = otherDamage === 'strict' ? [expect] : [expect, ...matched];
   const path = otherDamage === 'strict' ? ['strict'] : [];
-  const found = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
+  const failedGaps = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
   // A gap in the traffic already says why the expectations had nothing to check.
-  const isExplained = found.some(({ gap }) => gap === 'nothing_published' || gap === 'idle_expectation');
+  const isExplained = failedGaps.some(({ gap }) => gap === 'nothing_published' || gap === 'idle_expectation');
   const empty = isExplained ? null : findEmptyCheck(expect, written, evidence);
-  const gaps = [...found, ...checkGaps(expect, empty === null ? [] : [empty])];
+  const gaps = [...failedGaps, ...checkGaps(expect, empty === null ? [] : [empty])];
   const checked =
     otherDamage === 'any'
       ? gaps
@@ -69,7 +86,7 @@ export function checkUnwritten(
   return checked.map((check) => ({ ...check, impliedBy: otherDamage === 'strict' ? 'strict' : 'default' }));
 }
 
-/** By default, the unwritten checks that hold appear as one, and only if all of them do. */
+/** Shortens the default checks: if all of them hold, they become one entry. Otherwise only the failed ones stay. */
 export function foldUnwritten({ line }: Expectations, checked: readonly JudgedCheck[]): JudgedCheck[] {
   const unwritten = checked.filter(({ impliedBy }) => impliedBy === 'default');
   const shown = checked.filter(({ impliedBy, held }) => impliedBy !== 'default' || !held);
@@ -83,7 +100,7 @@ function checkGaps(expect: Expectations, gaps: readonly FoundGap[]): readonly Ju
   const failsOnAll = otherDamage === 'strict' || survival !== undefined;
   // Without a line, `nothing_published` is about a scenario that has no publisher.
   const isMinor = ({ kind, line }: FoundGap): boolean =>
-    GAPS_OF_STRICT.has(kind) || (kind === 'nothing_published' && line === undefined);
+    STRICT_ONLY_GAPS.has(kind) || (kind === 'nothing_published' && line === undefined);
   return gaps
     .filter((gap) => !allowedGaps.includes(gap.kind) && (failsOnAll || !isMinor(gap)))
     .map((gap) => ({
@@ -104,7 +121,7 @@ function checkUnnamedColumns(
 ): readonly JudgedCheck[] {
   const { line } = expect;
   const isStrict = expect.otherDamage === 'strict';
-  const named = new Set(blocks.flatMap(listNamedColumns));
+  const namedColumns = new Set(blocks.flatMap(listNamedColumns));
   const expectNone = (column: ScorecardColumn): ColumnExpectation | readonly [] => {
     if (column === 'ends') return { line, column, anyOf: isStrict ? ['healthy'] : ['healthy', 'degraded'] };
     const isAllowed =
@@ -112,21 +129,26 @@ function checkUnnamedColumns(
       (column === 'duplicates' || (column === 'outage' && !hidesEndlessWait(evidence.scorecard)));
     return isAllowed ? [] : { line, column, bounds: [{ comparison: '=', than: 0 }] };
   };
-  const limits = scorecardColumns.filter((column) => !named.has(column)).flatMap(expectNone);
+  const limits = scorecardColumns.filter((column) => !namedColumns.has(column)).flatMap(expectNone);
   const unnamed = findUnnamedByColumn(expect, blocks, evidence);
-  // Messages without any subscriber have no groups.
-  const counted = isStrict ? 0 : Math.max(...blocks.map((block) => countLimitedUnroutable(block, evidence)));
+  // Unroutable messages are in no group of jobs, so the ones that an expectation limits are subtracted here.
+  const namedUnroutable = isStrict
+    ? 0
+    : Math.max(...blocks.map((block) => countLimitedUnroutable(block, evidence)));
   const scorecard = {
     ...evidence.scorecard,
     ...Object.fromEntries([...unnamed].map(([column, { count }]) => [column, count])),
-    unroutable: Math.max(0, evidence.scorecard.unroutable - counted),
+    unroutable: Math.max(0, evidence.scorecard.unroutable - namedUnroutable),
   };
   return checkColumns(limits, scorecard).map((check) =>
     check.held ? check : { ...check, ...locateUnnamed(check.column!, unnamed, evidence) },
   );
 }
 
-/** Lets the failure and its accepting line be about the damage that failed, and not about what is named. */
+/**
+ * Finds the groups and consumers with the unnamed damage. The failure, and the line of `expect` that is suggested to
+ * accept it, then leave out the damage that is named already.
+ */
 function locateUnnamed(
   column: ScorecardColumn,
   unnamed: ReadonlyMap<ScorecardColumn, UnnamedMessages>,
@@ -155,7 +177,10 @@ function hidesEndlessWait({ outage, not_recovered: unrecovered, stuck, ends }: S
   return outage.end === 'never' && unrecovered + stuck + ends.length === 0;
 }
 
-/** The messages that are not named. Under `strict`, only an outcome names them, and no counter. */
+/**
+ * Finds, for each column, the damaged messages that no expectation names. Under `strict`, only a limit on an outcome
+ * names messages, and a limit on a counter does not.
+ */
 function findUnnamedByColumn(
   expect: Expectations,
   blocks: readonly ExpectBlock[],
@@ -184,7 +209,7 @@ function countLimitedUnroutable({ messages, workloads }: ExpectBlock, evidence: 
     .reduce((sum, { name }) => sum + (evidence.byWorkload.get(name)?.['unroutable'] ?? 0), 0);
 }
 
-/** A real node beyond its memory limit is killed, whether or not the scenario simulates that. */
+/** Fails each node that reached its memory limit. A real node is killed then, even if the scenario leaves that out. */
 function checkMemory(
   { line }: Expectations,
   blocks: readonly ExpectBlock[],
@@ -209,8 +234,8 @@ function checkMemory(
 }
 
 /**
- * What remains of the rule for a fault of another length. Exact counts were written for the fault as it is, and it is
- * not the author's mistake if the varied one misses the traffic.
+ * Adapts the rule to a run whose fault has another length. Exact counts are dropped, because they were written for the
+ * original length. All gaps are allowed, because it is not the author's mistake if the varied fault misses the traffic.
  */
 export function keepRule({
   written,

@@ -1,3 +1,7 @@
+/**
+ * Lists the problems of a run, worst first. A problem is one kind of damage at the service where it begins, such as
+ * "billing lost messages", or a bad ending of the cluster. The headline, "Why" and the advice all follow this order.
+ */
 import { type ProblemKind, rankKind } from '../result/problem-order.ts';
 import { measureProblem, rankProblem } from '../result/problems.ts';
 import { lastsToEnd, listWaitingWorkloads } from '../result/wait-cause.ts';
@@ -9,9 +13,7 @@ import { listMessageProblems } from './message-problems.ts';
 import type { Evidence, FoundProblem, ProblemDraft, ProblemFacts } from './problem.ts';
 import { listWaitProblems } from './wait-problems.ts';
 
-/** Lists the problems of a run from its facts: each kind of damage at the service where it begins. */
-
-/** The worst first. The headline, "Why" and the advice all follow this order. */
+/** Sorts by importance, then by the kind of problem, and then by size. */
 export function listProblems(facts: ProblemFacts): readonly FoundProblem[] {
   const drafts = [
     ...listMessageProblems(facts),
@@ -22,30 +24,50 @@ export function listProblems(facts: ProblemFacts): readonly FoundProblem[] {
   return addEvidence(drafts, facts)
     .map((problem) => ({
       problem,
-      tier: findTier(problem),
+      importance: rateImportance(problem),
       rank: findRank(problem, facts),
       size: measureProblem(problem),
     }))
     .toSorted(
-      (a, b) => a.tier - b.tier || a.rank - b.rank || Number(b.size > a.size) - Number(b.size < a.size),
+      (a, b) =>
+        compareImportance(a.importance, b.importance) ||
+        a.rank - b.rank ||
+        compareLargerFirst(a.size, b.size),
     )
     .map(({ problem }) => problem);
 }
 
 const WEIGHTS: readonly Evidence['weight'][] = ['adverse', 'contained', 'slight'];
 
-/** Within each weight, problems that are planned, only follow from another one, or are minor come last. */
-function findTier({ kind, substantial, follows, planned, evidence }: FoundProblem): number {
-  // Even a single message that is gone for good outweighs any wait.
-  const isMinor = !substantial && kind !== 'dropped';
-  const place =
-    4 * Number(isMinor) +
-    2 * Number(follows !== undefined) +
-    Number(planned === true || isWrittenDowntime(evidence));
-  return 8 * WEIGHTS.indexOf(evidence.weight) + place;
+function rateImportance({ kind, substantial, follows, planned, evidence }: FoundProblem) {
+  return {
+    weight: evidence.weight,
+    // Even a single message that is gone for good outweighs any wait.
+    isMinor: !substantial && kind !== 'dropped',
+    isConsequence: follows !== undefined,
+    isPlanned: planned === true || isWrittenDowntime(evidence),
+  };
 }
 
-/** The waits in which the scenario itself keeps a client from working. */
+type ProblemImportance = ReturnType<typeof rateImportance>;
+
+/** The weight decides first. After that, minor problems, consequences of other problems and planned ones come last. */
+function compareImportance(a: ProblemImportance, b: ProblemImportance): number {
+  return (
+    WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight) ||
+    Number(a.isMinor) - Number(b.isMinor) ||
+    Number(a.isConsequence) - Number(b.isConsequence) ||
+    Number(a.isPlanned) - Number(b.isPlanned)
+  );
+}
+
+/** Avoids subtraction, which gives NaN for two infinite sizes. */
+function compareLargerFirst(a: number, b: number): number {
+  if (a > b) return -1;
+  return a < b ? 1 : 0;
+}
+
+/** The reasons for waits that the scenario itself prescribes: it restarts a client, or freezes it. */
 const WRITTEN_DOWNTIMES: ReadonlySet<string | undefined> = new Set(['wait_process_restart', 'wait_frozen']);
 
 function isWrittenDowntime({ waitCauses }: FoundProblem['evidence']): boolean {
@@ -60,6 +82,7 @@ function isWrittenDowntime({ waitCauses }: FoundProblem['evidence']): boolean {
   );
 }
 
+/** The refusals that a client learns of, through a nack, a return, an error or its own timeout. */
 const ANSWERED_REFUSALS: ReadonlySet<ProblemKind> = new Set([
   'timed out',
   'failed calls',
@@ -67,11 +90,15 @@ const ANSWERED_REFUSALS: ReadonlySet<ProblemKind> = new Set([
   'returned',
 ]);
 
-/** The place of a problem in the order of kinds, unless its records show that it belongs beside another kind. */
+/**
+ * Returns the place of a problem in the order of `problem-order.ts`, where lower is worse. Its kind normally decides.
+ * The exceptions below use fractions to put it between two kinds.
+ */
 function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   const { kind, evidence } = problem;
   const placeBefore = (other: ProblemKind): number => rankKind(other) - 0.5;
-  // Among slight problems, a shortage leads, because the headline warns of it.
+  const placeRightAfter = (other: ProblemKind): number => rankKind(other) + 0.25;
+  // Among slight problems, a shortage of memory or disk leads, because the headline warns of it.
   if (kind === 'shortage') return placeBefore('incomplete');
   // The loss of a confirmed message breaks a promise, however many others are lost.
   if (kind === 'lost' && evidence.groups.some(({ confirmed }) => confirmed)) return placeBefore('lost');
@@ -81,20 +108,20 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   // A split-brain is why messages are stuck on its other side.
   if (evidence.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split'))
     return placeBefore('partitioned');
-  // Such an ending holds up no message by itself, so it says less than the messages and clients that are stuck.
+  // A partition or a node that is down holds up no message by itself, so stuck messages and clients come first.
   if (kind === 'partitioned' || kind === 'node_down') return placeBefore('unconfirmed');
-  // A few messages, or those whose consumers have simply stopped, say less than a client that is held up for good.
+  // A client that never recovers matters more than a few stuck messages, or messages whose consumers simply stopped.
   const isLeftOver =
     !isSubstantial('refused', problem.size) || evidence.groups.every(({ reason }) => reason === 'unattended');
   if (kind === 'stuck' && evidence.waitCauses.length === 0 && isLeftOver)
-    return rankKind('not_recovered') + 0.25;
+    return placeRightAfter('not_recovered');
   // A backlog that is redelivered causes the duplicates and the waits beside it.
   if (kind === 'late' && evidence.groups.some(({ queue }) => facts.slowQueues?.has(queue)))
     return placeBefore('wait');
   const isFew = problem.size <= FEW_SHARE * (problem.of ?? 0);
-  // Many answers of this kind are what the client's wait consists of.
+  // If many messages were refused, the client's wait consists of these refusals, so they come before it.
   if (ANSWERED_REFUSALS.has(kind) && !isFew) return placeBefore('wait');
-  // Any reconnect skips a few turns of a publisher.
+  // A few unsent messages matter little, because a publisher misses some during any reconnect.
   if (kind === 'never sent' && evidence.waitCauses.length === 0 && isFew) return placeBefore('queued_twice');
   // Messages that got no confirm while their publisher stalled are part of that wait. A publisher that only waited to
   // publish had sent them at another time.
@@ -111,6 +138,7 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
     : rankProblem(problem);
 }
 
+/** Lists what is still wrong with the cluster at the end, such as a partition or an unavailable queue. */
 function listEndings({ scorecard, waitCauses: all, checked }: ProblemFacts): readonly ProblemDraft[] {
   return scorecard.ends.map((kind) => {
     const waitCauses = all.filter((waitCause) => findEnding(waitCause) === kind);
@@ -129,6 +157,7 @@ function listEndings({ scorecard, waitCauses: all, checked }: ProblemFacts): rea
   });
 }
 
+/** Lists the problems of the whole run: it was aborted, messages are queued twice, or memory or disk ran short. */
 function listWarnings({ brokenOff, messages, shortage }: ProblemFacts): readonly ProblemDraft[] {
   const create = (kind: ProblemKind, size: number): ProblemDraft => ({
     key: kind,
@@ -137,11 +166,11 @@ function listWarnings({ brokenOff, messages, shortage }: ProblemFacts): readonly
     size,
     substantial: true,
   });
-  const { waiting_twice: twice } = messages;
+  const { waiting_twice: queuedTwice } = messages;
   return [
     ...(brokenOff ? [create('incomplete', 1)] : []),
-    ...(twice > 0
-      ? [{ ...create('queued_twice', twice), substantial: isSubstantial('duplicates', twice) }]
+    ...(queuedTwice > 0
+      ? [{ ...create('queued_twice', queuedTwice), substantial: isSubstantial('duplicates', queuedTwice) }]
       : []),
     ...(shortage ? [{ ...create('shortage', 1), subjects: [shortage.node] }] : []),
   ];

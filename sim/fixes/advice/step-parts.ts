@@ -1,4 +1,10 @@
-/** Divides a step into the changes that a person makes, each worded once for everyone who needs it. */
+/**
+ * Splits one step of a fix into the changes that a person makes, and words an instruction for each.
+ *
+ * A step consists of edits, each for one queue or client. Edits that say the same become one instruction, such as `let
+ * "shop" and "billing" use publisher confirms`. A framework key is a setting of a client framework, such as Spring or
+ * Celery, that stands for one of the scenario's general keys.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { list, quote } from '../../output/words/phrases.ts';
 import { FRAMEWORKS, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
@@ -7,7 +13,7 @@ import { type Edit, type Edits, formatInstruction } from '../edits/edit.ts';
 /** What fits into three lines of the table, beside a remark such as "(optional)". */
 const INSTRUCTION_CHARACTERS_MAX = 150;
 
-/** Instructions for framework keys that are only ever switched on, by the general key that they stand for. */
+/** Instructions for framework keys that switch something on, by general key. `{name}` stands for the clients. */
 const SWITCHES: Readonly<Record<string, string>> = {
   ack: 'let {name} acknowledge each message after processing it',
   confirms: 'let {name} use publisher confirms',
@@ -15,7 +21,7 @@ const SWITCHES: Readonly<Record<string, string>> = {
   retry: 'let {name} retry failed messages',
 };
 
-/** The subjects of the other keys. The instruction has no value, because each framework has its own units. */
+/** What the other framework keys control, as in "raise the prefetch". No value is given, because units differ. */
 const TOPICS: Readonly<Record<string, string>> = {
   'batch.size': 'batch size',
   'retry.attempts': 'retry limit',
@@ -41,7 +47,7 @@ const TOPICS: Readonly<Record<string, string>> = {
   time_limit: 'time limit',
 };
 
-/** Equal for the same change of several queues or clients, whichever framework they use. */
+/** Returns a text that is equal for the same change of several queues or clients, whichever framework they use. */
 function identifyChange(edit: Edit): string {
   return omitFrameworkKeys(edit).instruction;
 }
@@ -56,36 +62,42 @@ export function isSameChange(earlier: Edit, later: Edit): boolean {
   return identifyChange(earlier) === identifyChange(later) || isReplacedBy(earlier, later);
 }
 
-/** The edits of each change, in the order of the patch. */
+/** Groups the edits by the change that they make, in the order of the patch. */
 export function divideStep(edits: Edits): readonly Edits[] {
   const identify = (edit: Edit): string =>
     identifyChange(edits.find((each) => isReplacedBy(edit, each)) ?? edit);
   return [...groupBy(edits, identify).values()];
 }
 
-/** Words the edit without a framework's keys. Its configuration lines still have them. */
+/** Rewords an edit so that its instruction names no framework keys. Its configuration lines still show them. */
 export function omitFrameworkKeys(edit: Edit): Edit {
   const { frameworkKey, changes } = edit;
-  const needsOnlyKeys = changes.slice(1).every(({ path }) => path.includes(`.${SETTINGS_PREFIX}`));
-  const isWorded = Object.values(FRAMEWORKS).some(
+  const othersAreFrameworkKeys = changes.slice(1).every(({ path }) => path.includes(`.${SETTINGS_PREFIX}`));
+  // General keys have an instruction in plain words, and so do framework keys that bring their own advice.
+  const hasPlainInstruction = Object.values(FRAMEWORKS).some(
     ({ keys }) => frameworkKey === undefined || keys[frameworkKey]?.fix?.advice !== undefined,
   );
   return {
     ...edit,
-    ...(changes.length > 1 && needsOnlyKeys && { companions: [] }),
-    ...(!isWorded && { instruction: describeFrameworkEdit(edit) }),
+    ...(changes.length > 1 && othersAreFrameworkKeys && { companions: [] }),
+    ...(!hasPlainInstruction && { instruction: describeFrameworkEdit(edit) }),
   };
 }
 
-function describeFrameworkEdit({ standsFor: [key = ''] = [], direction, replacesZero }: Edit): string {
+function describeFrameworkEdit({ standsFor, direction, replacesZero }: Edit): string {
+  const key = standsFor?.[0] ?? '';
   const isScaled = direction !== undefined && !replacesZero;
   if (!isScaled && key in SWITCHES) return SWITCHES[key]!;
   if (key === 'prefetch' && replacesZero) return 'limit the prefetch of {name}';
   if (!(key in TOPICS)) return 'change the settings of {name}';
-  return `${isScaled ? { higher: 'raise', lower: 'lower' }[direction] : 'change'} the ${TOPICS[key]} of {name}`;
+  const verb = isScaled ? { higher: 'raise', lower: 'lower' }[direction] : 'change';
+  return `${verb} the ${TOPICS[key]} of {name}`;
 }
 
-/** Names everyone if there is room. Otherwise it counts them, and `unnamed` has their names. */
+/**
+ * Words the instruction for one change. It names all queues or clients if they fit. Otherwise it gives their number,
+ * and `unnamed` has their names. `complete` adds remarks, which count towards the length.
+ */
 export function instructPart(
   edits: Edits,
   complete: (instruction: string) => string = (text) => text,

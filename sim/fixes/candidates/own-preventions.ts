@@ -1,4 +1,10 @@
-/** Turns the catalog's preventions of the hazards of a run into candidates. Trials decide whether they help. */
+/**
+ * Proposes changes that prevent the hazards of a run. Later runs decide whether they help.
+ *
+ * A hazard is a known way in which RabbitMQ does damage, and the catalog lists the practices that prevent it. A
+ * practice is general advice, such as "use durable queues". This file turns each practice into edits of the user's
+ * scenario. A candidate is a list of edits that are tested together.
+ */
 import type { WantedValue } from '../../catalog/rules/practice-row.ts';
 import {
   type Prevention,
@@ -20,10 +26,10 @@ import { onlyLacksDurability } from './denied-features.ts';
 import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 
-/** Lesser hazards get their turn in a later step, if the fix of the worst ones leaves them. */
+/** How many hazards one step of a fix considers. A later step considers the others, if they are still there. */
 const HAZARDS_MAX = 3;
 
-/** The hazards behind the headline, and then behind the other causes and wait causes. */
+/** Lists the IDs of the run's worst preventable hazards, beginning with the hazard behind the headline. */
 function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
   const { answer } = run.result;
   const waitCauses = listWaitCauses(run.result);
@@ -34,104 +40,136 @@ function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
   return [...new Set(cited)].filter((id) => listPreventions(scenario, id).length > 0).slice(0, HAZARDS_MAX);
 }
 
-/** The preventions of a hazard in the scenario's version, with those of the hazards that results cite by its id. */
+/**
+ * Lists the ways to prevent a hazard in the scenario's version. Results cite some hazards of newer versions under the
+ * ID of an older equivalent (`toldAs`), so the preventions of those newer hazards are included.
+ */
 export function listPreventions(scenario: Scenario, id: string): readonly Prevention[] {
   const version = getVersion(scenario.rabbitmq).name;
-  const variants = hazards.filter(
+  const equivalents = hazards.filter(
     (each) => each.toldAs === id && (listValidVersions(each)?.includes(version) ?? true),
   );
   // If this version has no such hazard, the general entry is used, because a result can still cite it.
-  const own = (findVersionHazard(version, id) ?? hazards.find((each) => each.id === id))?.ways ?? [];
-  const further = variants
+  const ofHazard = (findVersionHazard(version, id) ?? hazards.find((each) => each.id === id))?.ways ?? [];
+  const ofEquivalents = equivalents
     .flatMap(({ ways }) => ways)
-    .filter(({ kind }) => kind !== null && !own.some((each) => each.kind === kind));
-  return [...own, ...further].filter(({ kind }) => kind !== 'none');
+    .filter(({ kind }) => kind !== null && !ofHazard.some((each) => each.kind === kind));
+  return [...ofHazard, ...ofEquivalents].filter(({ kind }) => kind !== 'none');
 }
 
-/** The preventions of the causes that belong to no hazard. */
-function listLinkPreventions({ result }: TriedRun): readonly PracticeName[] {
-  const ofLinks = listLinkKinds(result).flatMap((kind) =>
+/** Lists the practices that an event of the causal chain, or an outcome of messages, calls for without any hazard. */
+function listPracticesForCauses({ result }: TriedRun): readonly PracticeName[] {
+  const forChainLinks = listLinkKinds(result).flatMap((kind) =>
     practiceNames.filter((name) => practices[name].causes?.includes(kind)),
   );
-  const ofMessages = listOutcomes(result).flatMap((outcome) =>
+  const forOutcomes = listOutcomes(result).flatMap((outcome) =>
     practiceNames.filter((name) => practices[name].outcomes?.includes(outcome)),
   );
-  return [...new Set([...ofLinks, ...ofMessages])];
-}
-
-/** `offers` are the candidates of the single settings that concern the affected queues and clients. */
-export function realisePreventions(ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
-  const { scenario, run } = ingredients;
-  const [ofHeadline = [], ...ofOthers] = listHazards(scenario, run).map((id) =>
-    listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
-  );
-  // A consumer that never settles deliveries is found here, because no cause names it until its prefetch is full.
-  const leavesUnsettled =
-    run.result.scorecard.stuck > 0 &&
-    scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
-  // The first three are always candidates: a bug, a misspelling or a link's unreplicated queue can cause any hazard.
-  const main: readonly PracticeName[] = [
-    'patch_release',
-    'existing_name',
-    'upstream_replicas',
-    ...ofHeadline,
-    ...(onlyLacksDurability(scenario) ? ['durable_queue' as const] : []),
-    ...listLinkPreventions(run),
-    ...(leavesUnsettled ? ['counted_tries' as const] : []),
-  ];
-  // A costly change is only offered for the main causes, because a lesser hazard does not justify a migration.
-  const isInProportion = ([edit]: Edits): boolean => edit!.cost !== 'high' || main.includes(edit!.practice!);
-  const postponed = listLinkPreventions(run).flatMap((kind) => {
-    const { precedes } = practices[kind];
-    // A practice displaces those that it precedes. A standard one may not help, so `offers.ts` only tries them later.
-    const isOwn = !standardPractices.some((name) => name === kind);
-    return precedes !== undefined && isOwn && realise(kind, ingredients, offers).length > 0 ? precedes : [];
-  });
-  const called = [...new Set([...main, ...ofOthers.flat(), 'second_instance' as const])];
-  return [
-    ...called.flatMap((kind) => realise(kind, ingredients, offers)),
-    ...repairCited(offers, called),
-  ].filter((move) => !postponed.includes(move[0]!.practice!) && isInProportion(move));
+  return [...new Set([...forChainLinks, ...forOutcomes])];
 }
 
 /**
- * Offers the practice that repairs each cited setting, even if no hazard of the run names that practice. A number is
- * skipped unless it is zero or out of range, because a chain cites every timer that ran, however sound its value.
+ * Builds the candidates for all practices that the run calls for. `settingEdits` has the possible changes of single
+ * settings for the affected queues and clients, from which each practice selects.
  */
-function repairCited(offers: readonly Edits[], called: readonly PracticeName[]): readonly Edits[] {
-  const isBad = ({ isCited, direction, replacesZero, entersRange }: Edit): boolean =>
+export function realisePreventions(
+  ingredients: Ingredients,
+  settingEdits: readonly Edits[],
+): readonly Edits[] {
+  const { scenario, run } = ingredients;
+  const [forWorstHazard = [], ...forOtherHazards] = listHazards(scenario, run).map((id) =>
+    listPreventions(scenario, id).flatMap(({ kind }) => kind ?? []),
+  );
+  // A consumer that never acknowledges is detected here, because no cause names it until its prefetch is full.
+  const leavesUnacked =
+    run.result.scorecard.stuck > 0 &&
+    scenario.workloads.some((each) => 'leavesUnanswered' in each && each.leavesUnanswered);
+  // The first three always apply, because any hazard can stem from a broker bug, a misspelled name, or an unreplicated
+  // queue behind a shovel or federation link.
+  const mainPractices: readonly PracticeName[] = [
+    'patch_release',
+    'existing_name',
+    'upstream_replicas',
+    ...forWorstHazard,
+    ...(onlyLacksDurability(scenario) ? ['durable_queue' as const] : []),
+    ...listPracticesForCauses(run),
+    ...(leavesUnacked ? ['counted_tries' as const] : []),
+  ];
+  // A costly change is only offered for the main causes, because a lesser hazard does not justify a migration.
+  const isInProportion = ([edit]: Edits): boolean =>
+    edit!.cost !== 'high' || mainPractices.includes(edit!.practice!);
+  const postponedPractices = listPracticesForCauses(run).flatMap((practice) => {
+    const { precedes } = practices[practice];
+    // A practice that applies postpones the practices that it `precedes`. A standard practice does not, because it may
+    // not help: `../search/offers.ts` only tries the others later.
+    const isStandard = standardPractices.some((name) => name === practice);
+    return precedes !== undefined &&
+      !isStandard &&
+      buildCandidates(practice, ingredients, settingEdits).length > 0
+      ? precedes
+      : [];
+  });
+  const wantedPractices = [
+    ...new Set([...mainPractices, ...forOtherHazards.flat(), 'second_instance' as const]),
+  ];
+  return [
+    ...wantedPractices.flatMap((practice) => buildCandidates(practice, ingredients, settingEdits)),
+    ...repairCitedSettings(settingEdits, wantedPractices),
+  ].filter((edits) => !postponedPractices.includes(edits[0]!.practice!) && isInProportion(edits));
+}
+
+/**
+ * Builds candidates for the settings that the causal chain cites, even if no hazard names the practice that repairs
+ * them. A number is skipped unless it is zero or out of range, because a chain cites every timer that ran, however
+ * sound its value.
+ */
+function repairCitedSettings(
+  settingEdits: readonly Edits[],
+  wantedPractices: readonly PracticeName[],
+): readonly Edits[] {
+  const fixesBadValue = ({ isCited, direction, replacesZero, entersRange }: Edit): boolean =>
     isCited === true && (direction === undefined || replacesZero === true || entersRange === true);
   return Object.entries<Repair>(repairs).flatMap(([key, repair]) => {
-    const practice = practiceNames.find((name) => name === repair && !called.includes(name));
+    const practice = practiceNames.find((name) => name === repair && !wantedPractices.includes(name));
     if (practice === undefined) return [];
-    return realiseSettings(practice, offers)
-      .filter(([edit]) => isBad(edit!) && realises(edit!, key.replace(/^x-/, ''), 'any'))
+    return selectSettingEdits(practice, settingEdits)
+      .filter(([edit]) => fixesBadValue(edit!) && setsWantedValue(edit!, key.replace(/^x-/, ''), 'any'))
       .map((edits) => edits.map((edit) => ({ ...edit, practice })));
   });
 }
 
-function realise(kind: PracticeName, ingredients: Ingredients, offers: readonly Edits[]): readonly Edits[] {
-  const ofRecipes = (practices[kind].recipes ?? []).flatMap((name) => applyRecipe(name, ingredients));
-  return [...realiseSettings(kind, offers), ...ofRecipes].map((edits) =>
-    edits.map((edit) => ({ ...edit, practice: kind })),
+/** Builds the candidates for one practice: changes of single settings, and recipes, which are structural changes. */
+function buildCandidates(
+  practice: PracticeName,
+  ingredients: Ingredients,
+  settingEdits: readonly Edits[],
+): readonly Edits[] {
+  const ofRecipes = (practices[practice].recipes ?? []).flatMap((name) => applyRecipe(name, ingredients));
+  return [...selectSettingEdits(practice, settingEdits), ...ofRecipes].map((edits) =>
+    edits.map((edit) => ({ ...edit, practice })),
   );
 }
 
-function realiseSettings(kind: PracticeName, offers: readonly Edits[]): readonly Edits[] {
-  const { settings = {}, isWhole = false } = practices[kind];
+/** Selects the candidates that give the practice's settings the values that it wants. */
+function selectSettingEdits(practice: PracticeName, settingEdits: readonly Edits[]): readonly Edits[] {
+  const { settings = {}, isWhole = false } = practices[practice];
   const bySetting = Object.entries(settings).map(([name, wanted]) =>
-    offers.filter(([edit]) => realises(edit!, name, wanted)),
+    settingEdits.filter(([edit]) => setsWantedValue(edit!, name, wanted)),
   );
-  const [own = [], ...others] = bySetting.filter(({ length }) => length > 0);
-  return isWhole ? own.map((edits) => [...edits, ...others.flatMap(([first]) => first!)]) : bySetting.flat();
+  if (!isWhole) return bySetting.flat();
+  // The settings only work together, so each candidate for the first one also changes all the others.
+  const [forFirstSetting = [], ...forOtherSettings] = bySetting.filter(({ length }) => length > 0);
+  const companions = forOtherSettings.flatMap(([first]) => first!);
+  return forFirstSetting.map((edits) => [...edits, ...companions]);
 }
 
-function realises(
+/** True if the edit changes the setting `name` as wanted: to an exact value, in a direction, or in any way. */
+function setsWantedValue(
   { target, standsFor, direction, changes }: Edit,
   name: string,
   wanted: WantedValue,
 ): boolean {
-  // A framework's key matches by name alone, because its values differ from those of the general key.
+  // A key of a client framework matches by name alone, because each framework has its own values.
   if (standsFor !== undefined) return standsFor.includes(name);
   if (!endsInSetting(target, name)) return false;
   if (typeof wanted === 'object') return changes[0]?.value === wanted.is;

@@ -1,6 +1,9 @@
 /**
- * Bounds the cost of simulating any setup, by removing queues, clients and traffic. Whatever stays keeps its other
- * keys. Unlike `groupQueues`, it ignores placement and total load, so its results are approximate.
+ * Makes a large scenario cheap to simulate, by keeping one queue of each kind with its clients, and removing the rest.
+ * Queues are of one kind if they have the same settings and replicas, and the same sorts of clients.
+ *
+ * What stays keeps its settings. Unlike `groupQueues` in groups.ts, this ignores where queues run and the total load,
+ * so the results are approximate.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { toDisplayName, toPlainName, toResourceName } from '../../world/records/resource-name.ts';
@@ -14,18 +17,20 @@ import { type ClientRoutes, describeClient, findRoutes, type ScenarioRoutes } fr
 import { collectTexts, loadReduced, QUEUES_MIN } from './groups.ts';
 
 export interface QueueSample {
+  /** The reduced scenario. */
   readonly scenario: Scenario;
+  /** The number of queues in the original scenario. */
   readonly queueCount: number;
-  /** Each queue that stays, with those that were removed in its favour. Names are those of results. */
+  /** Maps each kept queue to the removed queues that it stands for. Names are written as in results. */
   readonly alike: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The most kinds of queues that a sample keeps. A kind is a class of queues with a set of clients. */
+/** A sample chooses at most this many kinds of queues. */
 const KINDS_MAX = 12;
 
 /**
- * Keeps one queue of each kind, or `only` this one. Null if the scenario is small, or if no valid one is left without
- * any of its queues.
+ * Keeps one queue of each kind, or the queue that `only` names, with the queues and clients that they need. Returns
+ * null if the scenario is small, if no queue can be removed, or if the rest is not a valid scenario.
  */
 export function sampleQueues(scenario: Scenario, only?: string): QueueSample | null {
   const routes = findRoutes(scenario);
@@ -34,22 +39,25 @@ export function sampleQueues(scenario: Scenario, only?: string): QueueSample | n
   const draft = toScenarioData(scenario);
   const kept = new KeptParts(routes);
   const kinds = rankKinds(scenario, queues, kept);
-  // Every queue that a shovel, an upstream or a step mentions is kept. All keys are searched, since many name one.
-  const named = new Set(['parameters', 'shovels', 'chaos'].flatMap((key) => collectTexts(draft[key] ?? [])));
-  for (const queue of queues) if (named.has(toPlainName(queue))) kept.addQueue(queue);
-  const chosen =
+  // Keep every queue that a shovel, a federation upstream or a step mentions. Many fields can hold a queue name, so all
+  // their texts are searched.
+  const mentionedNames = new Set(
+    ['parameters', 'shovels', 'chaos'].flatMap((key) => collectTexts(draft[key] ?? [])),
+  );
+  for (const queue of queues) if (mentionedNames.has(toPlainName(queue))) kept.addQueue(queue);
+  const chosenKinds =
     only === undefined
       ? kinds.slice(0, KINDS_MAX)
       : [queues.filter((queue) => toDisplayName(queue) === only)];
-  for (const kind of chosen) kept.addAnyQueue(kind);
+  for (const kind of chosenKinds) kept.addAnyQueue(kind);
   const removed = queues.filter((queue) => !kept.queues.has(queue));
   if (removed.length === 0 || kept.queues.size === 0) return null;
-  const flow = { queues: [...kept.queues], clients: [...kept.clients], signature: null };
+  const keptFlow = { queues: [...kept.queues], clients: [...kept.clients], signature: null };
   const reduced = loadReduced(
     scenario,
-    changeClients(draft, (keys, _, nth) => kept.removeUses(scenario.workloads[nth]!, keys)),
-    [flow, { queues: removed, clients: [], signature: null }],
-    new Set([flow]),
+    changeClients(draft, (settings, _, nth) => kept.removeUses(scenario.workloads[nth]!, settings)),
+    [keptFlow, { queues: removed, clients: [], signature: null }],
+    new Set([keptFlow]),
   );
   const alike = kinds.flatMap((kind) => {
     const others = kind.filter((queue) => !kept.queues.has(queue)).map(toDisplayName);
@@ -60,7 +68,10 @@ export function sampleQueues(scenario: Scenario, only?: string): QueueSample | n
   return reduced && { scenario: reduced, queueCount: queues.length, alike: new Map(alike) };
 }
 
-/** The most common first, but each class of queue and of client comes once before their further combinations. */
+/**
+ * Groups the queues by kind, and sorts the kinds by how much they add to a sample. Kinds with a sort of queue or client
+ * that has not appeared yet come first. Within that, the kind with more queues comes first.
+ */
 function rankKinds(scenario: Scenario, queues: readonly string[], parts: KeptParts): readonly string[][] {
   const classes = new Map(
     listQueueClasses(scenario).flatMap((members, nth) =>
@@ -78,17 +89,20 @@ function rankKinds(scenario: Scenario, queues: readonly string[], parts: KeptPar
     ...new Set(parts.listClients(queue).map(describeClient).toSorted()),
   ];
   const kinds = [...groupBy(queues, (queue) => listTraits(queue).join()).values()];
-  const seen = new Set<string>();
-  const common = kinds.toSorted((a, b) => b.length - a.length);
-  const novel = common.filter(([queue]) => {
-    const { size } = seen;
-    for (const trait of listTraits(queue!)) seen.add(trait);
-    return seen.size > size;
+  const seenTraits = new Set<string>();
+  const bySize = kinds.toSorted((a, b) => b.length - a.length);
+  const withNewTrait = bySize.filter(([queue]) => {
+    const sizeBefore = seenTraits.size;
+    for (const trait of listTraits(queue!)) seenTraits.add(trait);
+    return seenTraits.size > sizeBefore;
   });
-  return [...new Set([...novel, ...common])];
+  return [...new Set([...withNewTrait, ...bySize])];
 }
 
-/** Queues with all their clients, and with a queue for every message that these send on. */
+/**
+ * The queues and clients that stay. Adding a queue also adds its clients, and a queue for the messages that they pass
+ * on or that it dead-letters.
+ */
 class KeptParts {
   readonly queues = new Set<string>();
   readonly clients = new Set<ClientRoutes>();
@@ -107,6 +121,7 @@ class KeptParts {
     return this.uses.get(queue)?.map(({ client }) => client) ?? [];
   }
 
+  /** Keeps the first of these queues, unless one of them is kept already. */
   addAnyQueue(queues: readonly string[]): void {
     if (queues[0] !== undefined && !this.hasAny(queues)) this.addQueue(queues[0]);
   }
@@ -118,19 +133,19 @@ class KeptParts {
     for (const client of this.listClients(queue)) this.addClient(client);
   }
 
-  /** The keys of a client, without the queues that were removed and the routing keys that led to them. */
-  removeUses(workload: Workload, keys: Draft): Draft {
+  /** Returns a client's settings without the removed queues, and without the routing keys that only led to them. */
+  removeUses(workload: Workload, settings: Draft): Draft {
     const { queues, targets } = this.byWorkload.get(workload)![0]!;
     const filter = (list: Data | undefined, reached: readonly (readonly string[])[]): Data | undefined =>
       Array.isArray(list) && list.length === reached.length
         ? toList(list).filter((_, nth) => reached[nth]!.length === 0 || this.hasAny(reached[nth]!))
         : list;
-    return setKeys(keys, {
+    return setKeys(settings, {
       queue: filter(
-        keys['queue'],
+        settings['queue'],
         queues.map((queue) => [queue]),
       ),
-      routing_key: filter(keys['routing_key'], targets),
+      routing_key: filter(settings['routing_key'], targets),
     });
   }
 
@@ -143,13 +158,13 @@ class KeptParts {
     this.clients.add(client);
     const { workload, number, queues, targets } = client;
     const isNumbered = workload.numbered === true;
-    // A numbered workload can only lose its last clients, and keeps two so that their names stay the same.
+    // A workload that uses `{n}` can only lose its last clients, and keeps two so that their names stay the same.
     for (const each of this.byWorkload.get(workload)!.slice(0, Math.max(2, number))) this.addClient(each);
     for (const queue of isNumbered ? queues : []) this.addQueue(queue);
     this.addAnyQueue(queues);
     // A client with several sets of headers keeps all its routing keys, because the two lists rotate together.
-    const keepsKeys =
+    const keepsRoutingKeys =
       isNumbered || !isOriginator(workload) || ('headers' in workload && workload.headers.length > 1);
-    for (const reached of keepsKeys ? targets : []) this.addAnyQueue(reached);
+    for (const reached of keepsRoutingKeys ? targets : []) this.addAnyQueue(reached);
   }
 }

@@ -1,49 +1,69 @@
-/** Reads the metrics that the search needs from a run besides its scorecard. */
+/**
+ * Measures a run for the search for a fix, which compares runs with and without a change. These metrics expose a change
+ * that only looks like an improvement, for example because fewer messages were published.
+ *
+ * A job is one message that one subscriber has to process.
+ */
 import { QUICK_FAILOVER_SECONDS } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { findLongestWait, measureSeconds } from '../../analysis/result/waits.ts';
 import { countDueJobs } from '../../analysis/result/work-done.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 
-/** A shorter outage is a quick failover. */
+/** From this many seconds on, an outage is more than a quick failover. */
 export const LONG_OUTAGE_S = QUICK_FAILOVER_SECONDS;
 
 /** A client with the advised heartbeat timeout of 10 s can take this long to notice a dead node. */
 export const DETECTED_OUTAGE_S = 30;
 
-/** The shares by which timing alone changes the jobs and the early acknowledgements of a run. */
+/** Timing alone changes the number of jobs by about 1 %, and the share of early acknowledgements by about 10 %. */
 const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
 
+/** Counts the jobs that ended for any of these reasons, such as `lost`. */
 export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
 }
 
+/** Returns the longest wait of any publisher for a confirm, in seconds. */
 export function measureConfirmWait(result: RunResult): number {
   return measureSeconds(findLongestWait(result, 'confirm'));
 }
 
 /**
- * Counts the jobs that a run spares only by publishing less, acknowledging early or discarding them. Without
- * `mayAckEarlier`, early acknowledgements are ignored, because they only mean that more messages arrived.
+ * Counts the jobs that a changed run keeps from damage by evasion: it publishes fewer messages than the run as written,
+ * acknowledges more of them before processing, or discards more on purpose. If the change cannot make consumers
+ * acknowledge earlier, pass false for `mayAckEarlier`: more early acknowledgements then only mean more arrivals.
  */
 export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarlier = true): number {
-  const [own, before] = [result.work, asWritten.work];
-  // A shorter run is not blamed for fewer jobs: a cluster that recovers ends the run, and its publishers, sooner.
-  const fewer = Math.min(
-    countDueJobs(asWritten) - countDueJobs(result),
-    result.duration < asWritten.duration ? 0 : Infinity,
+  return (
+    countUnpublished(result, asWritten) +
+    (mayAckEarlier ? countExtraEarlyAcks(result, asWritten) : 0) +
+    Math.max(0, countDiscarded(result) - countDiscarded(asWritten))
   );
-  // Early acknowledgements are compared as a share, because there are more of them once more messages arrive.
+}
+
+/** Counts how many fewer jobs the changed run has, unless timing alone can explain the difference. */
+function countUnpublished(result: RunResult, asWritten: RunResult): number {
+  // A shorter run is not blamed for fewer jobs: a cluster that recovers ends the run, and its publishers, sooner.
+  if (result.duration < asWritten.duration) return 0;
+  const fewer = countDueJobs(asWritten) - countDueJobs(result);
+  return fewer > Math.ceil(NOISE_SHARES.jobs * asWritten.work.total) ? fewer : 0;
+}
+
+/** Counts the acknowledgements before processing that exceed their share in the run as written. */
+function countExtraEarlyAcks(result: RunResult, asWritten: RunResult): number {
+  const [after, before] = [result.work, asWritten.work];
+  // Shares are compared instead of counts, because there are more acknowledgements once more messages arrive.
   const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
   const handled = Math.max(before.acknowledged_early, before.total - missed);
   const earlyShare = handled === 0 ? 1 : before.acknowledged_early / handled;
+  const expected = earlyShare * (1 + NOISE_SHARES.early) * after.total;
   // The count is capped at the number of jobs, because each retry is acknowledged early again.
-  const earlier =
-    Math.min(own.acknowledged_early, own.total) - earlyShare * (1 + NOISE_SHARES.early) * own.total;
-  const countDiscarded = (run: RunResult): number => run.work.gone - countJobs(run, 'lost', 'unroutable');
-  return (
-    (fewer > Math.ceil(NOISE_SHARES.jobs * before.total) ? fewer : 0) +
-    (mayAckEarlier ? Math.max(0, earlier) : 0) +
-    Math.max(0, countDiscarded(result) - countDiscarded(asWritten))
-  );
+  const actual = Math.min(after.acknowledged_early, after.total);
+  return Math.max(0, actual - expected);
+}
+
+/** Counts the jobs that a setting or a consumer discarded, as a TTL or a rejection does. */
+function countDiscarded(result: RunResult): number {
+  return result.work.gone - countJobs(result, 'lost', 'unroutable');
 }

@@ -86,7 +86,7 @@ const evidence: RunEvidence = {
   ],
   observations: [end],
   causes: [],
-  exercised: [],
+  exercisedRules: [],
 };
 
 function expectMetric(

@@ -1,6 +1,9 @@
 /**
- * Causes of messages that came after a later message of the same publisher. The case is the first delivery of the
- * message, examined at that moment.
+ * Finds why a message was delivered after a later message of the same publisher.
+ *
+ * Each queue type has a table of possible causes, and the first row whose `when` holds is the cause. `at` gives the
+ * moment and the record to blame. `hazard` and `rule` are IDs in the catalog, and `cause.ts` describes the other
+ * fields. A decision is a journal record of what happened to a message, such as a requeue.
  */
 import { type Cause, type CauseRow, lookUpCause, indexByKind } from './cause.ts';
 import type { Leadership, DecisionMoment } from '../../facts/cluster/fact.ts';
@@ -10,19 +13,22 @@ import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { Dialect } from '../../result/dialects.ts';
 
+/** What is known about the late message at its first delivery. */
 export interface ReorderedCase {
   readonly timeUs: number;
+  /** Bits of `IdFlag`, which describe the message in all queues. */
   readonly id: number;
+  /** Bits of `CopyFlag`, which describe the message in this queue. */
   readonly copy: number;
-  /** The decision that put the message back before any client received it; null if there is none. */
+  /** The decision that requeued the message before any client received it; null if there is none. */
   readonly returned: Decision | null;
   /** The decision by which the publisher last published the message again; null if it never did. */
   readonly republished: Decision | null;
-  /** The decision by which a link last published the message from another queue; null if none did. */
+  /** The decision by which a shovel or federation link last forwarded the message; null if none did. */
   readonly forwarded: Decision | null;
   /** The last move of the publisher to another cluster; null if it never moved. */
   readonly move: DecisionMoment | null;
-  /** The hop through a delegate on which the later message overtook this one; null if there is none. */
+  /** The hop through one of RabbitMQ's `delegate` processes on which the later message overtook this one, or null. */
   readonly overtakenOn: Decision | null;
   /** The nodes whose leaders handed out this message (`from`) and the later one (`laterFrom`). */
   readonly from: string;
@@ -36,13 +42,13 @@ export interface ReorderedCase {
    * The publisher lost the connection over which it published this message, and published the later one over another.
    */
   readonly overtakenByReconnection: boolean;
-  /** That of the publisher's protocol. */
+  /** Selects the terms of the publisher's protocol. */
   readonly dialect: Dialect;
   readonly queue: QueueHistory;
   readonly history: History;
 }
 
-/** Causes that no row has, or several. */
+/** The causes that several rows share, and `late`, which applies if no row does. */
 const shared = indexByKind({
   late: {
     identity: ['queue'],
@@ -77,32 +83,36 @@ const shared = indexByKind({
 
 type ReorderingCauses = readonly CauseRow<ReorderedCase>[];
 
-const otherLeader = ({ from, laterFrom }: ReorderedCase): boolean => from !== laterFrom;
-const bothLead = ({ queue, from, laterFrom }: ReorderedCase): boolean =>
+const hasOtherLeader = ({ from, laterFrom }: ReorderedCase): boolean => from !== laterFrom;
+const areBothLeaders = ({ queue, from, laterFrom }: ReorderedCase): boolean =>
   queue.isLedBy(from) && queue.isLedBy(laterFrom);
-const isAgain = ({ id, copy }: ReorderedCase): boolean =>
+const wasRepublished = ({ id, copy }: ReorderedCase): boolean =>
   (id & IdFlag.republished) !== 0 && (copy & CopyFlag.requeued) === 0;
-const putBack = ({ copy }: ReorderedCase): boolean => (copy & CopyFlag.requeued) !== 0;
+const wasRequeued = ({ copy }: ReorderedCase): boolean => (copy & CopyFlag.requeued) !== 0;
 const findPromotion = ({ queue, from }: ReorderedCase): Leadership | undefined =>
   queue.promotions.findLast(({ node }) => node === from);
-const datePromotion = (message: ReorderedCase): DecisionMoment => findPromotion(message) ?? now(message);
-const dateRequeue = (message: ReorderedCase): DecisionMoment => message.returned ?? now(message);
-const dateRepublish = (message: ReorderedCase): DecisionMoment => ({
+const atPromotion = (message: ReorderedCase): DecisionMoment => findPromotion(message) ?? atDelivery(message);
+const atRequeue = (message: ReorderedCase): DecisionMoment => message.returned ?? atDelivery(message);
+const atRepublish = (message: ReorderedCase): DecisionMoment => ({
   timeUs: message.timeUs,
   because: message.republished?.because ?? 0,
 });
-/** The link had to take the message again, or the publisher had moved on and left the message behind. */
-const dateForwarding = ({ timeUs, forwarded, move }: ReorderedCase): DecisionMoment => ({
+/**
+ * Blames what made the shovel or federation link take the message again, or else the publisher's move to another
+ * cluster.
+ */
+const atForwarding = ({ timeUs, forwarded, move }: ReorderedCase): DecisionMoment => ({
   timeUs,
   because: forwarded?.because || (move?.because ?? 0),
 });
-const now = ({ timeUs }: ReorderedCase): DecisionMoment => ({ timeUs, because: 0 });
+const atDelivery = ({ timeUs }: ReorderedCase): DecisionMoment => ({ timeUs, because: 0 });
 
-const laterThanOthers: ReorderingCauses = [
+const ofAnyQueueType: ReorderingCauses = [
   {
     kind: 'late_by_delay',
     identity: ['queue'],
-    when: (message) => (message.id & IdFlag.delayed) !== 0 && !putBack(message) && !message.severalConsumers,
+    when: (message) =>
+      (message.id & IdFlag.delayed) !== 0 && !wasRequeued(message) && !message.severalConsumers,
     hazard: 'HAZ-44',
     rule: 'DM-4',
   },
@@ -117,15 +127,15 @@ const laterThanOthers: ReorderingCauses = [
     kind: 'late_by_link',
     identity: ['queue'],
     when: ({ forwarded }) => forwarded !== null,
-    at: dateForwarding,
+    at: atForwarding,
     hazard: 'HAZ-40',
     rule: 'BRK-50',
   },
   {
     kind: 'late_by_retry',
     identity: ['queue'],
-    when: isAgain,
-    at: dateRepublish,
+    when: wasRepublished,
+    at: atRepublish,
     hazard: 'HAZ-32',
     rule: 'CLI-19',
   },
@@ -135,7 +145,7 @@ const ofClassic: ReorderingCauses = [
   {
     kind: 'both_led_in_their_order',
     identity: ['node', 'other', 'queue'],
-    when: (message) => otherLeader(message) && bothLead(message),
+    when: (message) => hasOtherLeader(message) && areBothLeaders(message),
     hazard: 'HAZ-12',
     rule: 'MIR-48',
   },
@@ -150,16 +160,16 @@ const ofClassic: ReorderingCauses = [
     ...shared.priorities,
     when: ({ queue }) => queue.prioritised,
   },
-  ...laterThanOthers,
+  ...ofAnyQueueType,
   {
     ...shared.late_by_takeover,
-    when: (message) => otherLeader(message) || message.returned?.rule === 'MIR-33',
-    at: datePromotion,
+    when: (message) => hasOtherLeader(message) || message.returned?.rule === 'MIR-33',
+    at: atPromotion,
   },
   {
     ...shared.late_by_return,
-    when: putBack,
-    at: dateRequeue,
+    when: wasRequeued,
+    at: atRequeue,
     rule: ({ returned }) => returned?.rule ?? 'BRK-32',
   },
   {
@@ -184,11 +194,11 @@ const ofClassic: ReorderingCauses = [
   {
     ...shared.late_by_takeover,
     when: (message) => findPromotion(message) !== undefined,
-    at: datePromotion,
+    at: atPromotion,
   },
 ];
 
-const deadInOrder: ReorderingCauses = [
+const ofDeadLetters: ReorderingCauses = [
   {
     kind: 'dead_in_order',
     identity: ['queue'],
@@ -199,20 +209,20 @@ const deadInOrder: ReorderingCauses = [
 ];
 
 const ofQuorum: ReorderingCauses = [
-  ...deadInOrder,
-  ...laterThanOthers,
+  ...ofDeadLetters,
+  ...ofAnyQueueType,
   {
     kind: 'refused_to_the_back',
     identity: ['queue'],
     when: ({ returned }) => returned?.rule === 'QQ-23',
-    at: dateRequeue,
+    at: atRequeue,
     hazard: 'HAZ-43',
     rule: 'QQ-23',
   },
   {
     ...shared.late_by_return,
-    when: putBack,
-    at: dateRequeue,
+    when: wasRequeued,
+    at: atRequeue,
     rule: ({ returned }) => returned?.rule ?? 'QQ-22',
   },
   {
@@ -231,8 +241,8 @@ const ofQuorum: ReorderingCauses = [
 ];
 
 const ofStream: ReorderingCauses = [
-  ...deadInOrder,
-  ...laterThanOthers,
+  ...ofDeadLetters,
+  ...ofAnyQueueType,
   {
     ...shared.earlier_channel,
     when: () => true,
@@ -248,7 +258,7 @@ export function findDisorderCause(message: ReorderedCase): Cause {
     message,
     history,
     names: { node: from, queue: queue.name, other: laterFrom, dialect },
-    moment: now(message),
+    moment: atDelivery(message),
     otherwise: shared.late,
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Causes of messages that were delivered to workloads more than once. The case is a copy and the moment at which the
- * copy was handed out again.
+ * Finds why a message was delivered more than once. A case is one message in one queue, at the moment of its repeated
+ * delivery. The first row of a table whose `when` holds is the cause, and `cause.ts` describes the other fields.
  */
 import {
   type CitingMoment,
@@ -23,7 +23,9 @@ import { requestRefused } from '../../../world/records/cluster.ts';
 import { findDialect } from '../../result/dialects.ts';
 
 export interface RepeatedCase {
+  /** Bits of `IdFlag`, which describe the message in all queues. */
   readonly id: number;
+  /** Bits of `CopyFlag`, which describe the message in this queue. */
   readonly copy: number;
   /** The decision of kind `taken_again`, or of kind `jumped` for a stream; null if the journal has none. */
   readonly again: Decision | null;
@@ -44,7 +46,7 @@ export interface RepeatedCase {
   readonly endUs: number;
 }
 
-/** Causes that no row has, or several. */
+/** The causes that several rows share, and the ones that apply if no row does. */
 const traits = indexByKind({
   handed_out_again: {
     identity: ['node', 'queue'],
@@ -101,11 +103,11 @@ type DuplicateCauses = readonly CauseRow<RepeatedCase>[];
 
 const getBasis = ({ again }: RepeatedCase): Decision | null => again?.basis ?? null;
 const getCitedRule = (message: RepeatedCase): string => getBasis(message)?.rule ?? '';
-const putBackBy =
+const requeuedBy =
   (...rules: readonly string[]) =>
   (message: RepeatedCase): boolean =>
     rules.includes(getCitedRule(message));
-const otherLeader = ({ again }: RepeatedCase): boolean =>
+const hasOtherLeader = ({ again }: RepeatedCase): boolean =>
   again !== null && again.earlierNode !== '' && again.earlierNode !== again.node;
 const hadState = ({ again }: RepeatedCase, state: number): boolean =>
   again !== null && (again.state & state) !== 0;
@@ -115,13 +117,14 @@ const cameBack = (message: RepeatedCase): boolean =>
   (message.copy & CopyFlag.deadLetter) !== 0 && !republished(message);
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
 /** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was put back. */
-const arrivedAgain = (message: RepeatedCase): boolean => !otherLeader(message) && getBasis(message) === null;
+const arrivedAgain = (message: RepeatedCase): boolean =>
+  !hasOtherLeader(message) && getBasis(message) === null;
 /** The record in which a broker took the consumer's client for dead, and ended its channel. */
 const findGivenUp = (message: RepeatedCase) =>
   message.history.behind(getBasis(message)?.because ?? 0, 'given_up');
 /** The node of a consumer whose channel is still open, but out of its leader's reach. */
 const findUnreachableHost = (message: RepeatedCase): string | undefined => {
-  if (!putBackBy('MIR-40')(message) || otherLeader(message)) return undefined;
+  if (!requeuedBy('MIR-40')(message) || hasOtherLeader(message)) return undefined;
   const { history } = message;
   const { node, timeUs, because } = getBasis(message)!;
   const [lost, another] = history.peers
@@ -138,53 +141,53 @@ const followsStaleAnswer = (message: RepeatedCase): boolean => {
 };
 
 /** The moment at which the copy was put back. The queue may have lost its consumer then, for a reason of its own. */
-const dateRequeue = (message: RepeatedCase): CitingMoment => {
+const atRequeue = (message: RepeatedCase): CitingMoment => {
   const back = getBasis(message);
-  if (back === null) return dateRedelivery(message);
+  if (back === null) return atRedelivery(message);
   if (back.because !== 0) {
-    if (!putBackBy('BRK-36')(message)) return back;
+    if (!requeuedBy('BRK-36')(message)) return back;
     return { ...back, provokedBy: findCauseAt(message.queue.staleAnswers, back.timeUs) };
   }
   const lost = message.queue.consumersLost.findLast(({ timeUs }) => timeUs === back.timeUs);
-  const isClosedByError = !lost?.because && putBackBy('MIR-40', 'BRK-36')(message);
+  const isClosedByError = !lost?.because && requeuedBy('MIR-40', 'BRK-36')(message);
   const stale = isClosedByError ? findCauseAt(message.queue.staleAnswers, back.timeUs) : 0;
   // A node that shuts down ends its channels without a reason of their own.
   const [outage] = lost?.because ? [] : message.history.node(back.node).outages.at(back.timeUs);
   return { ...back, because: stale || (outage ?? lost)?.number || 0 };
 };
 /** The moment at which a rejected copy was put back. Its cause is what made the handler fail. */
-const dateRejection = (message: RepeatedCase): DecisionMoment => {
-  const back = dateRequeue(message);
+const atRejection = (message: RepeatedCase): DecisionMoment => {
+  const back = atRequeue(message);
   return { ...back, because: findCauseAt(message.queue.failedAttempts, back.timeUs) || back.because };
 };
 const findCauseAt = (changes: readonly DecisionMoment[], timeUs: number): number =>
   changes.findLast((change) => change.timeUs <= timeUs)?.because ?? 0;
-const dateRedelivery = ({ again, endUs }: RepeatedCase): DecisionMoment =>
+const atRedelivery = ({ again, endUs }: RepeatedCase): DecisionMoment =>
   again ?? { timeUs: endUs, because: 0 };
 /** The moment at which the copy was handed out again. Its cause is the promotion of one of the two leaders. */
-const dateSplitLeadership = (message: RepeatedCase): DecisionMoment => {
-  const { timeUs, because } = dateRedelivery(message);
+const atSplitLeadership = (message: RepeatedCase): DecisionMoment => {
+  const { timeUs, because } = atRedelivery(message);
   const promotion = message.queue.promotions.findLast(
     (one) => one.timeUs <= timeUs && [message.again?.node, message.again?.earlierNode].includes(one.node),
   );
   return { timeUs, because: promotion?.number ?? because };
 };
 /** The moment at which the copy was handed out again. Its cause is the pause of the leader that delivered it first. */
-const datePause = (message: RepeatedCase): DecisionMoment => {
-  const { timeUs, because } = dateRedelivery(message);
+const atPause = (message: RepeatedCase): DecisionMoment => {
+  const { timeUs, because } = atRedelivery(message);
   const pauses = message.history.node(message.again!.earlierNode).listOutages('paused');
   return { timeUs, because: pauses.findLast(({ fromUs }) => fromUs <= timeUs)?.number ?? because };
 };
 /** When the copy was handed out again. Its cause is the record that made the publisher publish again. */
-const dateRepublish = (message: RepeatedCase): DecisionMoment => ({
-  timeUs: dateRedelivery(message).timeUs,
+const atRepublish = (message: RepeatedCase): DecisionMoment => ({
+  timeUs: atRedelivery(message).timeUs,
   because: (message.republished?.basis ? message.republished.record : message.republished?.because) ?? 0,
 });
 
 const delayReplayed: CauseRow<RepeatedCase> = {
   kind: 'delay_replayed',
   identity: ['queue'],
-  when: putBackBy('DM-5'),
+  when: requeuedBy('DM-5'),
   at: (message) => getBasis(message)!,
   hazard: 'D-HAZ-3',
   rule: 'DM-5',
@@ -195,7 +198,7 @@ const sentAgain: DuplicateCauses = [
   {
     kind: 'dead_letter_replayed',
     identity: ['queue', 'source'],
-    when: putBackBy('QQ-47'),
+    when: requeuedBy('QQ-47'),
     hazard: 'HAZ4-Q-59',
     rule: 'QQ-47',
   },
@@ -235,7 +238,7 @@ const refusedElsewhere: DuplicateCauses = [
     kind: 'refused_by_another_queue',
     identity: ['queue', 'target'],
     when: (message) => republished(message) && (message.id & IdFlag.nacked) !== 0 && message.queues > 1,
-    at: dateRepublish,
+    at: atRepublish,
     hazard: 'HAZ-69',
     rule: 'MIR-30',
   },
@@ -246,7 +249,7 @@ const givenUpByBroker: DuplicateCauses = [
     kind: 'acked_too_late',
     identity: ['other', 'queue'],
     chain: { dependsOn: 'prefetch' },
-    when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message)?.rule === 'BRK-35',
+    when: (message) => requeuedBy('MIR-40', 'BRK-36')(message) && findGivenUp(message)?.rule === 'BRK-35',
     hazard: 'HAZ-38',
     rule: 'BRK-35',
     covers: 'consumer_timeout',
@@ -255,7 +258,7 @@ const givenUpByBroker: DuplicateCauses = [
     kind: 'consumer_taken_for_dead',
     identity: ['other', 'queue'],
     chain: { dependsOn: 'prefetch' },
-    when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && findGivenUp(message) !== null,
+    when: (message) => requeuedBy('MIR-40', 'BRK-36')(message) && findGivenUp(message) !== null,
     hazard: 'HAZ-38',
     rule: (message) => findGivenUp(message)!.rule,
   },
@@ -265,16 +268,16 @@ const ackedOnNewChannel: DuplicateCauses = [
     kind: 'acked_on_new_channel',
     identity: ['queue'],
     chain: { follows: 'channel_loss' },
-    when: (message) => putBackBy('MIR-40', 'BRK-36')(message) && followsStaleAnswer(message),
+    when: (message) => requeuedBy('MIR-40', 'BRK-36')(message) && followsStaleAnswer(message),
     hazard: 'HAZ-30',
   },
 ];
 const publishedAgain: DuplicateCauses = [
-  { ...publishedAfterTimeout, when: timedOut, at: dateRepublish },
+  { ...publishedAfterTimeout, when: timedOut, at: atRepublish },
   {
     ...traits.published_again,
     when: republished,
-    at: dateRepublish,
+    at: atRepublish,
   },
 ];
 
@@ -283,15 +286,15 @@ const ofClassic: DuplicateCauses = [
   ...forwardedAgain,
   {
     ...traits.refused_with_requeue,
-    when: putBackBy('BRK-32', 'BRK-31'),
-    at: dateRejection,
+    when: requeuedBy('BRK-32', 'BRK-31'),
+    at: atRejection,
     rule: 'BRK-32',
   },
   ...refusedElsewhere,
   {
     ...traits.dead_letter_returned,
     when: (message) => cameBack(message) && arrivedAgain(message),
-    at: dateRedelivery,
+    at: atRedelivery,
   },
   {
     kind: 'unpaired_copies',
@@ -300,7 +303,7 @@ const ofClassic: DuplicateCauses = [
       !republished(message) &&
       (message.copy & CopyFlag.storedAgain) !== 0 &&
       hadState(message, Again.promoted),
-    at: dateRedelivery,
+    at: atRedelivery,
     hazard: 'HAZ-37',
     rule: 'MIR-38',
     covers: 'promotion',
@@ -308,32 +311,32 @@ const ofClassic: DuplicateCauses = [
   {
     ...publishedAfterTimeout,
     when: (message) => timedOut(message) && arrivedAgain(message),
-    at: dateRepublish,
+    at: atRepublish,
   },
   {
     ...traits.published_again,
     when: (message) => republished(message) && arrivedAgain(message),
-    at: dateRepublish,
+    at: atRepublish,
   },
   {
     kind: 'both_led',
     identity: ['holders', 'queue'],
-    when: (message) => otherLeader(message) && hadState(message, Again.bothLead),
-    at: dateSplitLeadership,
+    when: (message) => hasOtherLeader(message) && hadState(message, Again.bothLead),
+    at: atSplitLeadership,
     hazard: 'HAZ-12',
     rule: 'MIR-48',
   },
   {
     kind: 'acked_on_paused',
     identity: ['node', 'other', 'queue'],
-    when: (message) => otherLeader(message) && hadState(message, Again.otherPaused),
-    at: datePause,
+    when: (message) => hasOtherLeader(message) && hadState(message, Again.otherPaused),
+    at: atPause,
     hazard: 'HAZ-14',
     rule: 'MIR-41',
   },
   {
     ...traits.took_over,
-    when: (message) => otherLeader(message) || putBackBy('MIR-33', 'MIR-34', 'MIR-41')(message),
+    when: (message) => hasOtherLeader(message) || requeuedBy('MIR-33', 'MIR-34', 'MIR-41')(message),
   },
   ...givenUpByBroker,
   ...ackedOnNewChannel,
@@ -343,19 +346,19 @@ const ofClassic: DuplicateCauses = [
     identity: ['node', 'other', 'queue'],
     when: (message) => findUnreachableHost(message) !== undefined,
   },
-  { ...traits.channel_lost, when: putBackBy('MIR-40', 'BRK-36') },
+  { ...traits.channel_lost, when: requeuedBy('MIR-40', 'BRK-36') },
   {
     kind: 'recovered',
     identity: ['node', 'queue'],
     when: (message) => (message.copy & CopyFlag.recovered) !== 0 && !hadState(message, Again.promoted),
-    at: dateRedelivery,
+    at: atRedelivery,
     hazard: 'HAZ-33',
     rule: 'BRK-26',
   },
   {
     ...traits.took_over,
     when: (message) => hadState(message, Again.promoted),
-    at: dateRedelivery,
+    at: atRedelivery,
   },
   ...publishedAgain,
   joinedByLink,
@@ -366,21 +369,21 @@ const ofQuorum: DuplicateCauses = [
   ...forwardedAgain,
   {
     ...traits.refused_with_requeue,
-    when: putBackBy('QQ-22', 'QQ-23', 'Q4-26'),
-    at: dateRejection,
+    when: requeuedBy('QQ-22', 'QQ-23', 'Q4-26'),
+    at: atRejection,
   },
   {
     kind: 'consumer_suspected',
     identity: ['queue'],
     chain: { dependsOn: 'prefetch' },
-    when: putBackBy('QQ-20', 'Q4-32'),
+    when: requeuedBy('QQ-20', 'Q4-32'),
     hazard: 'HAZ-35',
   },
   {
     kind: 'held_too_long',
     identity: ['queue'],
     chain: { dependsOn: 'prefetch' },
-    when: putBackBy('Q4-30'),
+    when: requeuedBy('Q4-30'),
     hazard: 'HAZ-38',
     rule: 'Q4-30',
   },
@@ -390,7 +393,7 @@ const ofQuorum: DuplicateCauses = [
     kind: 'channel_gone',
     identity: ['queue'],
     chain: { follows: 'channel_loss', dependsOn: 'prefetch' },
-    when: putBackBy('BRK-36'),
+    when: requeuedBy('BRK-36'),
     hazard: 'HAZ-30',
     rule: 'BRK-36',
   },
@@ -403,7 +406,7 @@ const ofQuorum: DuplicateCauses = [
   {
     kind: 'former_queue_replayed',
     identity: ['queue'],
-    when: (message) => dateRedelivery(message).timeUs >= (message.queue.formerBackUs ?? Infinity),
+    when: (message) => atRedelivery(message).timeUs >= (message.queue.formerBackUs ?? Infinity),
     at: ({ queue }) => ({ timeUs: queue.formerBackUs!, because: queue.deletions.at(-1)?.number ?? 0 }),
     hazard: 'HAZ4-Q-1',
     rule: 'Q4-40',
@@ -412,14 +415,14 @@ const ofQuorum: DuplicateCauses = [
 ];
 
 const findRenumbering = (message: RepeatedCase): DecisionMoment | undefined =>
-  message.queue.renumberings.findLast(({ timeUs }) => timeUs <= dateRedelivery(message).timeUs);
+  message.queue.renumberings.findLast(({ timeUs }) => timeUs <= atRedelivery(message).timeUs);
 
 const ofStream: DuplicateCauses = [
   {
     kind: 'read_again',
     identity: ['offset', 'client', 'queue'],
     when: ({ again }) => again?.kind === 'jumped',
-    at: dateRedelivery,
+    at: atRedelivery,
     hazard: 'HAZ4-Q-26',
     rule: 'S4-11',
   },
@@ -433,7 +436,7 @@ const ofStream: DuplicateCauses = [
   {
     ...delayReplayed,
     when: ({ id, copy }) => (id & IdFlag.delayed) !== 0 && (copy & CopyFlag.requeued) !== 0,
-    at: dateRedelivery,
+    at: atRedelivery,
   },
   {
     kind: 'stored_again_after_resend',
@@ -472,7 +475,7 @@ export function findRepeatCause(message: RepeatedCase): Cause {
       offset: again?.offset ?? '',
       dialect: findDialect([message.publisherProtocol]),
     },
-    moment: dateRequeue(message),
+    moment: atRequeue(message),
     otherwise: traits.handed_out_again,
   });
 }

@@ -150,7 +150,7 @@ export function findWaitingCause(
 ): Cause {
   const stuck = (why: CauseTraits, at: DecisionMoment, more: Partial<CauseNames> = {}): Cause =>
     createCause(history, 'stuck', why, { node: queue.leader ?? '', queue: queue.name, ...more }, at);
-  const moment = attributeToCrash(dateQueueLoss(queue, history, endUs), history);
+  const moment = attributeToCrash(findQueueLossMoment(queue, history, endUs), history);
   const ofPods = history.pods.all.length === 0 ? null : findPodCause(history, endUs);
   if (ofPods !== null) return ofPods;
   if (queue.wedged !== null) return stuck(streamTraits.writer_never_chosen, queue.wedged);
@@ -212,7 +212,7 @@ function attributeToCrash(moment: DecisionMoment, history: History): DecisionMom
 }
 
 /** The moment at which the queue last went away, with the record that took the queue away. */
-function dateQueueLoss(queue: QueueHistory, history: History, endUs: number): DecisionMoment {
+function findQueueLossMoment(queue: QueueHistory, history: History, endUs: number): DecisionMoment {
   const ended =
     queue.wedged ?? queue.ends.get(queue.leader ?? '') ?? queue.gone ?? history.queues.lastMemberLost(queue);
   return { timeUs: queue.awaySinceUs ?? endUs, because: ended?.number ?? 0 };
@@ -348,7 +348,7 @@ export function findUnsentCause(
   const moment =
     away === null
       ? { timeUs: endUs, because: server.outage?.number ?? 0 }
-      : dateQueueLoss(away, history, endUs);
+      : findQueueLossMoment(away, history, endUs);
   const blocked = history.blockedSince(client);
   return createCause(
     history,

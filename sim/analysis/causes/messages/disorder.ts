@@ -1,7 +1,9 @@
 /**
- * Messages that were delivered after a later message of the same publisher. The cause is found at the delivery, and the
- * messages are not kept, because competing consumers can make almost every message late. Only the confirm may come
- * after the delivery: up to `OPEN_MAX` late messages wait for their confirm, further ones count as unconfirmed.
+ * Counts reordered messages, which were delivered after a later message of the same publisher.
+ *
+ * The cause is found at the delivery, and the messages are not kept, because competing consumers can make almost every
+ * message late. Only the confirm may come after the delivery: up to `OPEN_MAX` late messages wait for their confirm,
+ * and further ones count as unconfirmed.
  */
 import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../../facts/messages/accounts.ts';
 import type { Cause } from './cause.ts';
@@ -31,16 +33,16 @@ export class Disorder {
     this.onDelegates = new DelegateOvertaking(accounts);
   }
 
-  late(timeUs: number, copies: CopyAccount, sequence: number, word: number): void {
+  late(timeUs: number, copies: CopyAccount, sequence: number, copyFlags: number): void {
     const { publisher, queue } = copies;
     const id = publisher.ids.get(sequence);
-    const from = queue.nodes[copies.taker(sequence, word)] ?? '';
+    const from = queue.nodes[copies.taker(sequence, copyFlags)] ?? '';
     const cause = findDisorderCause({
       timeUs,
       id,
-      copy: word,
+      copy: copyFlags,
       returned:
-        (word & CopyFlag.requeued) === 0
+        (copyFlags & CopyFlag.requeued) === 0
           ? null
           : this.accounts.decisions.at(copies.returnDecisions.get(sequence)),
       republished: this.accounts.decisions.at(publisher.repeats.get(sequence)),
@@ -79,7 +81,7 @@ export class Disorder {
     this.tally.add(cause, queue.name, { publisher, from: sequence, to: sequence + messages }, confirmed);
   }
 
-  /** The decision by which a link last published this message from a queue other than that of `to`. */
+  /** Finds the decision by which a shovel or federation link last forwarded this message from another queue. */
   private forwardedFrom(to: CopyAccount, sequence: number): Decision | null {
     const ends = to.publisher.copyAccounts
       .filter((copies) => copies !== to)

@@ -1,4 +1,10 @@
-/** The table of outcomes with the recorded cause of each row. */
+/**
+ * Adds a cause to each row of the table of outcomes, which has one row for each message and subscriber: for example,
+ * "shop-17 was lost for billing, because an unsynchronised mirror was promoted".
+ *
+ * Rows are handled in ranges of consecutive messages from one publisher. A job is one message that one subscriber has
+ * to process. The root of a message is the original message from which a chain of services derived it.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -14,21 +20,22 @@ import type { CauseIndex } from './cause-index.ts';
 import type { Cause } from './cause.ts';
 import { findRedeliveryCause } from './causes-redelivered.ts';
 
-/** Rows as plain data, with what they were made from. */
+/** A range of rows with the same outcome and cause. `range` is the plain data, and the other fields are its sources. */
 export interface ExplainedRange {
   readonly range: OutcomeRange;
+  /** The outcome and the job that the messages share. */
   readonly fate: RowFate;
-  /** Absent if the reason of the jobs is all that the records show. */
+  /** Why the messages had this outcome. Undefined if the records show no more than the job's `reason`. */
   readonly cause: Cause | undefined;
-  /** For lost messages. */
+  /** Where the messages were when they were lost. Undefined for other outcomes. */
   readonly place: LossPlace | undefined;
-  /** After so many messages, the routing keys of their publisher repeat. */
+  /** The number of messages after which the publisher's routing keys repeat. */
   readonly routes: number;
-  /** Absent for messages that were never sent. */
+  /** The account of the publisher. Undefined for messages that were never sent. */
   readonly publisher: SettledRange['publisher'];
 }
 
-/** Each message of a range was redelivered `count` times within a bin of time from `atUs`. */
+/** Each message of a range was redelivered `count` times in the time bin that begins at `atUs`. */
 interface ExplainedRedelivery {
   readonly queue: string;
   readonly atUs: number;
@@ -36,6 +43,7 @@ interface ExplainedRedelivery {
   readonly cause: Cause | undefined;
 }
 
+/** The outcomes that are not damage. Their rows only have a cause if the message was redelivered. */
 const HARMLESS: ReadonlySet<TableOutcome> = new Set(['processed once', 'queued']);
 
 export class ExplainedTable {
@@ -52,6 +60,7 @@ export class ExplainedTable {
     for (const { range } of this.select()) yield* listRows(range);
   }
 
+  /** Yields the ranges whose outcome is wanted, each with its cause and its root. */
   *select(isWanted?: (fate: RowFate) => boolean): Generator<ExplainedRange, void> {
     for (const each of joinFastForwarded(this.explainAll(this.table.select(isWanted)))) {
       const root = this.findRoot(each.publisher, each.range.first);
@@ -59,6 +68,7 @@ export class ExplainedTable {
     }
   }
 
+  /** Yields when and why the messages of a range were redelivered. */
   *listRedeliveries({ job }: RowFate): Generator<ExplainedRedelivery, void> {
     const { jobs } = this.ledger;
     for (const { copies, sequence } of job?.received?.lastRedeliveries ?? [])
@@ -69,19 +79,25 @@ export class ExplainedTable {
       }
   }
 
+  /** Splits each range wherever the cause or the numbering of the roots changes, and explains each piece. */
   private *explainAll(ranges: Iterable<SettledRange>): Generator<ExplainedRange, void> {
-    for (const range of ranges)
-      for (let { from } = range; from < range.to;) {
-        const { cause, to: end } = this.findCause(range, from);
-        while (from < end) {
-          const to = this.findRootChange(range.publisher, from, end);
+    for (const range of ranges) {
+      let { from } = range;
+      while (from < range.to) {
+        const { cause, to: endOfCause } = this.findCause(range, from);
+        while (from < endOfCause) {
+          const to = this.findRootChange(range.publisher, from, endOfCause);
           yield this.explain({ ...range, from, to }, cause);
           from = to;
         }
       }
+    }
   }
 
-  /** Undefined unless the publisher is a service. */
+  /**
+   * Finds the root of a service's output. If output 7 stems from `shop-10`, the result is prefix `shop-` and offset 3.
+   * Undefined if the publisher is not a service.
+   */
   private findRoot(publisher: SettledRange['publisher'], sequence: number): OutcomeRange['root'] {
     const { ancestry } = this.ledger.jobs;
     if (publisher === undefined || !ancestry.hasOutputs(publisher)) return undefined;
@@ -89,7 +105,7 @@ export class ExplainedTable {
     return { prefix: `${root.publisher.name}-`, offset: root.sequence - sequence };
   }
 
-  /** The first of the messages [from, to) whose root does not follow that of the one before; else `to`. */
+  /** Returns the first message in [from, to) whose root has another prefix or offset, or `to` if there is none. */
   private findRootChange(publisher: SettledRange['publisher'], from: number, to: number): number {
     const first = this.findRoot(publisher, from);
     if (first === undefined || this.ledger.jobs.getPublisherJobs(publisher!).clock.isFastForwarded(from))
@@ -101,7 +117,7 @@ export class ExplainedTable {
     return to;
   }
 
-  /** The cause of the messages [sequence, to). */
+  /** Finds the cause for message `sequence`. The returned `to` is the end of the messages that share it, exclusive. */
   private findCause(
     { fate, publisher, to }: SettledRange,
     sequence: number,
@@ -116,17 +132,21 @@ export class ExplainedTable {
       return { cause, to };
     }
     if (WITHOUT_LEDGER_CAUSE.has(job.reason)) return { cause: undefined, to };
+    // If a consumer republished the message, as for a retry, the cause belongs to that copy, the carrier.
     if (job.carrier !== undefined) return { cause: this.causes.find(group, job.carrier), to };
-    const run = this.causes.findRun(group, { publisher, sequence });
-    return { cause: run.cause, to: Math.min(to, run.to) };
+    const sameCause = this.causes.findRun(group, { publisher, sequence });
+    return { cause: sameCause.cause, to: Math.min(to, sameCause.to) };
   }
 
   private explainRedelivery({ copies, sequence, mark }: Redelivery): Cause | undefined {
-    const copy = copies.flags.get(sequence);
-    const again = this.ledger.jobs.accounts.decisions.at(mark.decision ?? 0);
+    const copyFlags = copies.flags.get(sequence);
+    const redelivery = this.ledger.jobs.accounts.decisions.at(mark.decision ?? 0);
     const find = () =>
-      findRedeliveryCause({ queue: copies.queue.name, timeUs: mark.timeUs, copy, again }, this.history);
-    return getOrInsert(this.redeliveryCauses, `${mark.record} ${copy}`, find) ?? undefined;
+      findRedeliveryCause(
+        { queue: copies.queue.name, timeUs: mark.timeUs, copy: copyFlags, again: redelivery },
+        this.history,
+      );
+    return getOrInsert(this.redeliveryCauses, `${mark.record} ${copyFlags}`, find) ?? undefined;
   }
 
   private explain(
@@ -138,8 +158,10 @@ export class ExplainedTable {
     const { deliveries, redeliveries, lastRedeliveries } = job?.received ?? NO_DELIVERIES;
     const clock = publisher && jobs.getPublisherJobs(publisher).clock;
     const isHarmless = HARMLESS.has(outcome);
-    const shownUs = isHarmless ? lastRedeliveries?.at(-1)?.mark.timeUs : atUs;
+    const outcomeUs = isHarmless ? lastRedeliveries?.at(-1)?.mark.timeUs : atUs;
     const reason = (group ?? job)?.reason ?? 'unroutable';
+    // Without a recorded cause, a row shows the job's reason, unless that only repeats its outcome.
+    const fallbackCause = isHarmless || reason === 'processed' || reason === 'lost' ? '' : reason;
     const range: OutcomeRange = {
       prefix: publisher ? `${client}-` : `${client}-unsent-`,
       first: from,
@@ -153,11 +175,11 @@ export class ExplainedTable {
       queue: job === undefined ? '' : job.queue || job.home,
       consumers: job?.reader === undefined ? (job?.consumers ?? []) : [job.reader],
       outcome: toRowOutcome(outcome),
-      at_s: shownUs === undefined ? null : shownUs / SECOND_US,
+      at_s: outcomeUs === undefined ? null : outcomeUs / SECOND_US,
       deliveries,
       redeliveries,
       processed: job?.successes ?? 0,
-      cause: cause?.kind ?? (isHarmless || reason === 'processed' || reason === 'lost' ? '' : reason),
+      cause: cause?.kind ?? fallbackCause,
     };
     const place =
       publisher && job && outcome === 'lost'

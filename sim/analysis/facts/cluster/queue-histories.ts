@@ -1,4 +1,11 @@
-/** Keeps the history of each queue from the records of the journal, and answers questions about all queues. */
+/**
+ * Builds the history of each queue from the journal: who led it, when it was unavailable, and when it was deleted. The
+ * analysis later asks these histories why a message was lost or a client had to wait.
+ *
+ * Records are the entries of the journal, and are identified by number. `because` is the number of the record that
+ * caused another, and 0 means none. Records hold names as interned numbers, which `journal.text` turns back into text.
+ * A queue is "gone" if it is deleted or has no leader.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { teardownBegan } from '../../../world/records/announcements.ts';
@@ -12,13 +19,13 @@ import type { LostPeers } from './lost-peers.ts';
 import type { NodeHistories } from './node-history.ts';
 import { type OnQueueChange, QueueHistory, type QueueLookup } from './queue-history.ts';
 import { QueueMembers } from './members.ts';
-import { watchHeldDeliveries, watchMishaps, watchSynchronisations } from './watch-queue-disruptions.ts';
+import { watchHeldDeliveries, watchRareEvents, watchSynchronisations } from './watch-queue-disruptions.ts';
 import { watchMembers, watchReplicaRoles } from './watch-replicas.ts';
 
 /** Reasons for which a queue ends when nobody uses it anymore. */
-const NOT_WANTED = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
-/** Deletions that remove a queue's record without stopping its process. */
-const LEAVES_PROCESS: ReadonlySet<string> = new Set<records.QueueDeletion>([
+const UNUSED_REASONS = new Set(['auto_delete', 'expired', 'exclusive_owner_down']);
+/** The reasons for which a queue is removed from the cluster's metadata while its process keeps running. */
+const DELETIONS_THAT_ORPHAN: ReadonlySet<string> = new Set<records.QueueDeletion>([
   'node_unreachable',
   'node_silent',
   'late_removal',
@@ -26,6 +33,7 @@ const LEAVES_PROCESS: ReadonlySet<string> = new Set<records.QueueDeletion>([
   'abandoned',
 ]);
 
+// These limits bound the memory of each queue's history.
 const PROMOTIONS_MAX = 10_000;
 const DELETIONS_MAX = 100;
 const OUTAGES_MAX = 100;
@@ -34,7 +42,7 @@ export class QueueHistories implements QueueLookup {
   private readonly byName = new Map<string, QueueHistory>();
   private readonly listeners: OnQueueChange[] = [];
   private isTearingDown = false;
-  /** Members start before their queue is declared, which must not change the order of `all`. */
+  /** Kept apart from `byName`, because members start before their queue is declared, and would reorder `all`. */
   private readonly members = new Map<string, QueueMembers>();
 
   constructor(
@@ -50,7 +58,7 @@ export class QueueHistories implements QueueLookup {
     watchSynchronisations(journal, this, log);
     this.watchLeaders();
     this.watchEndsOfReplicas();
-    watchMishaps(journal, this, log);
+    watchRareEvents(journal, this, log);
     this.watchQueues();
     watchHeldDeliveries(journal, this);
   }
@@ -63,6 +71,7 @@ export class QueueHistories implements QueueLookup {
     return this.byName.get(name);
   }
 
+  /** All histories, including queues that were looked up but never declared. */
   get known(): Iterable<QueueHistory> {
     return this.byName.values();
   }
@@ -76,12 +85,13 @@ export class QueueHistories implements QueueLookup {
     return [...this.byName.values()].filter(({ replicas }) => replicas.claimants.latest !== undefined);
   }
 
-  /** Calls `listener` when other nodes lead a queue than before, and when the state of a queue changes. */
+  /** Calls `listener` whenever the leaders or the state of a queue change. */
   onChange(listener: OnQueueChange): void {
     this.listeners.push(listener);
   }
 
   private readonly changed: OnQueueChange = (timeUs, queue) => {
+    // A mirror synchronisation ends unfinished if its leader no longer leads.
     const { latest } = queue.synchronisations;
     const isUnderWay = latest !== undefined && (latest.untilUs === Infinity || latest.awaited.length > 0);
     if (isUnderWay && !queue.isLedBy(latest.node)) {
@@ -90,7 +100,7 @@ export class QueueHistories implements QueueLookup {
       latest.awaited = [];
     }
     if (queue.lostSight !== null && queue.replicas.leading().length === 0) {
-      // The other nodes took the queue for down before. Now its leader is gone, too.
+      // The other nodes already considered the queue down. Now its leader has really ended, so an outage begins.
       this.beginOutage(queue, timeUs, queue.lostSight);
       queue.lostSight = null;
       queue.replicas.enter(timeUs, 'down');
@@ -106,20 +116,20 @@ export class QueueHistories implements QueueLookup {
   }
 
   /**
-   * The record by which this queue (an interned name) is gone, at least for the nodes that lost sight of its leader, or
-   * was left out of an import; 0 if there is none.
+   * Returns the number of the record that explains why the queue is missing now: it is gone, other nodes cannot reach
+   * its leader, or an import left it out. Returns 0 if there is none. `queue` is an interned name.
    */
   goneBy(queue: number): number {
     const history = this.byName.get(this.journal.text(queue));
     return (history?.gone ?? history?.lostSight ?? history?.notImported)?.number ?? 0;
   }
 
-  /** The number of the last record by which this queue (an interned name) was gone; 0 if there is none. */
+  /** Returns the number of the record with which the queue was last gone, even if it is back; 0 if it never was. */
   lastGoneBy(queue: number): number {
     return this.byName.get(this.journal.text(queue))?.lastGone?.number ?? 0;
   }
 
-  /** A queue that is gone because of the record `because`; null if there is none. */
+  /** Finds a queue that is gone because of the record with this number; null if there is none. */
   goneThrough(because: number): QueueHistory | null {
     return [...this.byName.values()].find(({ gone }) => gone?.because === because) ?? null;
   }
@@ -133,32 +143,33 @@ export class QueueHistories implements QueueLookup {
     return leadership === undefined || leadership.how === 'declared' ? 0 : leadership.number;
   }
 
-  /** True if the queue's record was deleted without stopping its process, and nobody has declared it since. */
+  /** True if the queue was removed from the metadata while its process kept running, and has had no new leader. */
   isOrphaned(queue: string, atUs: number): boolean {
     const history = this.find(queue);
     const deletion = history?.findDeletion(atUs);
-    if (history === undefined || deletion === undefined || !LEAVES_PROCESS.has(deletion.why)) return false;
+    if (history === undefined || deletion === undefined || !DELETIONS_THAT_ORPHAN.has(deletion.why))
+      return false;
     return [...history.leaderships.values()].every(({ timeUs }) => timeUs <= deletion.timeUs);
   }
 
   /** True if the deletion was intended: by a command, or because the queue's only user did not need it anymore. */
   wasGivenUp({ why, because }: QueueGone): boolean {
-    return why === 'deleted' || (NOT_WANTED.has(why) && this.log.at(because)?.because === 0);
+    return why === 'deleted' || (UNUSED_REASONS.has(why) && this.log.at(because)?.because === 0);
   }
 
   /**
-   * True if the queue went because its last user had left in order, or had deleted the queue. A deletion by a step of
-   * the scenario does not count.
+   * True if the queue ended because its last user disconnected cleanly or deleted it. A deletion by a step of the
+   * scenario does not count.
    */
   wasLeft(gone: QueueGone): boolean {
-    const isByUser = gone.why === 'deleted' || (NOT_WANTED.has(gone.why) && gone.why !== 'expired');
+    const isByUser = gone.why === 'deleted' || (UNUSED_REASONS.has(gone.why) && gone.why !== 'expired');
     const cause = this.log.at(gone.because);
     return isByUser && (gone.because === 0 || (cause?.because === 0 && cause.kind !== 'step'));
   }
 
   /**
-   * The last record by which a leader lost another member: the member's node was lost or went out of service, or the
-   * member stopped. A loss that is over counts only if there is no other.
+   * Finds the latest record of a member that the leader has lost: its node is unreachable or down, or the member was
+   * stopped. A loss that is over is only returned if none lasts.
    */
   lastMemberLost({ leader, memberStopped, replicas }: QueueHistory): Fact | null {
     const lost = this.peers.findLast(leader ?? '');
@@ -178,8 +189,11 @@ export class QueueHistories implements QueueLookup {
       if (outage.untilUs === Infinity) outage.untilUs = timeUs;
   }
 
-  /** The record behind an election: the last leader had ended, or the winner or another member could not reach it. */
-  private behindElection(
+  /**
+   * Returns the number of the record that caused an election: the former leader ended, or the winner or another member
+   * could not reach it.
+   */
+  private findElectionCause(
     { gone, leaderships, replicas }: QueueHistory,
     winner: string,
     former: string,
@@ -195,8 +209,8 @@ export class QueueHistories implements QueueLookup {
     return [...members].map(findSeparation).find((number) => number !== undefined) ?? 0;
   }
 
-  /** Begins a leadership of the queue, which is an interned name. */
-  private lead(
+  /** Notes that a replica has become the leader of the queue, which is an interned name. */
+  private beginLeadership(
     queue: number,
     leadership: FactBase & Pick<Leadership, 'how'> & Partial<Omit<Leadership, 'kind'>>,
   ): void {
@@ -212,7 +226,7 @@ export class QueueHistories implements QueueLookup {
       crashedMirror: '',
       forced: 0,
       ...leadership,
-      // A queue that starts empty after a crash has recovered nothing that would name the crash.
+      // A queue that restarts empty after a crash records no cause, so the crash is filled in here.
       because: leadership.because || (end?.how === 'crash' ? end.number : 0),
     });
     history.leaderships.set(fact.node, fact);
@@ -236,7 +250,7 @@ export class QueueHistories implements QueueLookup {
     const { journal } = this;
     const text = (name: number): string => journal.text(name);
     journal.on(records.queueDeclared, ({ timeUs, queue, node, type, durable }) => {
-      this.lead(queue, { how: 'declared', ...this.log.named(timeUs, 0, node) });
+      this.beginLeadership(queue, { how: 'declared', ...this.log.named(timeUs, 0, node) });
       const history = this.get(text(queue));
       history.type = text(type) as QueueTypeName;
       history.durable = durable;
@@ -246,9 +260,10 @@ export class QueueHistories implements QueueLookup {
       const after = end?.kind === 'replica_ended' ? end.leadership : 0;
       const history = this.get(text(queue));
       const crashedMirror = history.crashedMirrors.has(text(node)) ? text(node) : '';
-      // A mirror can crash over a separation of two other nodes. It only restarts as the leader because none is left.
+      // A mirror can crash when two other nodes are partitioned. It only restarts as the leader because no leader is
+      // left, so the loss of the leader is the cause.
       const because = ended || (crashedMirror === '' ? 0 : (history.gone?.number ?? 0));
-      this.lead(queue, {
+      this.beginLeadership(queue, {
         how: 'recovered',
         after,
         forced,
@@ -269,12 +284,9 @@ export class QueueHistories implements QueueLookup {
       const isElected = text(why) === 'election';
       const lost = this.log.at(because);
       const history = this.get(text(queue));
-      const former =
-        lost?.kind === 'leader_lost'
-          ? lost.node
-          : ([...history.leaderships.values()].toSorted((a, b) => a.number - b.number).at(-1)?.node ??
-            text(node));
-      this.lead(queue, {
+      const lastLeadership = findLatest([...history.leaderships.values()]);
+      const former = lost?.kind === 'leader_lost' ? lost.node : (lastLeadership?.node ?? text(node));
+      this.beginLeadership(queue, {
         how: 'promoted',
         former,
         after: lost?.kind === 'leader_lost' ? lost.leadership : 0,
@@ -284,7 +296,7 @@ export class QueueHistories implements QueueLookup {
         crashedMirror: history.droppedMirrors.get(text(node)) ?? '',
         ...this.log.named(
           timeUs,
-          isElected ? this.behindElection(history, text(node), former) : because,
+          isElected ? this.findElectionCause(history, text(node), former) : because,
           node,
         ),
       });
@@ -302,7 +314,8 @@ export class QueueHistories implements QueueLookup {
         ...this.log.named(timeUs, because, node),
       });
       const history = this.get(text(queue));
-      history.endedInTeardown ||= this.isTearingDown && (NOT_WANTED.has(end.how) || end.how === 'deleted');
+      history.endedInTeardown ||=
+        this.isTearingDown && (UNUSED_REASONS.has(end.how) || end.how === 'deleted');
       if (history.endedInTeardown) return;
       const { ends, runningOn, droppedMirrors } = history;
       history.hasLeaderCrashed ||=
@@ -316,11 +329,17 @@ export class QueueHistories implements QueueLookup {
     });
   }
 
-  /** Deletions and outages of queues, their mirrors and their links. */
+  /** Follows deletions and outages, new mirrors, and the shovels and federation links that consume each queue. */
   private watchQueues(): void {
     const { journal } = this;
     const getQueue = (name: number): QueueHistory => this.get(journal.text(name));
-    const gone = (timeUs: number, queue: number, node: number, why: string, because: number): QueueGone => {
+    const noteGone = (
+      timeUs: number,
+      queue: number,
+      node: number,
+      why: string,
+      because: number,
+    ): QueueGone => {
       const history = getQueue(queue);
       history.lastGone = this.log.keep({
         kind: 'queue_gone',
@@ -335,13 +354,13 @@ export class QueueHistories implements QueueLookup {
       const end = history.ends.get(history.leader ?? '');
       history.endedInTeardown ||= this.isTearingDown && end === undefined;
       if (history.endedInTeardown) return;
-      if (LEAVES_PROCESS.has(journal.text(why)))
+      if (DELETIONS_THAT_ORPHAN.has(journal.text(why)))
         for (const name of history.runningOn) history.abandonedOn.add(name);
       // A queue that ended by itself keeps its reason, even if a node removes the records of the queue later.
       const deletion =
-        end !== undefined && NOT_WANTED.has(end.how)
-          ? gone(timeUs, queue, node, end.how, end.number)
-          : gone(timeUs, queue, node, journal.text(why), because);
+        end !== undefined && UNUSED_REASONS.has(end.how)
+          ? noteGone(timeUs, queue, node, end.how, end.number)
+          : noteGone(timeUs, queue, node, journal.text(why), because);
       history.gone = deletion;
       if (history.deletions.length < DELETIONS_MAX) history.deletions.push(deletion);
     });
@@ -350,7 +369,7 @@ export class QueueHistories implements QueueLookup {
     });
     journal.on(records.queueDown, ({ timeUs, queue, node, why, because }) => {
       const history = getQueue(queue);
-      const record = gone(timeUs, queue, node, journal.text(why), because);
+      const record = noteGone(timeUs, queue, node, journal.text(why), because);
       if (history.replicas.leading().length === 0) this.beginOutage(history, timeUs, record);
       else if (history.isLedBy(journal.text(node))) {
         history.lostSight = record;
@@ -373,18 +392,22 @@ export class QueueHistories implements QueueLookup {
       history.runningOn.add(name);
     });
     journal.on(linkRouted, ({ queue, from }) => void getQueue(queue).linkSources.add(getQueue(from)));
-    /** By link: its source, and the link that the source had before. */
-    const earlier = new Map<number, readonly [source: QueueHistory, link: string | null, type: string]>();
+    /** For each shovel or federation link: its source queue, and the link that consumed that queue before it. */
+    const previousLinks = new Map<number, { source: QueueHistory; link: string | null; type: string }>();
     journal.on(linkTerminated, ({ link, reason }) => {
-      const known = earlier.get(link);
-      if (known === undefined || journal.text(reason) !== 'autodelete') return;
-      const [source, ...before] = known;
-      // A shovel between the sides of a split queue has left the messages where they belong.
-      if (source.linkSources.has(source)) [source.link, source.linkType] = before;
+      const previous = previousLinks.get(link);
+      if (previous === undefined || journal.text(reason) !== 'autodelete') return;
+      const { source } = previous;
+      // A temporary shovel from a queue to itself merges the two sides of a split-brain. Its messages stay in the
+      // queue, so the queue gets its previous link back.
+      if (!source.linkSources.has(source)) return;
+      source.link = previous.link;
+      source.linkType = previous.type;
     });
     journal.on(linkRunning, ({ link, type, queue, ackMode, rule }) => {
       const source = getQueue(queue);
-      if (!earlier.has(link)) earlier.set(link, [source, source.link, source.linkType]);
+      if (!previousLinks.has(link))
+        previousLinks.set(link, { source, link: source.link, type: source.linkType });
       source.link = journal.text(link);
       source.linkType = journal.text(type);
       if (journal.text(ackMode) !== 'no-ack') return;

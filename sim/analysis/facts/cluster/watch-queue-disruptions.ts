@@ -72,7 +72,7 @@ export function watchSynchronisations(journal: Journal, queues: QueueLookup, log
 }
 
 /** Rare events that explain later losses and waits. */
-export function watchMishaps(journal: Journal, queues: QueueLookup, log: FactLog): void {
+export function watchRareEvents(journal: Journal, queues: QueueLookup, log: FactLog): void {
   const getQueue = (name: number): QueueHistory => queues.get(journal.text(name));
   journal.on(records.consumerLost, ({ timeUs, queue, node, because }) => {
     const { consumersLost } = getQueue(queue);

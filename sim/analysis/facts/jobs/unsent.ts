@@ -92,7 +92,7 @@ export class Unsent {
       const owed = isBetweenCalls(spec, idle, workloads) ? 0 : countPlanned(spec, endUs) - taken;
       const batches =
         owed > 0
-          ? [...skipped, ...dateMissedTurns(owed, spec, idle, history.client(name).blocks())]
+          ? [...skipped, ...findMissedTurnTimes(owed, spec, idle, history.client(name).blocks())]
           : skipped;
       if (batches.length > 0) unsent.set(name, batches);
     }
@@ -104,7 +104,7 @@ export class Unsent {
  * Turns that a client neither took nor skipped were due after its last publish, in `idle`. If more are missing,
  * fast-forward has left them out during the longest blocks.
  */
-function dateMissedTurns(
+function findMissedTurnTimes(
   turns: number,
   workload: Workload,
   idle: Span,

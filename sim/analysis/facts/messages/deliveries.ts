@@ -146,9 +146,9 @@ class Deliveries {
     if (deliveries === 0) this.first(timeUs, client, copies, sequence, word);
     if (deliveries === 1) this.second(timeUs, client, copies, sequence);
     if (deliveries === 3) return copies.addDelivery(sequence, word);
-    const isPutBack = (word & CopyFlag.finished) === 0;
-    if (!isPutBack && (word & CopyFlag.requeued) !== 0) copies.returnDecisions.set(sequence, 0);
-    copies.flags.set(sequence, (isPutBack ? word : word & ~CopyFlag.requeued) + 1);
+    const isRequeued = (word & CopyFlag.finished) === 0;
+    if (!isRequeued && (word & CopyFlag.requeued) !== 0) copies.returnDecisions.set(sequence, 0);
+    copies.flags.set(sequence, (isRequeued ? word : word & ~CopyFlag.requeued) + 1);
   }
 
   /** Counts the computed rounds of a requeue loop. The simulated rounds before them have set the copy's flags. */
