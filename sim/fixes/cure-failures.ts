@@ -1,4 +1,4 @@
-/** Searches for the steps with which one setup survives several failures, which the caller stages and judges. */
+/** Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure. */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
 import { measures } from '../analysis/result/problem-order.ts';

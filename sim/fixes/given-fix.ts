@@ -1,4 +1,4 @@
-/** Tests a fix that a feature already knows, with the trials of the search. */
+/** Tests a fix that a command already knows, in the same way as the search tests its own candidates. */
 import type { Scenario } from '../scenario/model.ts';
 import type { Change } from './edits/change.ts';
 import { createEdit } from './edits/edit.ts';

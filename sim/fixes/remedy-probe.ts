@@ -1,4 +1,4 @@
-/** Runs the search for a fix as one experiment of a feature, optionally within a time limit. */
+/** Runs the search for a fix on behalf of a command, optionally within a time limit. */
 import { defineProbe } from '../runs/probe.ts';
 import { measureAll, type Rounds } from '../runs/rounds.ts';
 import type { Answer } from '../analysis/result/answer.ts';

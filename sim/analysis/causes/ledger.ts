@@ -1,10 +1,10 @@
 /**
- * The ledger finds the fate of each message from the journal, and from the answers of the nodes about their queues at
- * the end. It listens during the run and keeps accounts. Their size depends on the number of different histories, not
- * on the number of messages. `close` settles the accounts.
+ * The ledger finds the outcome of each message. It listens to the journal during the run, and keeps accounts: compact
+ * state for every message. `close` then settles them, using what the queues hold at the end. The size of the accounts
+ * depends on the number of different histories, not on the number of messages.
  *
- * The ledger does not keep the way of each single message. The interesting messages (`interestingIds`) are known only
- * when the accounts are closed. `sim/output/report-data/steps/lives.ts` traces their lives.
+ * The ledger does not keep the path of each single message, because the interesting ones (`interestingIds`) are only
+ * known at the end. `sim/output/report-data/steps/lives.ts` traces those.
  */
 import type { MessagesAtStake } from '../result/measured-run.ts';
 import { watchStakes } from '../facts/messages/at-stake.ts';

@@ -1,4 +1,4 @@
-/** The second stage of the analysis: settles what became of each message, and how long each client waited. */
+/** The second stage of the analysis: decides what became of each message, and how long each client waited. */
 import type { Ledger, LedgerMetrics } from './ledger.ts';
 import { type TracedCause, traceCauses } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';

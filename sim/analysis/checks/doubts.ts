@@ -1,4 +1,7 @@
-/** Carries the doubts of the service graph to the checks that rest on its counts. */
+/**
+ * Makes a check undecided if it only holds because some outcomes are uncertain. The service graph lists these doubts:
+ * for example, a backlog that might expire before it is processed.
+ */
 import {
   listDoubts,
   mayHideDrops,

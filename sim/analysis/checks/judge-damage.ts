@@ -1,4 +1,7 @@
-/** The one judge of what a fault did to a run. Commands differ only in what they allow, and in their names for it. */
+/**
+ * Decides which damage of a run exceeds what is allowed. All commands that inject faults use it, each with its own
+ * limits.
+ */
 import type { ColumnExpectation } from '../../scenario/expect-model.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';

@@ -1,6 +1,6 @@
 /**
- * Expectations that only a set of seeds can answer: some seed reaches each outcome of `any_of`, or something happens
- * sometimes.
+ * Checks the expectations that only a set of seeds can answer: some seed reaches each outcome of `any_of`, or something
+ * happens `sometimes`.
  */
 import type { Path } from '../../scenario/text/document.ts';
 import type { Expectations } from '../../scenario/model.ts';

@@ -1,4 +1,6 @@
-/** What a check demands, what it has seen, and why, as data. The output has the words. */
+/**
+ * Declares the result of one check as data: what it demands, what it observed, and why. sim/output has the sentences.
+ */
 import type { Path } from '../../scenario/text/document.ts';
 import type {
   ServiceExpectation,

@@ -1,4 +1,4 @@
-/** Finds the messages whose damage no expectation names. */
+/** Finds the damaged messages that no expectation mentions. These fail a run by default (see `passing-rule.ts`). */
 import type { ExpectBlock, OutcomeLimit } from '../../scenario/expect-model.ts';
 import type { MessageOutcome } from '../../scenario/results.ts';
 import { DEAD_LETTER_PROBE } from '../../scenario/workload-roles.ts';

@@ -1,6 +1,6 @@
 /**
- * The latencies as limits see them. The metrics of a result cover what finished. Here, a message or a call that never
- * finished, or that timed out, takes infinitely long.
+ * Computes latencies for the checks. The metrics of a result only cover what finished. Here, a message or a call that
+ * never finished, or that timed out, takes infinitely long, so it can break a limit.
  */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../time.ts';

@@ -1,6 +1,6 @@
 /**
- * The expectations that also hold under other faults than the written ones: those that `survives` adds, and those of
- * `--vary-faults`. Times, events, exact counts and ranges describe the run as it is written.
+ * Selects the expectations that also apply under other faults than the written ones, which `survives` and
+ * `--vary-faults` add. Only upper limits do: times, events, exact counts and ranges describe the run as it is written.
  */
 import type { Bound, ExpectBlock, MetricExpectation } from '../../scenario/expect-model.ts';
 import { isUpperLimit } from './expect-columns.ts';

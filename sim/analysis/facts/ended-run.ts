@@ -1,4 +1,6 @@
-/** What the engine hands to the analysis besides the journal. `Experiment` in the engine describes each field. */
+/**
+ * Declares what the engine hands to the analysis besides the journal. `Experiment` in the engine describes each field.
+ */
 import type { MetQuestion } from '../../catalog/clients/handling-questions.ts';
 import type { Coverage } from '../../kernel/coverage.ts';
 import type { Journal } from '../../kernel/journal.ts';

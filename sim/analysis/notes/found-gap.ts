@@ -1,4 +1,4 @@
-/** What a run fails to prove or to test, as data. The output has the words. */
+/** Declares the gaps that the analysis can find, as data. sim/output has the sentences. */
 import type { Note } from './note.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { GraphBinding } from '../../scenario/queries/binding-graph.ts';

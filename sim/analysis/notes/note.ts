@@ -1,6 +1,6 @@
 /**
- * Notes answer questions of an operator that neither the verdict nor the causes answer, about a run or a scenario file.
- * They are facts with names and lines. Each kind of note has its data here, and its sentence in the output.
+ * Declares notes: remarks on a run or a scenario file that neither the verdict nor the causes cover, such as a policy
+ * that matches no queue. Each kind of note has its data here, and its sentence in sim/output.
  */
 import type { InboundBodyLimit } from '../../catalog/versions/client-limits.ts';
 import type { QueueTypeName } from '../../world/records/queue-types.ts';

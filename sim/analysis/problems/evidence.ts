@@ -1,3 +1,4 @@
+/** Adds the evidence to each problem: the wait causes that hold up its messages, and the records behind both. */
 import type { HazardId } from '../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
@@ -18,8 +19,6 @@ import { listOutcomes } from '../causes/messages/cause-index.ts';
 import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import type { Evidence, FoundProblem, ProblemDraft, ProblemFacts } from './problem.ts';
-
-/** Gives each problem the wait causes that hold its messages, and the records behind both. */
 
 /** The hazard of each way in which a setting ends a message. The ledger has no cause for these. */
 const HAZARDS_OF_SETTINGS: Readonly<Partial<Record<JobReason, HazardId>>> = {

@@ -1,7 +1,6 @@
+/** Finds where the lateness of a service began: at the service itself, or at one upstream. */
 import type { ServiceNode } from '../result/services.ts';
 import { measureWait } from '../result/waits.ts';
-
-/** Finds where the lateness of a service began. */
 
 type NodesByName = ReadonlyMap<string, ServiceNode>;
 

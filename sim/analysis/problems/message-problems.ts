@@ -1,3 +1,4 @@
+/** Lists the problems that are measured in messages, such as losses and duplicates. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
 import type { ProblemKind } from '../result/problem-order.ts';
@@ -21,8 +22,6 @@ import {
   listFailedChecks,
 } from './failed-checks.ts';
 import type { ProblemDraft, ProblemFacts } from './problem.ts';
-
-/** The problems that are measured in messages. */
 
 export function listMessageProblems(facts: ProblemFacts): readonly ProblemDraft[] {
   const placed = addUnplacedGroups([...listServiceDamage(facts), ...listQueueDamage(facts)], facts);

@@ -1,3 +1,7 @@
+/**
+ * Declares the problem, with the records that show it. A problem is one kind of damage at the service where it begins,
+ * or a bad ending of the cluster.
+ */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import type { LateBacklog } from '../../world/records/pending-change.ts';
 import type { Shortage } from '../facts/cluster/fact.ts';
@@ -16,8 +20,6 @@ import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import type { CheckedDamage } from './checked-damage.ts';
 import { findProblemColumn } from '../result/problem-column.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
-
-/** The one account of what went wrong in a run: its problems, each with the records that show it. */
 
 export interface RecordedProblem extends MeasuredProblem {
   readonly evidence: Evidence;

@@ -1,4 +1,7 @@
-/** The hazards that `accept` names. Each is recognised by its recorded cause, so it covers no other damage of a run. */
+/**
+ * Recognises the hazards that a scenario can `accept`. Each is matched by its recorded cause, so accepting it hides no
+ * other damage.
+ */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import type { WaitCause } from '../result/wait-cause.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';

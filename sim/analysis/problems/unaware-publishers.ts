@@ -1,4 +1,4 @@
-/** The publishers for which a loss is silent. */
+/** Finds the publishers that cannot notice when a message is lost. */
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import type { Workload } from '../../scenario/workload-model.ts';
 import { isFireAndForget } from '../../scenario/workload-roles.ts';

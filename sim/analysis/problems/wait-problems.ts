@@ -1,3 +1,6 @@
+/**
+ * Lists the problems that are measured in time: each service's longest wait, its lateness, and clients that gave up.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../time.ts';
 import type { LaneWait } from '../result/lanes.ts';
@@ -23,8 +26,6 @@ import { failsOn, listFailedWorkloads, failsOnLatency, failsOnWait } from './fai
 import { findLatenessOrigin, listLateSources } from './lateness-origin.ts';
 import type { ProblemDraft, ProblemFacts } from './problem.ts';
 import { findWorkloadName } from '../result/client-names.ts';
-
-/** The problems that are measured in time: each service's longest wait, its lateness, and clients that gave up. */
 
 export function listWaitProblems(facts: ProblemFacts): readonly ProblemDraft[] {
   const lister = new WaitLister(facts);

@@ -1,3 +1,4 @@
+/** Declares how a run was aborted, by a limit or by an interrupt. */
 import type { LimitName } from '../../scenario/results.ts';
 
 /** The limit that ended a run early, its value as the scenario file writes it, and the time at which it was reached. */

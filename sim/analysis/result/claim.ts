@@ -1,4 +1,4 @@
-/** What an answer says about other runs than the user's, with the means to repeat them. Types only. */
+/** Types for claims: what an answer says about runs other than the user's, with the commands that repeat them. */
 import type { Scorecard } from './measured-run.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 

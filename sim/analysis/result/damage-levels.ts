@@ -1,6 +1,5 @@
+/** Ranks the levels of damage that headlines and sentences distinguish. */
 import { type ProblemKind, rankKind } from './problem-order.ts';
-
-/** The levels of damage, which headlines and sentences tell apart. */
 
 /**
  * How jobs ended, and the kind of problem whose place that takes in the one order. `gone`: they vanished. `unfinished`:

@@ -1,4 +1,4 @@
-/** What the causes of problems share with the parts into which damage is divided. */
+/** Types for dividing the damage at a service among its causes and faults. */
 import type { JobOutcome } from './job-outcomes.ts';
 
 export type DamageOutcome = JobOutcome | 'unroutable' | 'interrupted' | 'redelivered';

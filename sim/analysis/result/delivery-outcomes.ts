@@ -1,7 +1,6 @@
+/** Ranks the bad outcomes of the broker's deliveries, in the order of `problem-order.ts`. */
 import type { MessageOutcome } from '../../scenario/results.ts';
 import { type ProblemKind, sortByProblem, rankKind } from './problem-order.ts';
-
-/** The adverse outcomes of the broker's deliveries, in the one order of problems. */
 
 const KINDS: Readonly<Record<MessageOutcome, ProblemKind | null>> = {
   lost: 'lost',

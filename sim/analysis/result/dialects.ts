@@ -1,4 +1,4 @@
-/** Protocols that have the same terms for confirms, channels and the like share a dialect. */
+/** Maps protocols to dialects. A dialect is a set of terms for confirms, channels and so on, which sentences use. */
 import type { ProtocolName } from '../../world/records/protocols.ts';
 import type { RunResult } from './result.ts';
 

@@ -1,4 +1,6 @@
-/** The common form of everything that a feature reports about a cluster, so that findings can be ranked together. */
+/**
+ * Declares the finding: a weakness of a cluster that a command reports. One type lets all findings be ranked together.
+ */
 import type { HazardId } from '../../catalog/rules/hazard-id.ts';
 import type { AdviceDiff, AdviceLine } from './answer.ts';
 

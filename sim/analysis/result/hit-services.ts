@@ -1,4 +1,4 @@
-/** Who was hit, for answers that have no room for the tree of services. */
+/** Lists the affected services, for answers that have no room for the whole tree of services. */
 import { compareServices, isSystem, wasHit } from './service-tree.ts';
 import type { ServiceGraph } from './services.ts';
 

@@ -1,6 +1,4 @@
-/**
- * A run as one row of exact figures, as answers carry it. `verdict/scorecard` measures and compares them. Types only.
- */
+/** Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them. */
 import type { CountColumn } from './scorecard-columns.ts';
 
 /** The longest time in which a client could not work. */

@@ -1,4 +1,4 @@
-/** Classifies how jobs and waits ended. */
+/** Rates how severe the outcomes of jobs and the causes of waits are, so that they can be sorted. */
 import { compareLevels, type DamageLevel } from './damage-levels.ts';
 import type { WaitCauseKind } from './result.ts';
 import { type MeasuredWaitCause, lastsToEnd } from './wait-cause.ts';

@@ -1,3 +1,4 @@
+/** Relates problems to the columns of the scorecard. */
 import { type ProblemMetrics, isBadEnding } from './problems.ts';
 import { type ScorecardColumn, getColumn } from './scorecard-columns.ts';
 import { jobOutcomes } from './job-outcomes.ts';

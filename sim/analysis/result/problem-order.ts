@@ -1,4 +1,4 @@
-/** The one order of what can go wrong. Problems, runs, headlines and the goals of a fix are all ranked by it. */
+/** Ranks the kinds of problems, worst first. Problems, runs, headlines and the goals of a fix all use this order. */
 
 /**
  * The tiers, worst first. The entries of a tier often show the same trouble, such as an outage and the messages that it

@@ -1,4 +1,7 @@
-/** How much a run proves, as `result.proof` has it. A clean scorecard means little without it. Types only. */
+/**
+ * Types for `result.proof`, which says how much a run really tested. A run without damage means little if no message
+ * was processed, or if its fault met no traffic.
+ */
 import type { ProofGapKind } from '../../scenario/results.ts';
 
 export interface RunProof {

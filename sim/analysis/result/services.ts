@@ -1,6 +1,7 @@
 /**
- * The service graph, as `result.services` has it: who feeds whom, what was due to each subscriber, and where damage
- * began. Its counts are of work: several outputs of a service for one input count once.
+ * Types and helpers for `result.services`, the service graph: which workload sends to which, what each subscriber
+ * should have processed, and where damage began. It counts work, so several outputs of a service for one input count
+ * once.
  */
 import { type JobOutcome, jobOutcomes } from './job-outcomes.ts';
 import type { LaneWait } from './lanes.ts';

@@ -1,3 +1,4 @@
+/** Decides whether two runs can be compared, and whether a run's figures are final enough to quote. */
 import type { RunResult } from './result.ts';
 import type { StepOutcome } from './step-outcome.ts';
 

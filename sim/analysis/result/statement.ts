@@ -1,6 +1,6 @@
 /**
- * Something that the analysis has found, as a kind and its subjects. A table in the output has a sentence for each
- * kind.
+ * Declares the statement: something that the analysis has found, as a kind and its arguments instead of a sentence. A
+ * table in sim/output has the sentence for each kind.
  */
 
 /** `Subjects` lists what each kind is about. */

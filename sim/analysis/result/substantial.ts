@@ -1,4 +1,4 @@
-/** Which damage deserves a cause on the first screen, and a cure. */
+/** Decides which damage is large enough to be explained on the first screen, and to need a fix. */
 import { SECOND_US } from '../../time.ts';
 import { LONG_DELAY_US } from './ordering.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';

@@ -1,6 +1,6 @@
 /**
- * The two causes that a wait can have: a disruption of the cluster, or a reason that only some waits share. Neither is
- * a wait. Who waited, when, and how it ended is only in `ClientWait`, from which the functions here read it.
+ * Declares the wait cause: a disruption of the cluster, or a reason that several waits share. Who waited, when, and how
+ * it ended is only in `ClientWait`, from which the functions here read it.
  */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import { SECOND_US } from '../../time.ts';

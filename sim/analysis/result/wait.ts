@@ -1,4 +1,6 @@
-/** A period in which clients could not work. The outage, the problems, the lanes and the pages all read these. */
+/**
+ * Declares the wait: a period in which clients could not work. The outage, the problems and the timelines all use it.
+ */
 import type { LongestOutage } from './measured-run.ts';
 
 /**

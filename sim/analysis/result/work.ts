@@ -1,6 +1,6 @@
 /**
- * The work of a run, as `result.work` has it. A job is an original message and a subscriber that was meant to process
- * it. Types only.
+ * Types for `result.work`, which says what became of the jobs of a run. A job is one message that one subscriber has to
+ * process, so a message that fans out to two queues makes two jobs. "Work" means all jobs together.
  */
 import type { IntendedLoss, JobState, WorkMetric } from '../../scenario/results.ts';
 import type { SeriesPoint } from './series.ts';

@@ -1,4 +1,6 @@
-/** Makes claims from runs, so that none can state a figure which its runs lack. */
+/**
+ * Builds claims, which are an answer's sentences about other runs. Each takes its figure from the runs that it cites.
+ */
 import type { Claim, ClaimedMeasure, RunWithScorecard } from '../result/claim.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { compareScorecards } from './compare-scorecards.ts';

@@ -1,4 +1,4 @@
-/** Sorts runs by their scorecards, in the one order of problems. No figure is derived from it. */
+/** Sorts runs from worst to best by their scorecards, in the order of `../result/problem-order.ts`. */
 import { measures } from '../result/problem-order.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { isSubstantial } from '../result/substantial.ts';

@@ -1,4 +1,7 @@
-/** A run as one row of exact figures. Every table and comparison of runs uses these columns and their names. */
+/**
+ * Computes the scorecard, a run's row of totals: lost, duplicates, outage and so on. Every table and comparison of runs
+ * uses these columns.
+ */
 import { isNoticeable, pickLongerOutage, type MeasuredResult } from '../result/key-metrics.ts';
 import type { BadEnding, Scorecard } from '../result/measured-run.ts';
 import {

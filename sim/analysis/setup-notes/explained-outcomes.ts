@@ -1,6 +1,6 @@
 /**
- * Outcomes that notes explain. Such a note comes before the cause that the ledger found, because the note names what
- * somebody has to fix.
+ * Matches notes to the outcomes that they explain. A matching note is shown before the recorded cause, because it names
+ * what somebody has to fix.
  */
 import type { HeadlineKind } from '../result/result.ts';
 import type { JobReason } from '../result/work.ts';

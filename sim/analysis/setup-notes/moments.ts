@@ -1,6 +1,6 @@
 /**
- * Facts about single messages and requests, for notes. Everything about nodes, queues and clients comes from the
- * history.
+ * Collects the facts about single messages and requests that notes need. Everything about nodes, queues and clients
+ * comes from the history instead.
  */
 import type { Journal } from '../../kernel/journal.ts';
 import { consumerDied, subscribedLate } from '../../world/records/applications.ts';

@@ -1,4 +1,7 @@
-/** Finds what a run fails to prove. Checks and baselines both judge by this. */
+/**
+ * Finds the gaps of a run: the parts of the scenario that it did not test, such as a consumer that received nothing.
+ * Checks and baselines both use them.
+ */
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
 import type { Scenario } from '../../scenario/model.ts';

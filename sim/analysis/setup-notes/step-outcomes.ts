@@ -1,4 +1,6 @@
-/** Judges what the steps have reported: which outcomes the answer must state, and which leave a gap in the proof. */
+/**
+ * Judges the outcome of each step of `chaos`: whether the answer must mention it, and whether the step tested nothing.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../time.ts';
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';

@@ -1,4 +1,7 @@
-/** Turns the steps that the search found into the advice of an answer. It makes runs for numbers, not for steps. */
+/**
+ * Turns the steps of a fix into the advice of an answer. It may make further runs to get figures, but finds no new
+ * steps.
+ */
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { failureMeasures } from '../../analysis/result/problem-order.ts';

@@ -1,4 +1,6 @@
-/** Writes `Remains`: a sentence for each substantial damage that is left in the runs with the complete fix. */
+/**
+ * Writes the `Remains` section: a sentence for each substantial damage that is left in the runs with the complete fix.
+ */
 import { remainingCauses } from '../../catalog/rules/instructions.ts';
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';

@@ -1,4 +1,4 @@
-/** Compares the other runs of the user's fault, as written and with the fix, and sums them up in a table. */
+/** Builds the table that compares the fix with the original over other seeds, fault lengths and nodes. */
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';

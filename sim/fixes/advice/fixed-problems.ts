@@ -1,4 +1,4 @@
-/** What the whole fix leaves of the problems in the user's run. */
+/** Measures how much of each problem in the user's run is left with the whole fix. */
 import type { StepTable } from '../../analysis/result/advice-steps.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import {

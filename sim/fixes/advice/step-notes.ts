@@ -1,4 +1,7 @@
-/** Writes the note of each step: what it costs that no run shows, and the run that needs it if no gain names one. */
+/**
+ * Writes the note beside each step of a fix: any cost that the runs do not show, and which run needs the step if its
+ * gains do not say.
+ */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
 import { capitalise, quoteFew } from '../../output/words/phrases.ts';
 import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';

@@ -1,4 +1,4 @@
-/** Names the services that a damage still hits, for `Remains`. */
+/** Names the services that are still affected after the fix, for the `Remains` section. */
 import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../analysis/result/services.ts';

@@ -1,4 +1,4 @@
-/** Lists the variations of the fault as written, which an answer has beside its advice. */
+/** Lists the runs with variations of the user's fault and without the fix, which an answer shows beside its advice. */
 import { describeStakes } from '../../output/caveats/luck-caveats.ts';
 import { buildRangesField } from '../../output/scorecard/risk-ranges.ts';
 import { findWorseClaim } from '../../output/scorecard/worse-claim.ts';

@@ -1,6 +1,6 @@
 /**
- * Lists the changes that may be advised: those of a setting that a recorded cause cites, and the preventions that the
- * catalog names for its hazard. Trials only confirm these, and discover no others.
+ * Lists the candidates for a fix: changes of the settings that a recorded cause cites, and the preventions that the
+ * catalog names for its hazard. Later runs only confirm these, and discover no others.
  */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,4 +1,7 @@
-/** Reads the settings, link kinds and outcomes that a run's recorded causes point to, those of "Why" first. */
+/**
+ * Reads what a run's causal chains point to: settings, kinds of events, and outcomes of messages. The causes that "Why"
+ * shows come first.
+ */
 import { beyondSettings, leaks } from '../../catalog/rules/cause-traits.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { ChainLink } from '../../analysis/result/chain.ts';

@@ -1,4 +1,4 @@
-/** Lists what has to come with a higher limit, because some message will exceed that one too. */
+/** Lists the safeguards that must come with a higher limit, because some message will exceed the new limit too. */
 import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
 import { endsInSetting } from '../../catalog/rules/setting-purposes.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -1,4 +1,4 @@
-/** Derives the edits that a setting offers from its declaration, its type and its present value. */
+/** Derives the possible edits of a setting from its declaration, its type and its present value. */
 import {
   findPurpose,
   HEADROOM,

@@ -1,4 +1,4 @@
-/** What edits mean for the release of a scenario, which may be older than any model. */
+/** Adapts edits to the RabbitMQ release of a scenario, which may be older than any simulated one. */
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { isOldRelease } from '../../catalog/versions/old-releases/releases.ts';
 import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';

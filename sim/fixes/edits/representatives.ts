@@ -1,4 +1,7 @@
-/** Carries findings and fixes over from representatives to all queues and clients that they stand for. */
+/**
+ * Carries findings and fixes over from a representative, which is one queue or client simulated in place of many
+ * similar ones, to all that it stands for.
+ */
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { formatNumber } from '../../output/words/phrases.ts';

@@ -1,4 +1,6 @@
-/** Lists the settings of a scenario, present or absent, by walking its data along the schema. */
+/**
+ * Lists the sites of a scenario: each place where a setting is written or could be. It walks the data along the schema.
+ */
 import { findSharedIds } from '../../scenario/queries/shared-ids.ts';
 import type { z } from 'zod';
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';

@@ -1,4 +1,7 @@
-/** Reduces a large scenario to one flow of each kind, so that a search makes its experiments on a small cluster. */
+/**
+ * Reduces a large scenario to one flow of each kind, so that the search for a fix runs on a small cluster. A flow is a
+ * set of connected queues with their clients (see `flows.ts`).
+ */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import type { Data } from '../../scenario/text/document.ts';

@@ -1,3 +1,4 @@
+/** Detects runs whose bad ending is decided by a race, so that no change gets credit or blame for it. */
 import { findColumnHazards } from '../../analysis/problems/unavoidable-hazards.ts';
 import type { TriedRun } from '../trials/trials.ts';
 

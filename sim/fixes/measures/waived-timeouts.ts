@@ -1,4 +1,4 @@
-/** Keeps a step from getting credit for a timeout that it only removes. What timed out then takes just as long. */
+/** Keeps a step of a fix from getting credit for merely removing a timeout. What timed out then takes just as long. */
 import type { ProblemChange } from '../../analysis/result/problems.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 

@@ -1,4 +1,7 @@
-/** Defines an operator's move, and the helpers that build its simulated steps and its printed commands. */
+/**
+ * Declares the move, one action of an operator such as restarting a node, and builds its simulated steps and its
+ * commands.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { RecoveryCommand } from '../../analysis/result/recovery.ts';
 import type { FieldTable, FieldValue } from '../../scenario/model.ts';

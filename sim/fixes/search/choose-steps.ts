@@ -1,6 +1,6 @@
 /**
- * Chooses the steps of a fix. For each damage, it runs the changes that `offers.ts` lists, and keeps the first that
- * helps. docs/internals/fix-search.md describes the procedure.
+ * Chooses the steps of a fix. For each kind of damage, it runs the candidate changes that `offers.ts` lists, and keeps
+ * the first that helps. docs/internals/fix-search.md describes the procedure.
  */
 import { practices } from '../../catalog/rules/practices.ts';
 import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';

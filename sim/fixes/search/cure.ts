@@ -1,4 +1,7 @@
-/** Finds the steps for one run: required ones, choices and hardening. `choose-steps.ts` finds each step. */
+/**
+ * Finds the fix for one run: the required steps, the choices that are left to the user, and optional hardening against
+ * other faults. `choose-steps.ts` finds each step.
+ */
 import { practices, standardPractices } from '../../catalog/rules/practices.ts';
 import { failureMeasures } from '../../analysis/result/problem-order.ts';
 import type { Plan } from '../candidates/complete.ts';

@@ -1,4 +1,7 @@
-/** Defines a case: a fault, a seed and a traffic with which the search runs a fix. It also creates the basic ones. */
+/**
+ * Declares the case: one combination of fault, seed and traffic under which a fix is tested. It also creates the basic
+ * cases.
+ */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { RunTotals } from '../../analysis/result/totals.ts';
 import type { VariationKind } from '../trials/variations.ts';

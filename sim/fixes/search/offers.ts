@@ -1,4 +1,7 @@
-/** Lists the changes to try against one damage of one run, in their order. Nothing else can be advised. */
+/**
+ * Lists the offers, which are the candidate changes to try against one kind of damage, in order. Nothing else can be
+ * advised.
+ */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { endsInSetting, isDeadline } from '../../catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';

@@ -1,4 +1,4 @@
-/** Reads from a run the signs that call for the standard setup, and the clients that show each. */
+/** Finds the symptoms in a run that call for a standard practice, and the clients that show each. */
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';

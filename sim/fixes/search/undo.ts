@@ -1,4 +1,4 @@
-/** Turns what has been changed or removed since a baseline into candidates. */
+/** Proposes undoing what has been changed or removed since a baseline, as candidates for a fix. */
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,5 +1,6 @@
 /**
- * Stages a usual failure: the user's cluster and clients, with light traffic, and that failure instead of their steps.
+ * Builds a scenario that tests a common failure: it has the user's cluster and clients with light traffic, and that
+ * failure instead of the user's steps.
  */
 import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,4 +1,4 @@
-/** Makes the runs that a search asks for. */
+/** Drives a search: the search is a generator that yields the runs that it needs, and this file makes them. */
 import { ScenarioError } from '../../scenario/problem.ts';
 import { tryIfValid } from '../edits/change.ts';
 import {

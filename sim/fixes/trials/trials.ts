@@ -1,6 +1,7 @@
 /**
- * Makes the runs of a search for fixes, caches them, and charges them to its budget. The budget counts events of the
- * engine, never time, so every machine makes the same trials.
+ * Makes the trials of the search for a fix, caches them, and charges them to its budget. A trial is one run of the
+ * scenario with a candidate change. The budget counts events of the engine, never time, so every machine makes the same
+ * trials.
  */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

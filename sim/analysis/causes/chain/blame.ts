@@ -1,4 +1,7 @@
-/** What a result blames on faults, and how large each of these problems is in a rerun. */
+/**
+ * Lists the problems that a result blames on faults. Each comes with a way to measure it in another run, so that a
+ * rerun without the fault can test the blame.
+ */
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
 import type { CauseSummary, RunResult } from '../../result/result.ts';

@@ -1,4 +1,7 @@
-/** The conditions behind a problem that are no events, and so have no record: a saturated link, a shared connection. */
+/**
+ * Finds the lasting conditions behind a problem, such as a saturated network link or a shared connection. They are not
+ * events, so the journal has no record of them.
+ */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../scenario/workload-clients.ts';

@@ -1,5 +1,6 @@
 /**
- * A publisher that waits for confirms can send no more than its window per round trip. No record shows such a limit.
+ * Explains unsent messages by a small confirm window: a publisher that waits for confirms can only send one window of
+ * messages per round trip. No record shows this limit.
  */
 import type { Workload } from '../../../scenario/model.ts';
 import { listClientNames } from '../../facts/messages/availability.ts';

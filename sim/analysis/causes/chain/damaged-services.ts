@@ -1,5 +1,6 @@
 /**
- * Shares out the damage that began at each service among its causes, so that "Why" counts as the service graph does.
+ * Divides the damage that began at each service among its causes, so that "Why" and the service graph give the same
+ * counts.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { DamagedWork, ServiceMetrics } from '../../facts/services/close-graph.ts';

@@ -1,4 +1,7 @@
-/** Divides the longest wait of each service, and its other long ones, into parts, each with what made it long. */
+/**
+ * Divides the long waits of each service into parts with one reason each, such as detecting a failure and then
+ * reconnecting.
+ */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { Workload } from '../../../scenario/model.ts';

@@ -1,4 +1,4 @@
-/** Finds the end of the chain behind jobs that were not simply processed. */
+/** Finds the last event in the causal chain of jobs that were not processed exactly once. */
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { callTimedOut } from '../../../world/records/applications.ts';

@@ -1,4 +1,4 @@
-/** The causes of the lateness in the service graph. */
+/** Finds why services processed their messages late. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { compareByLength } from '../../facts/messages/gap-meter.ts';
 import type { MeasuredSubscriber } from '../../facts/waits/settle-waits.ts';

@@ -1,4 +1,4 @@
-/** Reasons for late messages that no client records as a wait. */
+/** Explains late messages for which no client recorded a wait, for example by repeated work or uneven load. */
 import type { Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,4 +1,7 @@
-/** Explains jobs whose fate shows in no single record, but only in how their copies follow each other. */
+/**
+ * Explains jobs whose outcome shows in no single record, but only in the lineage of the message: the way from one copy
+ * to the next through dead-lettering, shovels and retries.
+ */
 import { SECOND_US } from '../../../time.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';
 import type { JobGroup } from '../../result/work.ts';

@@ -1,4 +1,4 @@
-/** Calls that failed because their replies had no route. */
+/** Explains RPC calls that failed because their replies were unroutable. */
 import { connectionLost } from '../../../world/records/cluster.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';

@@ -1,4 +1,6 @@
-/** What kept a queue or a cluster down during a problem. The records of the problem only name how the outage began. */
+/**
+ * Finds what kept a queue or a cluster down during a problem. The problem's own records only show how the outage began.
+ */
 import { faultBegan, outageBegan } from '../../../world/records/cluster.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';

@@ -1,4 +1,7 @@
-/** Finds the cause and the chain behind one thing that went wrong. Among several causes, that of most messages wins. */
+/**
+ * Finds the cause of one problem, and its causal chain. If there are several causes, the one that affected the most
+ * messages is chosen.
+ */
 import { handlerFailed } from '../../../world/records/applications.ts';
 import { deadLetterRouted } from '../../../world/records/messages.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';

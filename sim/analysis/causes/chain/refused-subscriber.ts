@@ -1,4 +1,4 @@
-/** Messages are also unroutable if the subscriber that would have bound a queue for them never got that far. */
+/** Explains unroutable messages by a subscriber that was turned away before it could bind its queue. */
 import { DEFAULT_VHOST, toResourceName } from '../../../world/records/resource-name.ts';
 import { collectDeclarations, createHostClusterLookup } from '../../../scenario/declared.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';

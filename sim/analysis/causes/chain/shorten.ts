@@ -1,4 +1,4 @@
-/** Chooses the links of a chain that make up "Why". */
+/** Chooses the links of a causal chain that the "Why" section shows. */
 import type { LinkRole, LinkFacts, Chain } from '../../result/chain.ts';
 
 const KEY_LINKS_MAX = 5;

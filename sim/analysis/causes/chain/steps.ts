@@ -1,4 +1,4 @@
-/** Looks up the steps of `chaos` that have happened, including those that a nemesis drew. */
+/** Looks up the steps of `chaos` that have happened, including the random ones that a nemesis drew. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';

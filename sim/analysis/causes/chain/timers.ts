@@ -1,6 +1,7 @@
 /**
- * A record of a wait cites the timers that were running, but the wait may have ended for another reason. So a link
- * holds them in `timers`, and they only join its `settings` if they have ended a part of a wait.
+ * Decides which timeout settings "Why" cites for a wait. A record of a wait names all timers that were running, but the
+ * wait may have ended for another reason. So a link of the chain holds them in `timers`, and they only move to its
+ * `settings` if they ended a part of the wait.
  */
 import type { WaitPart } from '../../result/wait-parts.ts';
 import type { Chain, ChainSetting, LinkFacts } from '../../result/chain.ts';

@@ -1,4 +1,4 @@
-/** Why jobs found no route to their queue, and were dropped or returned. */
+/** Explains why messages found no route to their queue, and were dropped or returned. */
 import { SECOND_US } from '../../../time.ts';
 import { unroutable } from '../../../world/records/messages.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,4 +1,4 @@
-/** Gives chains the obstacles of a wait with their resolved reasons. */
+/** Supplies a causal chain with the obstacles of a wait, each with its reason. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { type Reason, listRecords } from '../evidence/explanation.ts';

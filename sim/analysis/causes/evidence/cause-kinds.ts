@@ -1,4 +1,4 @@
-/** The kinds of the rows in `message-fates/`. The output has a sentence for each kind and each variant. */
+/** Lists every kind of cause in the tables of `../messages/`. The output has a sentence for each kind and variant. */
 
 export type FateCauseKind =
   // Losses in classic queues, and in queues of any type.

@@ -1,4 +1,4 @@
-/** What the cause of a fate is about. */
+/** Declares the names that a cause can mention in its sentence: nodes, queues, clients and exchanges. */
 import type { QueueTypeName } from '../../../world/records/queue-types.ts';
 import type { RouteFailure } from './missing-route.ts';
 import type { Dialect } from '../../result/dialects.ts';

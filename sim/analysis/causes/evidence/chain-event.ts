@@ -1,4 +1,6 @@
-/** Events that both a record and a later conclusion can tell of. "Why" then leaves out the link of the record. */
+/**
+ * Identifies the events that both a record and a later conclusion can describe, so that "Why" states each only once.
+ */
 import { outageBegan, type OutageKind, queueDeleted, queuePromoted } from '../../../world/records/cluster.ts';
 import { publishDropped, publishRefused } from '../../../world/records/messages.ts';
 import { probeFailed } from '../../../world/records/pods.ts';

@@ -1,4 +1,4 @@
-/** What a chain concludes from several records, or from the scenario. */
+/** Declares the conclusions that a causal chain draws from several records, or from the scenario. */
 import type { BufferDropReason } from '../../../world/records/messages.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';

@@ -1,4 +1,4 @@
-/** The dialects of the clients of a run, by the protocols that they connected with. */
+/** Finds the dialect of a client: the terms for confirms, channels and so on in the protocol that it connected with. */
 import type { History } from '../../facts/cluster/history.ts';
 import { type Dialect, findDialect } from '../../result/dialects.ts';
 

@@ -50,7 +50,7 @@ export type ObstacleSource =
   /** `obstacle` is the failure that held up the work, and identifies the reason. `first` may be an earlier one. */
   | { readonly type: 'failing_handlers'; readonly first: FailingHandlers; readonly obstacle: LoggedRecord };
 
-/** A row of the tables in `message-fates/`, with the outage and the other earlier event that it tells of. */
+/** A row of the tables in `../messages/`, with the outage and the other earlier event that it tells of. */
 export interface RowSource {
   readonly type: 'row';
   readonly row: FateCauseKind | CauseVariant;

@@ -1,4 +1,6 @@
-/** The shape that the causes of messages, the reasons for waits and the ends of chains share. */
+/**
+ * Declares `Explanation`, the common type for the cause of an outcome, the reason for a wait, and the end of a chain.
+ */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { LinkRole } from '../../result/chain.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';

@@ -1,4 +1,7 @@
-/** Finds the records that are about the affected messages. A record is no cause just because it is frequent. */
+/**
+ * Finds the records that are about the affected messages themselves. A record is not a cause just because it is
+ * frequent.
+ */
 import type { RecordType } from '../../../kernel/journal.ts';
 import type { MessageSet } from '../../facts/cluster/message-set.ts';
 import type { LoggedRecord, RecordLog, RecordTexts } from '../../facts/cluster/record-log.ts';

@@ -1,4 +1,6 @@
-/** The hazard and the rule of each statement about a wait, and what tells it from other statements. */
+/**
+ * Lists, for each reason for a wait, the hazard and the rule that it cites, and what distinguishes two such reasons.
+ */
 import type { Citation, ReasonKind, ReasonSubjects, ReasonStatement } from './reason-statement.ts';
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { QueueTypeName } from '../../../world/records/queue-types.ts';

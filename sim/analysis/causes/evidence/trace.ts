@@ -1,4 +1,4 @@
-/** Follows the links between records back from a problem. */
+/** Follows `because` from record to record, back from a problem to its causes. */
 import { faultBegan } from '../../../world/records/cluster.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';

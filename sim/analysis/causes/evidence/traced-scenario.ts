@@ -1,3 +1,4 @@
+/** Declares the parts of a scenario that the tracing of causes reads, and looks up the actions of a step. */
 import type { Scenario } from '../../../scenario/model.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 

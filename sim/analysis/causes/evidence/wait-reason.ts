@@ -1,4 +1,4 @@
-/** Why work had to wait, as data. `resolve-reason.ts` adds its identity and its hazard. */
+/** Declares the reason why a client had to wait, as data. `resolve-reason.ts` adds its identity and its hazard. */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
@@ -23,7 +23,7 @@ type SharedField =
   | 'isIndirect';
 
 export interface WaitReason extends Pick<Reason, SharedField> {
-  /** A `cause` comes from the tables in `message-fates/`. */
+  /** A `cause` comes from the tables in `../messages/`. */
   readonly source: ObstacleSource | { readonly type: 'cause'; readonly cause: Reason };
   /** Replaces the hazard of the source. */
   readonly hazard?: CitedHazard;

@@ -1,4 +1,4 @@
-/** What a factor says, as data. The output has the words. */
+/** Declares what each contributing factor says, as data. sim/output has the sentences. */
 import { type Statement, defineStatements } from '../../result/statement.ts';
 
 export interface FactorSubjects {

@@ -1,4 +1,7 @@
-/** A factor is a setting, or the lack of one, that let the events of a chain do their damage. No record cites it. */
+/**
+ * Declares the contributing factor: a setting, or the lack of one, that let a fault do its damage, such as publishing
+ * without confirms. No record cites it, so the analysis infers it.
+ */
 import { SECOND_US } from '../../../time.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';

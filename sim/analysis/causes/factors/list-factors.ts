@@ -1,4 +1,7 @@
-/** Finds the factors of the headline's chain, and those without which other damage would not have occurred. */
+/**
+ * Finds the contributing factors of the headline's problem, and of other damage that would not have occurred without
+ * them. A factor is a setting, or the lack of one, that let a fault do its damage.
+ */
 import { createSettingLocator } from '../../../scenario/queries/setting-places.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isForwarder, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';

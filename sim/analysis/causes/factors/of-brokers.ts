@@ -1,4 +1,4 @@
-/** The safeguards that a queue or a pod lacked. */
+/** Finds contributing factors in the broker: the safeguards that a queue or a pod lacked. */
 import { getVersion } from '../../../catalog/versions/versions.ts';
 import { SECOND_US } from '../../../time.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';

@@ -1,4 +1,4 @@
-/** How a consumer's own settings led to lost or repeated work. */
+/** Finds contributing factors in consumers: the settings that led to lost or repeated work. */
 import { SECOND_US } from '../../../time.ts';
 import { handlerInterrupted } from '../../../world/records/applications.ts';
 import { deliveriesLeftOver } from '../../../world/records/messages.ts';

@@ -1,4 +1,4 @@
-/** What kept a client from noticing a failure, or from sending its messages again. */
+/** Finds contributing factors in publishers: what kept them from noticing a failure, or from republishing. */
 import { SECOND_US } from '../../../time.ts';
 import { copyEnded } from '../../../world/records/messages.ts';
 import { proxyDiscarded } from '../../../world/records/proxies.ts';

@@ -1,6 +1,6 @@
 /**
- * The cause of each affected message. The ledger counts deliveries and copies, and the scorecard counts the messages
- * whose jobs went wrong. This index says which causes those very messages have.
+ * Looks up the cause of any affected message. The ledger counts deliveries and copies, but the scorecard counts the
+ * messages whose jobs went wrong. This index gives the causes of exactly those messages.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../../facts/messages/accounts.ts';

@@ -1,4 +1,6 @@
-/** Why Kubernetes and a cluster of RabbitMQ hold each other up: the worst problem of the pods at a moment. */
+/**
+ * Finds why Kubernetes and a RabbitMQ cluster hold each other up, by picking the worst problem of the pods at a moment.
+ */
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { PodHistory } from '../../facts/cluster/pod-history.ts';

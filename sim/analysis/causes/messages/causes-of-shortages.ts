@@ -1,4 +1,4 @@
-/** Nodes that are down because they ran out of memory or disk space. */
+/** Explains nodes that are down because they ran out of memory or disk space. */
 import type { Shortage } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { type Cause, createCause, indexByKind } from './cause.ts';

@@ -1,4 +1,6 @@
-/** Deliveries with automatic acknowledgement that a manual one would not have saved. */
+/**
+ * Finds the deliveries that were lost with automatic acknowledgement, but would have been lost with a manual one too.
+ */
 import type { History } from '../../facts/cluster/history.ts';
 import { measureOverlapUs, type Span } from '../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../facts/messages/accounts.ts';

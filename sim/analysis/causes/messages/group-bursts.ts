@@ -1,4 +1,7 @@
-/** The bursts of messages with one cause. Sentences, key events and pages take their times from here. */
+/**
+ * Groups messages with one cause into bursts, which are close in time. Sentences and timelines take their times from
+ * here.
+ */
 import { type BurstSpan, cutBursts } from '../../result/bursts.ts';
 import type { IdRange } from './cause-index.ts';
 import type { CauseGroup, DatedRange } from './cause-tally.ts';

@@ -1,6 +1,6 @@
 /**
- * The case of a lost message: the message, the decision that took it away, the records behind that decision, and the
- * state of its queue and publisher. Below are the tests and moments for the rows of the tables beside this file.
+ * Declares what is known about a lost message: the record of its loss, the records behind that, and the state of its
+ * queue and publisher. It also has the conditions (`when`) and moments (`at`) that the `lost-*.ts` tables share.
  */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { CopyLoss } from '../../../world/records/messages.ts';

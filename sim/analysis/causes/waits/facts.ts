@@ -1,4 +1,4 @@
-/** What the search for wait causes knows about a finished run, and what it finds. */
+/** Declares the inputs and the results of the search for wait causes. */
 import type { Observation } from '../../../world/records/observation.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';

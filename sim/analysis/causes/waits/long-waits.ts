@@ -1,4 +1,4 @@
-/** Chooses the waits that a wait cause states: the longest of each workload, if it is long. */
+/** Chooses the waits that are worth explaining: the longest of each workload, if it is long enough. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';

@@ -1,6 +1,6 @@
 /**
- * Wait causes in which clients had no broker at all. Their statements say so, since a stalled client is only the
- * symptom.
+ * Finds the periods in which clients had no broker at all. They are reported as such, because a stalled client is only
+ * the symptom.
  */
 import { SECOND_US } from '../../../time.ts';
 import type { Span } from '../../facts/cluster/spans.ts';

@@ -1,4 +1,4 @@
-/** Disruptions of clusters and nodes: down, crashed or split. */
+/** Finds the disruptions of clusters and nodes: down, crashed or partitioned. */
 import type { Observation, ObservedNodeState } from '../../../world/records/observation.ts';
 import { listClusters } from '../../../scenario/clusters.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';

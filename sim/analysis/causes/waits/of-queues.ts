@@ -1,4 +1,4 @@
-/** Disruptions of queues: unavailable at the end, or holding messages that nobody takes. */
+/** Finds the disruptions of queues: unavailable at the end, or holding messages that nobody consumes. */
 import type { Observation, ObservedQueue } from '../../../world/records/observation.ts';
 import { omitCluster, parseQueueKey } from '../../../world/records/queue-key.ts';
 import { type ScenarioCluster, listClusters } from '../../../scenario/clusters.ts';

@@ -1,4 +1,4 @@
-/** Joins the waits for deliveries with the other wait causes of a run. */
+/** Adds the waits of consumers for deliveries to the other wait causes of a run. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,4 +1,4 @@
-/** Finds the reasons for wait causes: those of nodes and clusters, and those of clients and their queues. */
+/** Finds the reason behind each wait cause, from `reasons-of-nodes.ts` and `reasons-of-clients.ts`. */
 import { Identity, type QueueUsers } from './obstacles/identity.ts';
 import { BacklogExplainer } from './obstacles/backlog.ts';
 import { Obstacles } from './obstacles/obstacles.ts';

@@ -1,4 +1,7 @@
-/** The waits that no meter shows: those of clients that are locked out, or that lack something at the end. */
+/**
+ * Finds the waits that were not measured during the run: clients that are locked out, or still lack something at the
+ * end.
+ */
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import type { DisruptionDraft } from './facts.ts';

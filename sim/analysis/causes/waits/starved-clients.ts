@@ -1,5 +1,5 @@
 /**
- * Finds clients that get nothing although no backlog shows it: other consumers keep the queue empty, or it stays so.
+ * Finds clients that receive nothing although their queue has no backlog, for example because other consumers empty it.
  */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../../world/records/resource-name.ts';

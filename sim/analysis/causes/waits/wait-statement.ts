@@ -1,4 +1,4 @@
-/** What stalled, as data. The output has the words. */
+/** Declares what stalled, as data. sim/output has the sentences. */
 import type { ObservedNodeState } from '../../../world/records/observation.ts';
 import type { PodState } from '../../../world/records/pods.ts';
 import type { Workload } from '../../../scenario/model.ts';

@@ -1,4 +1,4 @@
-/** Finds the queues that have messages and hand out none, and the consumers that wait for them. */
+/** Finds the queues that hold messages but deliver none, and the consumers that wait for them. */
 import type { ClientMove } from '../../facts/cluster/client-history.ts';
 import type { ChaosRow, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';

@@ -1,4 +1,4 @@
-/** Gives each workload its part of the waits. The services, the timeline and the page's lanes select from these. */
+/** Assigns the waits of a run to its workloads. The service graph and the timelines select from these. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { Workload } from '../../../scenario/model.ts';

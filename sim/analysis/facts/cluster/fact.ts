@@ -1,4 +1,7 @@
-/** The facts of a run: records that other records name by number as their cause. */
+/**
+ * Declares and keeps facts: the journal records that other records can name as their cause, such as an outage or an
+ * alarm. Each has a `number`, and `because` is the number of its own cause, or 0.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import type { OutageKind, PeerLoss } from '../../../world/records/cluster.ts';
 import type { OwnerKind, Resource, RetentionReason } from '../../../world/records/resources.ts';

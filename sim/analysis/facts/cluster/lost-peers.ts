@@ -1,4 +1,4 @@
-/** Losses of peers: periods in which a node had no connection to another node. */
+/** Tracks the periods in which a node had no connection to another node. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { nodedown, nodeup, type PeerLoss, rabbitDown, rabbitUp } from '../../../world/records/cluster.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';

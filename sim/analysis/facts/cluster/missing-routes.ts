@@ -1,4 +1,4 @@
-/** What took away the route of a message that found no queue, be it a publish, a dead letter or a reply. */
+/** Finds what removed the route of an unroutable publish, dead letter or reply. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { consumerStarted } from '../../../world/records/cluster.ts';

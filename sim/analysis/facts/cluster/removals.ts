@@ -1,4 +1,6 @@
-/** Who last asked for the messages of a queue, or for its bindings, to be removed. Names are interned. */
+/**
+ * Tracks who last asked to remove the messages or the bindings of a queue. Names are the journal's interned numbers.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import { bindingRemoved, purgeRequested } from '../../../world/records/cluster.ts';
 import { linkUnbinding } from '../../../world/records/links.ts';

@@ -1,4 +1,4 @@
-/** The periods in which the link between two nodes was cut, in one direction at least, whether or not they knew. */
+/** Tracks when the network between two nodes was cut in at least one direction, whether or not they noticed. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { nodesRejoined, nodesSeparated } from '../../../world/records/announcements.ts';
 import { type Span, Spans } from './spans.ts';

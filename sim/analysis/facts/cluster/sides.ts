@@ -1,4 +1,4 @@
-/** The sides of partitions over time. A cluster can stay in two parts although its links work again. */
+/** Tracks which nodes are on each side of a partition. A cluster can stay split after the network has healed. */
 import type { History } from './history.ts';
 import { type NodeSeparation, separates } from './separations.ts';
 import { deriveSpans, type Span } from './spans.ts';

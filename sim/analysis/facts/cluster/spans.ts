@@ -1,4 +1,4 @@
-/** Periods: when something began, and when it ended. */
+/** Helpers for spans, which are periods with a beginning and an end. */
 
 export interface Span {
   readonly fromUs: number;

@@ -1,4 +1,4 @@
-/** What a queue did about a replica or a consumer that it had lost. */
+/** Tracks what a queue did after it lost a replica or a consumer, such as adding a mirror in its place. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { consumerKept, mirrorAdded, replicaEnded } from '../../../world/records/cluster.ts';

@@ -1,4 +1,6 @@
-/** Notes what can hold a queue up or cost it messages, for the causes of later waits and losses. */
+/**
+ * Notes the events that can stall a queue or make it lose messages, so that later waits and losses can be explained.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { answeredStale, handlerFailed } from '../../../world/records/applications.ts';

@@ -1,4 +1,7 @@
-/** The input from which each output of a service stems, and the root: the message with which its chain began. */
+/**
+ * Tracks where each message that a service publishes comes from. Its input is the message that the service was
+ * processing, and its root is the original message at the start of the chain of services.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { PagePool } from '../messages/state-table.ts';

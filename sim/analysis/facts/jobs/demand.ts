@@ -1,6 +1,6 @@
 /**
- * Whether anybody wanted the messages of a queue at a given time. That depends on what the scenario meant its
- * subscribers to do then, on how the queue of that time ended, and on whether a successor is still to take it over.
+ * Decides whether any subscriber wanted the messages of a queue at a given time. That depends on when the scenario runs
+ * its subscribers, on how the queue ended, and on whether another consumer is due to take over.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';

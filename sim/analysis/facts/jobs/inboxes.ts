@@ -1,4 +1,6 @@
-/** An inbox is where a subscriber takes its own copy of a message: a consumed queue, or a stream for one reader. */
+/**
+ * Lists inboxes. An inbox is where a subscriber gets its own copy of a message: a queue, or a stream for one reader.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import type { TracedJob } from './job-state.ts';

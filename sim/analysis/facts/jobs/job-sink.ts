@@ -1,4 +1,7 @@
-/** Who receives the jobs as they are settled: the tally once, and the table of outcomes each time it is read. */
+/**
+ * Declares the interface that receives jobs as they are settled. The tally of totals and the table of outcomes
+ * implement it.
+ */
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { Decision } from '../messages/decisions.ts';
 import type { TracedJob } from './job-state.ts';

@@ -1,4 +1,4 @@
-/** What leads from a group of jobs to their causes: their messages, and the records that ended them. */
+/** Keeps what is needed to find the causes of a group of jobs: their messages, and the records that ended them. */
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { MessageSet } from '../cluster/message-set.ts';
 import type { LoggedRecord } from '../cluster/record-log.ts';

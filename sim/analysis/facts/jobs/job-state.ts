@@ -1,4 +1,4 @@
-/** Decides the state of one job from the copies that it owns. */
+/** Decides the final state of one job from the copies of its message. */
 import type { JobState } from '../../../scenario/results.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobMark, MessageKey, Subscription } from './job-accounts.ts';

@@ -1,4 +1,4 @@
-/** Where a message was when it was lost, from the records about that very message. */
+/** Finds where a message was when it was lost, from the records about that message. */
 import { listHolders } from '../messages/copy-fate.ts';
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { JobAccounts, MessageKey } from './job-accounts.ts';

@@ -1,4 +1,4 @@
-/** When the messages were published that their consumers never processed. */
+/** Tracks the publish times of the messages that their consumers never processed. */
 import { extendSpans, type Span } from '../cluster/spans.ts';
 import { type PublisherAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
 import type { TracedJob } from './job-state.ts';

@@ -1,4 +1,7 @@
-/** The jobs of subscribers behind a delay queue or a link, whose own queues a failure had taken away. */
+/**
+ * Infers the jobs of subscribers behind a delay queue, shovel or federation link, whose own queue was missing when the
+ * message moved on.
+ */
 import { SECOND_US } from '../../../time.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';

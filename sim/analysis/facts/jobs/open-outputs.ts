@@ -1,6 +1,6 @@
 /**
- * The outputs of services, by the job that they result from. A service may publish several times for one job, after
- * a redelivery or a retry. An output that failed is then no job of its own, unless it was the last attempt.
+ * Tracks the messages that a service publishes (its outputs) for each job. It may publish several times for one job,
+ * after a redelivery or a retry. A failed output only becomes a job itself if it was the last attempt.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';

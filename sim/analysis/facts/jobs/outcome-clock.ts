@@ -1,4 +1,4 @@
-/** When a job came to its outcome. Rows, lanes and time windows all have this time. */
+/** Finds the time at which a job reached its outcome. Tables, timelines and time windows all use this time. */
 import type { JobAccounts, MessageKey } from './job-accounts.ts';
 import type { JobOrigin } from './job-sink.ts';
 import type { TracedJob } from './job-state.ts';

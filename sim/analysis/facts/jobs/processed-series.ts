@@ -1,4 +1,4 @@
-/** When subscribers first finished their work. */
+/** Counts over time when subscribers first finished processing their messages. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import type { Workload } from '../../../scenario/model.ts';

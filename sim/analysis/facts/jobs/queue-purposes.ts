@@ -1,4 +1,4 @@
-/** What the scenario says about the part that a queue plays for jobs. */
+/** Reads from the scenario what each queue is for, such as delaying retries or catching unroutable messages. */
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../../world/records/resource-name.ts';
 import type { Scenario } from '../../../scenario/model.ts';

@@ -1,4 +1,4 @@
-/** Traces a stream message for each reader. A job is one reader's duty to process one message. */
+/** Traces a stream message for each reader. Every reader has its own job: to process that message. */
 import { CopyFlag } from '../messages/message-flags.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import { type JobBook, JobFlag, type MessageKey } from './job-accounts.ts';

@@ -1,6 +1,6 @@
 /**
- * A service that processes an input twice publishes two outputs, and every later service does the same with those. They
- * all stand for the same work.
+ * Recognises messages that stand for the same work. A service that processes an input twice publishes two outputs, and
+ * every later service does the same with those.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';

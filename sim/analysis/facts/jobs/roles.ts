@@ -1,4 +1,6 @@
-/** What the scenario says about each client, as far as jobs depend on it. Real clients are not in the scenario. */
+/**
+ * Reads from the scenario how each client behaves, as far as jobs depend on it. Real clients are not in the scenario.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';

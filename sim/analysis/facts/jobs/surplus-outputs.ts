@@ -1,6 +1,6 @@
 /**
- * A discarded output of a service is no loss if its subscriber has processed another one for the same input. If all of
- * them are discarded in the same way, the work is lost only once.
+ * Keeps the repeated outputs of a service from counting as losses. A discarded output is not a loss if its subscriber
+ * has processed another one for the same input. If all are discarded in the same way, they count as one loss.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Inbox, Inboxes } from './inboxes.ts';

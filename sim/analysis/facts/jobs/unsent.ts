@@ -1,4 +1,4 @@
-/** Messages that publishers should have sent, and could not. */
+/** Counts the messages that publishers should have sent, but could not. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';

@@ -1,4 +1,4 @@
-/** What the end of a split-brain would have lost if the other side had been kept. */
+/** Counts the messages that the end of a split-brain would have lost if the other side had won. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { outageBegan } from '../../../world/records/cluster.ts';

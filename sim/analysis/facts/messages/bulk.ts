@@ -1,4 +1,7 @@
-/** Accounts of the records that stand for many messages. They leave the same state as single records would. */
+/**
+ * Updates the accounts from fast-forward's bulk records, each of which stands for many messages. They leave the same
+ * state as single records would.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import {
   bulkConfirmed,

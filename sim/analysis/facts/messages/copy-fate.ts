@@ -1,4 +1,4 @@
-/** The fate of a copy. Each copy has exactly one fate. The accounts and the queue at the end of the run decide it. */
+/** Decides the one outcome of each copy, from the accounts and from the state of its queue at the end of the run. */
 import { fail } from '../../../kernel/invariant.ts';
 import type { CopyAccount } from './accounts.ts';
 import type { History } from '../cluster/history.ts';

@@ -1,6 +1,6 @@
 /**
- * Messages that no queue was meant to take. Nobody had subscribed to them, or they answered a caller that had left. The
- * broker drops such messages by design, so they are not lost.
+ * Recognises messages that no queue was meant to take: nobody had subscribed, or they replied to a caller that had
+ * left. The broker drops them by design, so they do not count as lost.
  */
 import { DIRECT_REPLY_TO } from '../../../rabbitmq/broker/amqp/methods.ts';
 import type { Decision } from './decisions.ts';

@@ -1,6 +1,6 @@
 /**
- * Where the copies of a queue are in a cluster with more nodes than a word of `CopyFlag` has bits for. The entries of a
- * copy are forgotten when its leader has finished it.
+ * Tracks which nodes hold each copy, for the nodes beyond those that the 32 bits of `CopyFlag` have room for. The
+ * entries of a copy are forgotten when its leader has finished it.
  */
 import { NODE_SLOTS } from './message-flags.ts';
 

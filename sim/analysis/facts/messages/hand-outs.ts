@@ -1,4 +1,4 @@
-/** What is known of the consumer of a copy, from its hand-out until the leader removes it. */
+/** Tracks which consumer has a copy, from when the queue delivers it until the leader removes it. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { handlerInterrupted } from '../../../world/records/applications.ts';

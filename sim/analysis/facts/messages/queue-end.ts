@@ -1,4 +1,4 @@
-/** The state of a queue at the end of the run, as far as the fate of its messages depends on it. */
+/** Describes a queue at the end of the run, as far as the outcome of its messages depends on it. */
 import type { Observation, ObservedQueue } from '../../../world/records/observation.ts';
 import { seesMajority } from '../cluster/states.ts';
 

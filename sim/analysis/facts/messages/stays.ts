@@ -1,6 +1,6 @@
 /**
- * The clusters in which each client has been. A client stays in one cluster until a step moves it. Then it consumes the
- * queues of the same names in the new cluster.
+ * Tracks which cluster each client uses. A stay lasts until a step moves the client. It then consumes the queues of the
+ * same names in the new cluster.
  */
 import type { ClientMove } from '../cluster/client-history.ts';
 import type { History } from '../cluster/history.ts';

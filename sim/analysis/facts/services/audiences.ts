@@ -1,4 +1,6 @@
-/** Who would have got a message that a workload never published, or that ended before it was routed. */
+/**
+ * Finds the subscribers that would have received a message which was never published, or which ended before routing.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { omitCluster, toQueueKey } from '../../../world/records/queue-key.ts';
 import {

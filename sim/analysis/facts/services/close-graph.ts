@@ -1,4 +1,4 @@
-/** Turns the counted graph into the plain data of `result.services`. */
+/** Turns the finished service graph into the plain data of `result.services`. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import { SECOND_US } from '../../../time.ts';

@@ -1,4 +1,4 @@
-/** Where the damage of a job began. */
+/** Finds the service at which the damage of a job began. */
 import type { OwnDamage } from '../../result/services.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';

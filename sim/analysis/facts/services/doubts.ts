@@ -1,4 +1,7 @@
-/** Finds why a subscriber's unprocessed or repeated work may exceed its count, and passes that downstream. */
+/**
+ * Finds doubts: reasons why a subscriber may have missed or repeated more work than was counted. They also apply to the
+ * services downstream.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { mayHideDrops, mayHideDuplicates, type ServiceDoubt } from '../../result/services.ts';
 import type { Inheritance } from './inheritance.ts';

@@ -1,4 +1,4 @@
-/** The service graph while it is being counted. */
+/** Holds the service graph while its counts are still being added up. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { OwnDamage } from '../../result/services.ts';
 import type { Inbox } from '../jobs/inboxes.ts';

@@ -1,4 +1,4 @@
-/** Counts the settled jobs by subscriber and by work. It shares the walk that gives `result.work`. */
+/** Counts the settled jobs for each subscriber in the service graph, in the same pass that produces `result.work`. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { JobState } from '../../../scenario/results.ts';
 import { passesIdsOn } from '../../../scenario/workload-roles.ts';

@@ -1,4 +1,7 @@
-/** When consumers were busy with messages that they already had, or paused between two polls, which is no wait. */
+/**
+ * Tracks when consumers were busy with messages that they already had, or paused between polls. Neither counts as a
+ * wait.
+ */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { handlersOccupied, pollPlanned } from '../../../world/records/announcements.ts';

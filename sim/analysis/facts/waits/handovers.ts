@@ -1,4 +1,7 @@
-/** The times in which a queue has no consumer after the `stop` of one: until the `start` of the next, or for good. */
+/**
+ * Finds when a queue has no consumer because of the scenario: from the `stop` of one until the `start` of the next, if
+ * any.
+ */
 import type { Workload } from '../../../scenario/model.ts';
 import { SHORT_WAIT_US } from '../messages/accounts.ts';
 import { type GapSpan, mergeWindows } from '../messages/gap-meter.ts';

@@ -1,4 +1,7 @@
-/** A step with `staging` pauses consumers so that a fault meets messages. That pause is no wait. */
+/**
+ * Finds when a step with `staging` paused consumers so that a fault meets messages. That pause does not count as a
+ * wait.
+ */
 import { isStaging } from '../../../scenario/chaos/clients.ts';
 import type { ChaosRow, Workload } from '../../../scenario/model.ts';
 import { computeLongestWorkUs } from '../../../scenario/workload-roles.ts';

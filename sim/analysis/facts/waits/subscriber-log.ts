@@ -1,4 +1,7 @@
-/** What the meter keeps about a subscriber: competing consumers, one reader of a stream, or a private queue's owner. */
+/**
+ * Holds what `wait-meter.ts` records about one subscriber: the competing consumers of a queue, one reader of a stream,
+ * or the owner of a private queue.
+ */
 import type { Workload } from '../../../scenario/model.ts';
 import type { Span } from '../cluster/spans.ts';
 import {

@@ -1,4 +1,4 @@
-/** The traits of the records of nodes, of queues, and of what queues did with messages. */
+/** Says what each record of a node or a queue means for a causal chain. `record-traits.ts` describes the fields. */
 import * as cluster from '../../../../world/records/cluster.ts';
 import * as messages from '../../../../world/records/messages.ts';
 import * as pods from '../../../../world/records/pods.ts';

@@ -1,4 +1,7 @@
-/** The traits of the records of applications, of their connections, and of proxies and links. */
+/**
+ * Says what each record of a client, connection, proxy, shovel or federation link means for a causal chain.
+ * `record-traits.ts` describes the fields.
+ */
 import * as applications from '../../../../world/records/applications.ts';
 import * as cluster from '../../../../world/records/cluster.ts';
 import * as links from '../../../../world/records/links.ts';

@@ -1,4 +1,4 @@
-/** The traits of each kind of wait. */
+/** Says what each kind of recorded wait means for a causal chain. `record-traits.ts` describes the fields. */
 import { redeliveryIgnored } from '../../../../world/records/applications.ts';
 import { isRefusal } from '../trace.ts';
 import { type RecordContext, type RecordTraits, identifyLength } from './record-traits.ts';

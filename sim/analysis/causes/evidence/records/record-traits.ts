@@ -1,4 +1,6 @@
-/** What a record means for a chain, and the rows of the tables that say so. */
+/**
+ * Declares the traits of a journal record, which say how a causal chain treats it: for example, as a detail to omit.
+ */
 import type { RecordType } from '../../../../kernel/journal.ts';
 import type { CitedHazard } from '../../../../catalog/rules/hazard-id.ts';
 import type { LoggedRecord } from '../../../facts/cluster/logged-record.ts';

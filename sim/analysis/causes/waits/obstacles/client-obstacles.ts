@@ -1,4 +1,4 @@
-/** The waits that a client and its connection have recorded, as obstacles. */
+/** Turns the waits that a client and its connection have recorded into obstacles. */
 import { groupBy } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { History } from '../../../facts/cluster/history.ts';

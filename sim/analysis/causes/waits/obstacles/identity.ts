@@ -1,4 +1,7 @@
-/** Without a record, the analysis may only blame what shares a connection, queue or replica with the problem. */
+/**
+ * Decides whether two clients, queues or nodes are related. Without a record, the analysis may only blame what shares a
+ * connection, queue or replica with the problem.
+ */
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { History } from '../../../facts/cluster/history.ts';

@@ -1,4 +1,7 @@
-/** The stages of a chain that pass nothing on, although none of their clients has recorded a wait. */
+/**
+ * Finds the services that pass no messages on although they recorded no wait, because a fault makes their handlers
+ * fail.
+ */
 import { handlerFailed } from '../../../../world/records/applications.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';

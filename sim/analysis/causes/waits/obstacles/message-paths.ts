@@ -1,4 +1,4 @@
-/** The paths that messages have taken in a run, as far as a wait can be passed on along them. */
+/** Finds the paths that messages took between workloads and queues, along which one wait can cause another. */
 import { getOrInsert, groupBy } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';

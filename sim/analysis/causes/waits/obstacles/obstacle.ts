@@ -1,4 +1,6 @@
-/** What work can wait for, and the periods in which it did. */
+/**
+ * Declares the obstacle: something that a client has to wait for, such as an alarm or an election, with its periods.
+ */
 import type { Workload } from '../../../../scenario/model.ts';
 import type { DecisionMoment } from '../../../facts/cluster/fact.ts';
 import { measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';

@@ -1,4 +1,4 @@
-/** Which instances of a workload have to do with a queue. */
+/** Finds the instances of a workload that use a queue. */
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../../../scenario/workload-clients.ts';

@@ -1,4 +1,4 @@
-/** The spans in which a queue did not serve its clients, as obstacles. */
+/** Turns the periods in which a queue did not serve its clients into obstacles. */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import {
   getWorkloadClients,

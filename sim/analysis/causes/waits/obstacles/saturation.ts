@@ -1,4 +1,4 @@
-/** A link between two hosts that had more to send than its bandwidth or its packet loss allows, as a reason. */
+/** Explains a wait by a network link that had more to send than its bandwidth or its packet loss allows. */
 import type { LinkSaturation } from '../../../../world/records/link-saturation.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { measureOverlapUs } from '../../../facts/cluster/spans.ts';

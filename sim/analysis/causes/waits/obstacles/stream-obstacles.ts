@@ -1,4 +1,4 @@
-/** The recorded events that leave a client of a healthy stream waiting for good. */
+/** Finds the recorded events that leave a client of a healthy stream waiting forever. */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';
