@@ -1,4 +1,8 @@
-/** Tests a fix that a command already knows, in the same way as the search tests its own candidates. */
+/**
+ * Tests a fix that a command already knows, in the same way as the search tests its own candidates.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ */
 import type { Scenario } from '../scenario/model.ts';
 import type { Change } from './edits/change.ts';
 import { createEdit } from './edits/edit.ts';

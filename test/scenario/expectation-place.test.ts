@@ -49,7 +49,7 @@ const judgement = judge(scenario!.expect, {
     { timeUs: null, nodes: {}, members: {}, running: {}, queues: { r: quiet() }, seenBy: {}, clients: {} },
   ],
   causes: [],
-  exercised: [],
+  exercisedRules: [],
 });
 
 function quiet(): ObservedQueue {

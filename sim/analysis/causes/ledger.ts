@@ -5,6 +5,9 @@
  *
  * The ledger does not keep the path of each single message, because the interesting ones (`interestingIds`) are only
  * known at the end. `sim/output/report-data/steps/lives.ts` traces those.
+ *
+ * To settle means to decide the final outcome after the run, not to acknowledge. A job is one message that one
+ * subscriber has to process.
  */
 import type { MessagesAtStake } from '../result/measured-run.ts';
 import { watchStakes } from '../facts/messages/at-stake.ts';
@@ -112,7 +115,7 @@ export interface QueueAges {
   readonly ackedYetWaiting: number;
 }
 
-/** A message whose life is worth telling: one of those that share a fate and a cause. */
+/** A message whose life is worth telling: one of those that share an outcome and a cause. */
 export interface InterestingId {
   readonly publisher: number;
   readonly sequence: number;
@@ -367,8 +370,9 @@ export class Ledger {
   }
 
   /**
-   * The messages whose lives are worth telling: up to `cap` of each group with equal fate, cause and queue. The first
-   * half are the first messages of the group. The others are spread evenly up to the last one. Call after `close`.
+   * The messages whose lives are worth telling: up to `cap` of each group with equal outcome, cause and queue. The
+   * first half are the first messages of the group. The others are spread evenly up to the last one. Call after
+   * `close`.
    */
   interestingIds(cap: number): InterestingId[] {
     return (this.metrics === null ? [] : listShownGroups(this.metrics)).flatMap((group) =>

@@ -6,7 +6,7 @@ import type { RunFacts } from '../facts/gather-facts.ts';
 import { weighLatenessByCause } from './chain/late-services.ts';
 
 export interface SettledFacts extends RunFacts {
-  /** The settled accounts: each message with its fate, and each wait with its reason. */
+  /** The settled accounts: each message with its outcome, and each wait with its reason. */
   readonly metrics: LedgerMetrics;
   /** The causes that the records name, the worst first. */
   readonly causes: readonly TracedCause[];

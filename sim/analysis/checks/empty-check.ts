@@ -1,4 +1,8 @@
-/** Finds the checks that hold only because they had nothing to check. */
+/**
+ * Finds the checks that hold only because they had nothing to check.
+ *
+ * A gap is something that the run did not test, such as a fault that met no traffic.
+ */
 import type { Expectations } from '../../scenario/expect-model.ts';
 import { messageMetrics, scopedOutcomes, workMetrics } from '../../scenario/results.ts';
 import { type FoundGap, stateGap } from '../notes/found-gap.ts';
@@ -46,7 +50,7 @@ export function findEmptyCheck(
     : null;
 }
 
-/** A message without a subscriber is no job, although the broker took it. */
+/** A message without a subscriber is not a job, although the broker took it. */
 function hasAcceptedMessages({ work, messages }: RunEvidence): boolean {
   return work.total + work.intended > work.refused || (messages['unroutable'] ?? 0) > 0;
 }

@@ -1,4 +1,8 @@
-/** Checks `expect.guarantee` against the jobs of a run. */
+/**
+ * Checks `expect.guarantee` against the jobs of a run.
+ *
+ * A job is one message that one subscriber has to process.
+ */
 import type { ExpectBlock } from '../../scenario/model.ts';
 import { guarantees } from '../../scenario/results.ts';
 import type { CountColumn } from '../scorecard/scorecard.ts';

@@ -1,4 +1,8 @@
-/** Checks a workload's `unprocessed`, `duplicates` and `outage` against the service graph. */
+/**
+ * Checks a workload's `unprocessed`, `duplicates` and `outage` against the service graph.
+ *
+ * The service graph shows which workloads send messages to which.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { ServiceExpectation } from '../../scenario/expect-model.ts';
 import type { LaneWait } from '../result/lanes.ts';

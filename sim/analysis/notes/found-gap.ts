@@ -1,4 +1,8 @@
-/** Declares the gaps that the analysis can find, as data. sim/output has the sentences. */
+/**
+ * Declares the gaps that the analysis can find, as data. sim/output has the sentences.
+ *
+ * A gap is something that the run did not test, such as a fault that met no traffic.
+ */
 import type { Note } from './note.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { GraphBinding } from '../../scenario/queries/binding-graph.ts';

@@ -275,7 +275,7 @@ function isPlanned(wait: LaneWait, { parts }: WaitDivision): boolean {
   return wait.end === 'recovered' && 2 * seconds > measureWait(wait);
 }
 
-/** Those that are no bad ending of the cluster. */
+/** The wait causes that are not a bad ending of the cluster. */
 function listClientWaitCauses({ waitCauses }: ProblemFacts): readonly FoundWaitCause[] {
   return waitCauses.filter((waitCause) => findEnding(waitCause) === undefined);
 }

@@ -48,8 +48,8 @@ export interface Attribution {
 
 /**
  * The part of a link in the explanation. `detection`: a node declared a peer down, or none did. `failover`: another
- * replica took over. `strategy`: an act of `cluster_partition_handling`. `condition`: a lasting state that is no event,
- * such as a saturated link. `impact`: the act that lost or repeated the messages, or held up the clients.
+ * replica took over. `strategy`: an act of `cluster_partition_handling`. `condition`: a lasting state that is not an
+ * event, such as a saturated link. `impact`: the act that lost or repeated the messages, or held up the clients.
  */
 export type LinkRole = 'detection' | 'failover' | 'strategy' | 'condition' | 'impact';
 

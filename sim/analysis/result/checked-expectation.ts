@@ -19,7 +19,7 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly isUndecided?: true;
   /** What implies the expectation, if the file does not spell it out: the rule for passing, or `strict`. */
   readonly impliedBy?: 'default' | 'strict';
-  /** For a failed upper limit that is no column: the value that a higher limit has to allow. */
+  /** For a failed upper limit that is not a column: the value that a higher limit has to allow. */
   readonly exceededWith?: number;
   /** The field of `result.messages` or `result.availability` beside which the report shows the expectation. */
   readonly figure?: string;

@@ -85,6 +85,6 @@ export function compareRanges(before: MeanRange, after: MeanRange, { slack, shar
     more.mean <= less.max ? 2 * sqrt(less.error * less.error + more.error * more.error) : 0,
   );
   // A change that hits only some seeds spreads the runs so far that their mean proves nothing. It still counts if the
-  // worst runs are further apart than any two runs of the better set, so even a rare new loss is no noise.
+  // worst runs are further apart than any two runs of the better set, so even a rare new loss is not noise.
   return ofMeans || compare('max', (less) => less.max - less.min);
 }

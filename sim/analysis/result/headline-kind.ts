@@ -1,11 +1,12 @@
 /** The kinds under which results report what happened, and their rating. Types only. */
 
 /**
- * The worst fate of any message. `undecided`: a limit ended the run early. `confirmed_unreachable`: confirmed messages
- * are in a queue that was unavailable at the end. `held_back`: messages are in a queue that worked, but gave them to
- * no consumer. `lost_from_queue`: one of several queues lost them. `dropped`: a limit, a time to live, a rejection or a
- * purge ended them, as their queues are configured to. `missed`: a consumer of a stream skipped them, although the
- * stream still has them or others have read them. `unroutable`: nobody had subscribed to any message of the run.
+ * The worst outcome of any message. `undecided`: a limit ended the run early. `confirmed_unreachable`: confirmed
+ * messages are in a queue that was unavailable at the end. `held_back`: messages are in a queue that worked, but gave
+ * them to no consumer. `lost_from_queue`: one of several queues lost them. `dropped`: a limit, a time to live, a
+ * rejection or a purge ended them, as their queues are configured to. `missed`: a consumer of a stream skipped them,
+ * although the stream still has them or others have read them. `unroutable`: nobody had subscribed to any message of
+ * the run.
  */
 type OutcomeKind =
   | 'undecided'
@@ -45,7 +46,7 @@ export type WaitCauseKind =
   | 'long_wait';
 
 /**
- * The worst of a run: a fate of messages or jobs, or a wait. `parked`: jobs ended in a queue that nobody consumes.
+ * The worst of a run: an outcome of messages or jobs, or a wait. `parked`: jobs ended in a queue that nobody consumes.
  * `refused`: messages were returned or never sent, or calls failed.
  */
 export type HeadlineKind = OutcomeKind | WaitCauseKind | 'parked' | 'refused';

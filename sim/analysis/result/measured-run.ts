@@ -1,4 +1,8 @@
-/** Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them. */
+/**
+ * Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them.
+ *
+ * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
+ */
 import type { CountColumn } from './scorecard-columns.ts';
 
 /** The longest time in which a client could not work. */
@@ -61,7 +65,7 @@ export interface TriedVariation {
   readonly command: string;
 }
 
-/** Neighbouring lengths of a fault with one outcome. Their runs were aimed, so a share of them is no probability. */
+/** Neighbouring lengths of a fault with one outcome. Their runs were aimed, so a share of them is not a probability. */
 export interface RiskRange extends Pick<TriedVariation, 'configuration' | 'fault'> {
   /**
    * `at_risk`: no run lost messages, but some dropped or stranded them, or ended partitioned or down. `unknown`: a

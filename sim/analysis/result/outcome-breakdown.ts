@@ -1,4 +1,8 @@
-/** The scorecard's outcomes by queue, by workload and over time. Types only. */
+/**
+ * The scorecard's outcomes by queue, by workload and over time. Types only.
+ *
+ * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
+ */
 import type { CountColumn } from './scorecard-columns.ts';
 import type { SeriesPoint } from './series.ts';
 

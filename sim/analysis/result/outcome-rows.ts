@@ -45,7 +45,7 @@ export interface OutcomeRow {
   /** The workloads that compete for it, or the one client that reads it from a stream. */
   readonly consumers: readonly string[];
   readonly outcome: RowOutcome;
-  /** When it came to its outcome. If that is no damage: when it was last redelivered, or else null. */
+  /** When it came to its outcome. If that is not damage: when it was last redelivered, or else null. */
   readonly at_s: number | null;
   readonly deliveries: number;
   readonly redeliveries: number;

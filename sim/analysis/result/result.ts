@@ -91,7 +91,7 @@ export interface ExpectationCounts {
 export type ClientEnding = 'working' | 'stopped' | 'not_recovered';
 
 /**
- * Numbers of messages with each fate, as in docs/reference/scenario-expectations.md. Releases without streams have
+ * Numbers of messages with each outcome, as in docs/reference/scenario-expectations.md. Releases without streams have
  * no `missed`.
  */
 export type MessageMetrics = { readonly [metric in MessageMetric]: number };
@@ -104,7 +104,7 @@ export type AvailabilityMetrics = { readonly [metric in AvailabilityMetric]: num
 
 export type { MessageOutcome } from '../../scenario/results.ts';
 
-/** Messages that met the same fate for the same reason. */
+/** Messages that met the same outcome for the same reason. */
 export interface CauseSummary {
   readonly hazard: CitedHazard;
   readonly rule: string;

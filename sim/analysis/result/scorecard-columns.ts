@@ -1,4 +1,8 @@
-/** The names of the columns of a scorecard. */
+/**
+ * The names of the columns of a scorecard.
+ *
+ * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
+ */
 import type { JobOutcome } from './job-outcomes.ts';
 import { findMeasureTier, type Measure, measures, sortByProblem } from './problem-order.ts';
 

@@ -10,7 +10,7 @@ import type { JobReason } from './work.ts';
 
 /**
  * `diverted`: another workload processed it instead, from a dead-letter or error queue. `queued` work would be
- * processed in a longer run, and `intended` work went unprocessed by design, so these two are no damage.
+ * processed in a longer run, and `intended` work went unprocessed by design, so these two are not damage.
  */
 export type ServiceOutcome = JobOutcome | 'diverted' | 'queued' | 'intended';
 

@@ -46,6 +46,6 @@ export interface ClientWait {
   readonly isAfterStop?: true;
   /** A workload's longest time between two confirms, in part of which no confirm may have been due. */
   readonly isPause?: true;
-  /** The wait is no outage, because perhaps no work was due, as for an absent consumer. */
+  /** True if the wait is not an outage, because perhaps no work was due, as for an absent consumer. */
   readonly isIdle?: true;
 }

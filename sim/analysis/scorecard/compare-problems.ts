@@ -124,7 +124,7 @@ function findSign({ kind, before, after }: ProblemChange): number {
   const [from, to] = [measureProblem(before), measureProblem(after)];
   // No change is claimed if the shorter wait was cut short, because its length is only a lower bound.
   if ((to < from ? after : before).end === 'cut_short' && Math.max(from, to) !== Infinity) return 0;
-  // Only substantial problems are listed, so one that appears or vanishes is no noise, however small.
+  // Only substantial problems are listed, so one that appears or vanishes is not noise, however small.
   const noise = Math.min(from, to) === 0 ? NO_NOISE : getTimingNoise(findProblemMeasure(kind));
   return compareSizes([from], [to], noise);
 }

@@ -1,4 +1,8 @@
-/** Compares two sets of runs by the columns of their scorecards. */
+/**
+ * Compares two sets of runs by the columns of their scorecards.
+ *
+ * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
+ */
 import { getTimingNoise } from '../result/compare-sizes.ts';
 import { toScorecardColumn } from '../result/scorecard-columns.ts';
 import { compareTotals, sumScorecard } from '../result/totals.ts';

@@ -1,4 +1,8 @@
-/** Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used. */
+/**
+ * Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used.
+ *
+ * A note is a remark in the report that points out a likely mistake or surprise.
+ */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import {
   EVERY_LINK,
@@ -95,7 +99,7 @@ function createTrafficView(
   };
 }
 
-/** Infinity if queues hold messages to the end. Dead letters that were set aside are no traffic. */
+/** Infinity if queues hold messages to the end. Dead letters that were set aside are not traffic. */
 function findEndOfTrafficUs(
   { workloads }: Scenario,
   { work, workCells, lastProgressUs, lastDeliveryUs, causes }: LedgerMetrics,
@@ -104,7 +108,7 @@ function findEndOfTrafficUs(
     state === 'waiting' || (state === 'parked' && reason !== 'set_aside');
   // A message may have waited for a long time before it was lost, and not every loss has an exact time.
   if (work.groups.some((group) => isQueued(group) || group.reason === 'lost')) return Infinity;
-  // A surplus output of a service is no job, but it is traffic.
+  // A surplus output of a service is not a job, but it is traffic.
   if (work.end_to_end && causes.some(({ outcome, confirmed }) => outcome === 'lost' && confirmed > 0))
     return Infinity;
   const failedUs = workCells

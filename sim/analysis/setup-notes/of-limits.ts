@@ -1,4 +1,8 @@
-/** Notes on limits, times to live and ages that had another effect than their names promise. */
+/**
+ * Notes on limits, times to live and ages that had another effect than their names promise.
+ *
+ * A note is a remark in the report that points out a likely mistake or surprise.
+ */
 import { parseAgeUs } from '../../catalog/versions/max-age.ts';
 import { toPlainName } from '../../world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';

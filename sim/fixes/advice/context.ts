@@ -1,4 +1,8 @@
-/** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
+/**
+ * Defines the context from which the advice is written, and the helpers that format its edits and runs.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';

@@ -1,4 +1,9 @@
-/** Builds the table of a fix's steps, and the sentence on what the whole fix gains. */
+/**
+ * Builds the table of a fix's steps, and the sentence on what the whole fix gains.
+ *
+ * A step is one part of a fix, not an entry of `chaos`. An edit is one thing that a person changes in the scenario,
+ * such as a setting.
+ */
 import type {
   AdviceStep,
   StepEffect,

@@ -1,4 +1,8 @@
-/** Writes advice that no run has tested: an instruction of the catalog, or the search's next candidate. */
+/**
+ * Writes advice that no run has tested: an instruction of the catalog, or the search's next candidate.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ */
 import { isHazardId } from '../../catalog/rules/hazard-id.ts';
 import {
   factorInstructions,

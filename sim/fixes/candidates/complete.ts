@@ -1,4 +1,8 @@
-/** Adds to a change the companion edits that the catalog says it needs, before the change is tested. */
+/**
+ * Adds to a change the companion edits that the catalog says it needs, before the change is tested.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -1,4 +1,8 @@
-/** Counts the handlers of a workload, and detects edits that would add more than is plausible. */
+/**
+ * Counts the handlers of a workload, and detects edits that would add more than is plausible.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import { SECOND_US } from '../../time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';

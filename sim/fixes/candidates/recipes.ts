@@ -1,4 +1,8 @@
-/** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
+/**
+ * Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import type { RecipeName } from '../../catalog/rules/practice-row.ts';
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';

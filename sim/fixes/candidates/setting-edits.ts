@@ -1,4 +1,8 @@
-/** Derives the possible edits of a setting from its declaration, its type and its present value. */
+/**
+ * Derives the possible edits of a setting from its declaration, its type and its present value.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import {
   findPurpose,
   HEADROOM,

@@ -48,11 +48,11 @@ export interface Edit {
   readonly replacesZero?: boolean;
   /** True if the present value is outside the recommended range, and the new one is inside. */
   readonly entersRange?: boolean;
-  /** True if the present value is inside a recommended range, and so is no mistake. */
+  /** True if the present value is inside a recommended range, and so is not a mistake. */
   readonly isSound?: boolean;
   /** True if the present value is the one that the search would advise first. */
   readonly isAdvised?: boolean;
-  /** The practice of the catalog that the edit realises. */
+  /** The practice of the catalog that the edit implements. */
   readonly practice?: PracticeName | undefined;
   readonly recipe?: RecipeName;
   /** Edits that move the value less far in the same direction, the mildest first. */

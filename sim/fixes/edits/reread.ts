@@ -1,4 +1,8 @@
-/** Reads a scenario again from its file, as the search does with each change. */
+/**
+ * Reads a scenario again from its file, as the search does with each change.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { inspectText, loadText, type TextOptions } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,4 +1,8 @@
-/** Reduces a large scenario to one queue of each class, so that a search needs few runs at full size. */
+/**
+ * Reduces a large scenario to one queue of each class, so that a search needs few runs at full size.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ */
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { keepOneOfEachClass } from './groups.ts';

@@ -1,4 +1,8 @@
-/** Lists the moves that an operator can make in an end state, in the order in which they are tried. */
+/**
+ * Lists the moves that an operator can make in an end state, in the order in which they are tried.
+ *
+ * A move is one action of an operator in a plan to recover the cluster.
+ */
 import { type EndState, listNodesApart, listOtherSides } from './end-state.ts';
 import { identifyMoves, type RecoveryOffer } from './move.ts';
 import {

@@ -1,4 +1,8 @@
-/** Measures what a plan gives up, by comparing what the cluster holds before it and after it. */
+/**
+ * Measures what a plan gives up, by comparing what the cluster holds before it and after it.
+ *
+ * A plan is the sequence of actions with which an operator recovers the cluster.
+ */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import type { DiscardedDefinition } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,4 +1,8 @@
-/** Decides whether a step changes a total by enough to matter. */
+/**
+ * Decides whether a step changes a total by enough to matter.
+ *
+ * A step is one part of a fix, not an entry of `chaos`.
+ */
 import { compareSizes, getTimingNoise, type Noise } from '../../analysis/result/compare-sizes.ts';
 import { failureMeasures, listGraver, type Measure, measures } from '../../analysis/result/problem-order.ts';
 import { compareTotals, type RunTotals } from '../../analysis/result/totals.ts';

@@ -1,4 +1,9 @@
-/** Creates the case that runs a fix at full size, with a small budget, for a search on a reduced scenario. */
+/**
+ * Creates the case that runs a fix at full size, with a small budget, for a search on a reduced scenario.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help. A case is one
+ * combination of fault, seed and traffic.
+ */
 import { type Edits, identifyEdits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';

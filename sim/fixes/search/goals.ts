@@ -1,4 +1,8 @@
-/** Decides which damages the search has to remove from a run, and how much of each it may leave. */
+/**
+ * Decides which damages the search has to remove from a run, and how much of each it may leave.
+ *
+ * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ */
 import { SECOND_US } from '../../time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';
@@ -66,7 +70,7 @@ export function listDamageLimits(
   const hasFault = listFaults(scenario).length > 0;
   // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
-  // A planned retry delay is no lateness. It is not subtracted from a backlog, which makes first attempts late too.
+  // A planned retry delay is not lateness. It is not subtracted from a backlog, which makes first attempts late too.
   const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
   const isLate =
     sizes.latency > 2 * measureDependencyDowntime(scenario) &&

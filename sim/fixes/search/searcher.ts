@@ -1,4 +1,8 @@
-/** Runs candidate fixes in cases, and measures and compares those runs for `choose-steps.ts`. */
+/**
+ * Runs candidate fixes in cases, and measures and compares those runs for `choose-steps.ts`.
+ *
+ * A step is one part of a fix, not an entry of `chaos`. A case is one combination of fault, seed and traffic.
+ */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemComparison } from '../../analysis/result/problems.ts';

@@ -1,4 +1,8 @@
-/** Finds the symptoms in a run that call for a standard practice, and the clients that show each. */
+/**
+ * Finds the symptoms in a run that call for a standard practice, and the clients that show each.
+ *
+ * A practice is a general recommendation in the catalog, such as publisher confirms.
+ */
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';

@@ -1,4 +1,8 @@
-/** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
+/**
+ * Lists the vetoes, which refuse changes that improve a number without fixing the problem.
+ *
+ * An edit is one thing that a person changes in the scenario, such as a setting.
+ */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -220,7 +224,7 @@ export const vetoes: readonly FixVeto[] = [
   {
     name: 'loses more messages',
     ofRuns: ({ before, after, measure }) =>
-      // Against refusals, any further loss is vetoed: accepting more messages is no gain if they are then dropped.
+      // Against refusals, any further loss is vetoed: accepting more messages is not a gain if they are then dropped.
       measure === 'refused'
         ? after.work.gone > before.work.gone
         : compareStep('lost', before.work.gone, after.work.gone) > 0,

@@ -1,4 +1,8 @@
-/** Cuts a long run down to the time around its faults, so that trials need not repeat the quiet time. */
+/**
+ * Cuts a long run down to the time around its faults, so that trials need not repeat the quiet time.
+ *
+ * A trial is one run with a candidate change.
+ */
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';

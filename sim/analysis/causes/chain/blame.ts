@@ -94,7 +94,7 @@ function chooseMeasures(
       measureAlike: (result) =>
         countMessages(result, entry, ({ outcome }) => isAsBad(outcome, entry.outcome)),
     };
-  // A blocked publisher goes on writing to its socket, so unsent messages are no measure of an alarm.
+  // A blocked publisher goes on writing to its socket, so unsent messages are not a measure of an alarm.
   const isBlocked =
     entry === findHeadlineEntry(original) &&
     findProblemLink(original.answer.chain?.links ?? [])?.kind === 'alarm_set';

@@ -14,7 +14,7 @@ import type { JobGroup } from '../../result/work.ts';
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
 
-/** The `outcome` of a cause that explains a wait instead of the fate of messages. */
+/** The `outcome` of a cause that explains a wait instead of the outcome of messages. */
 const WAIT_CAUSE_OUTCOME = 'stood_still';
 
 /** A cause with the queues and clients concerned. */

@@ -33,7 +33,7 @@ export function explainShortage(shortage: Shortage, facts: ShortageFacts): Short
   return { context, crashes, cited: { hazard, rule } };
 }
 
-/** The crash that began a crash loop, and the boots that died of its WAL. Empty if the shortage is no crash. */
+/** The crash that began a crash loop, and the boots that died of its WAL. Empty if the shortage is not a crash. */
 export function listCrashLoop(shortage: Shortage, { shortages }: ShortageFacts): readonly Shortage[] {
   if (shortage.effect !== 'crash') return [];
   const own = shortages.filter(({ node, effect }) => node === shortage.node && effect === 'crash');

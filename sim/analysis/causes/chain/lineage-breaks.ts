@@ -1,6 +1,8 @@
 /**
  * Explains jobs whose outcome shows in no single record, but only in the lineage of the message: the way from one copy
  * to the next through dead-lettering, shovels and retries.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import { SECOND_US } from '../../../time.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';

@@ -1,6 +1,8 @@
 /**
  * Adds the course of a partition to a chain: who declared whom down, which replica took over, and what the partition
  * handling strategy did. The record of a problem often names the fault directly, and skips these acts.
+ *
+ * A chain is the sequence of events (links) from a fault to a problem.
  */
 import type { Scenario } from '../../../scenario/model.ts';
 import {

@@ -1,6 +1,9 @@
 /**
  * Finds the cause of one problem, and its causal chain. If there are several causes, the one that affected the most
  * messages is chosen.
+ *
+ * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
+ * same queue.
  */
 import { handlerFailed } from '../../../world/records/applications.ts';
 import { deadLetterRouted } from '../../../world/records/messages.ts';
@@ -359,7 +362,7 @@ function traceWaitReason(waitCause: FoundWaitCause): TracedCause | undefined {
   return waitCause.reason === null ? undefined : traceWaitCause(waitCause, waitCause.reason);
 }
 
-/** Where no recorded wait explains a problem, the fate of the messages of its clients does. */
+/** Where no recorded wait explains a problem, the outcome of the messages of its clients does. */
 function traceWait(facts: TracingFacts, waitCause: FoundWaitCause): TracedProblem {
   const cause = traceWaitReason(waitCause);
   const chain = facts.explainer?.explainWaitCause(waitCause, findStuckHomes(facts, waitCause));

@@ -1,4 +1,8 @@
-/** A causal chain as the analysis traces it. Each link has a statement, which the output words. */
+/**
+ * A causal chain as the analysis traces it. Each link has a statement, which the output words.
+ *
+ * A chain is the sequence of events (links) from a fault to a problem.
+ */
 import type { StatedStep } from './steps.ts';
 import type { RecordReading } from '../evidence/records/record-traits.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';

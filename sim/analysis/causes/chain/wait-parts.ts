@@ -1,4 +1,8 @@
-/** Merges the pieces of a wait, one for each recorded obstacle, into the few parts that an answer shows. */
+/**
+ * Merges the pieces of a wait, one for each recorded obstacle, into the few parts that an answer shows.
+ *
+ * An obstacle is something that a client had to wait for, such as an alarm or an election.
+ */
 import { SECOND_US } from '../../../time.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';
@@ -147,7 +151,7 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
   }
   return runs.map((run) => {
     const [first, last] = [run[0]!, run.at(-1)!];
-    // Pieces that end at about the same time are no rounds, because one event can end several obstacles.
+    // Pieces that end at about the same time are not rounds, because one event can end several obstacles.
     const isRepeated = !follows(last.untilUs, first.untilUs) && REPEATABLE.has(last.ending.kind);
     const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US).length;
     const own = isRepeated

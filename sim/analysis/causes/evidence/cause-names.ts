@@ -7,7 +7,7 @@ import type { Dialect } from '../../result/dialects.ts';
  * A name is empty if it is unknown.
  */
 export interface CauseNames {
-  /** The node on which the fate was decided. */
+  /** The node on which the outcome was decided. */
   readonly node: string;
   readonly queue: string;
   readonly queueType: QueueTypeName;

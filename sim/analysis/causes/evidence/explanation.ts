@@ -1,5 +1,7 @@
 /**
  * Declares `Explanation`, the common type for the cause of an outcome, the reason for a wait, and the end of a chain.
+ *
+ * A chain is the sequence of events (links) from a fault to a problem.
  */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { LinkRole } from '../../result/chain.ts';

@@ -22,7 +22,7 @@ export interface DatedRange {
   readonly isNacked: boolean;
 }
 
-/** Messages of one queue that met the same fate for the same reason. */
+/** Messages of one queue that met the same outcome for the same reason. */
 export interface CauseGroup {
   /** The cause of the first message, or of the first message whose cause names a step of the scenario. */
   cause: Cause;

@@ -17,7 +17,7 @@ import type { FateCauseKind, CauseVariant } from '../evidence/cause-kinds.ts';
 import type { CauseNames } from '../evidence/cause-names.ts';
 import { findConsumerDialect } from '../evidence/client-dialects.ts';
 
-/** The hazard of messages whose fate no row explains. */
+/** The hazard of messages whose outcome no row explains. */
 export const UNEXPLAINED = 'unexplained';
 
 /**

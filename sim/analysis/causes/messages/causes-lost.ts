@@ -2,6 +2,8 @@
  * Causes of lost messages: no client received them, and no policy ended them. `LossCauses` finds the decision that took
  * the messages away. `findLossCause` adds the records behind the decision: the end of the replica, the outage, the
  * leader that went on without the copy. The first row of `table` that holds for this case is the cause.
+ *
+ * A copy is one message in one queue.
  */
 import type { Fact, Leadership, ReplicaEnded } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -125,7 +127,7 @@ export class LossCauses {
       .reduce((deciding, loss) => (decidesOver(loss, deciding) ? loss : deciding));
   }
 
-  /** The copy whose queue refused the publish. That decides its fate, whatever became of the other copies. */
+  /** The copy whose queue refused the publish. That decides its outcome, whatever became of the other copies. */
   private findRefusedCopy({ copies, publishEnd }: MessageRange): RangeCopies | undefined {
     const target = this.decisions.at(publishEnd)?.target;
     return copies.find(({ account }) => account.queue.name === target);
@@ -181,7 +183,7 @@ export class LossCauses {
     return { cause, queue, endDecision, hasGoneOn };
   }
 
-  /** An automatic acknowledgement is no cause of a loss that a manual one would have shared. */
+  /** An automatic acknowledgement is not a cause of a loss that a manual one would have shared. */
   private findDecisive(endDecision: number, { flags }: RangeCopies): Decision | null {
     const decision = this.decisions.at(endDecision);
     if (decision?.kind !== 'finished' || (flags & CopyFlag.autoAck) === 0) return decision;

@@ -90,7 +90,7 @@ const stillTerminating: CauseTraits = {
   variant: 'still_terminating',
 };
 
-/** A pod that starts or stops for less than this is no problem yet. */
+/** A pod that starts or stops for less than this is not a problem yet. */
 const USUAL_US = 60_000_000;
 /** States of pods that do not exist, or have no container. */
 const ABSENT = ['gone', 'waiting'];

@@ -8,7 +8,7 @@ import { findRepeatCause } from './causes-repeated.ts';
 export interface RedeliveredCase {
   readonly queue: string;
   readonly timeUs: number;
-  /** Bits of `CopyFlag`. */
+  /** Bits of `CopyFlag`, which describe the message in this queue. */
   readonly copy: number;
   /** The decision by which the copy was handed out again; null if this was the first time. */
   readonly again: Decision | null;

@@ -116,7 +116,7 @@ const timedOut = (message: RepeatedCase): boolean => message.republished?.state 
 const cameBack = (message: RepeatedCase): boolean =>
   (message.copy & CopyFlag.deadLetter) !== 0 && !republished(message);
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
-/** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was put back. */
+/** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was requeued. */
 const arrivedAgain = (message: RepeatedCase): boolean =>
   !hasOtherLeader(message) && getBasis(message) === null;
 /** The record in which a broker took the consumer's client for dead, and ended its channel. */
@@ -140,7 +140,7 @@ const followsStaleAnswer = (message: RepeatedCase): boolean => {
   return isRefused && message.queue.staleAnswers.some((answer) => answer.timeUs <= timeUs);
 };
 
-/** The moment at which the copy was put back. The queue may have lost its consumer then, for a reason of its own. */
+/** The moment at which the copy was requeued. The queue may have lost its consumer then, for a reason of its own. */
 const atRequeue = (message: RepeatedCase): CitingMoment => {
   const back = getBasis(message);
   if (back === null) return atRedelivery(message);
@@ -155,7 +155,7 @@ const atRequeue = (message: RepeatedCase): CitingMoment => {
   const [outage] = lost?.because ? [] : message.history.node(back.node).outages.at(back.timeUs);
   return { ...back, because: stale || (outage ?? lost)?.number || 0 };
 };
-/** The moment at which a rejected copy was put back. Its cause is what made the handler fail. */
+/** The moment at which a rejected copy was requeued. Its cause is what made the handler fail. */
 const atRejection = (message: RepeatedCase): DecisionMoment => {
   const back = atRequeue(message);
   return { ...back, because: findCauseAt(message.queue.failedAttempts, back.timeUs) || back.because };
@@ -224,7 +224,7 @@ const forwardedAgain: DuplicateCauses = [
     hazard: 'HAZ-36',
   },
 ];
-/** The last row of a table: a link brought the message once, nothing was put back, and its publisher sent it once. */
+/** The last row of a table: a link brought the message once, nothing was requeued, and its publisher sent it once. */
 const joinedByLink: CauseRow<RepeatedCase> = {
   kind: 'link_joined_routes',
   identity: ['link', 'queue', 'source'],

@@ -10,7 +10,7 @@ const DISCARD = 'destroyed';
 
 /**
  * The decision that would have destroyed this lost delivery if it had been requeued; null if none would have. That is
- * the fate of a leader that delivers into a partition, is replaced by a mirror on the other side, and is discarded
+ * the outcome of a leader that delivers into a partition, is replaced by a mirror on the other side, and is discarded
  * before any consumer has emptied it.
  */
 export function findLaterDiscard(

@@ -1,4 +1,9 @@
-/** Causes of losses in quorum queues. Most lost messages were never on a majority of members. */
+/**
+ * Causes of losses in quorum queues. Most lost messages were never on a majority of members.
+ *
+ * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
+ * what they can test.
+ */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import { indexByKind } from './cause.ts';
 import { classicTraits } from './lost-in-classic-queues.ts';

@@ -1,4 +1,9 @@
-/** Causes of losses on the way from a publisher to a queue, or from a queue to a consumer. */
+/**
+ * Causes of losses on the way from a publisher to a queue, or from a queue to a consumer.
+ *
+ * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
+ * what they can test.
+ */
 import { closeMissed } from '../../../world/records/messages.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';

@@ -1,6 +1,8 @@
 /**
- * Closes the accounts: each message and each copy gets its fate, each affected message gets its cause, and the sums are
- * checked. Messages are settled in ranges with equal histories.
+ * Closes the accounts: each message and each copy gets its outcome, each affected message gets its cause, and the sums
+ * are checked. Messages are settled in ranges with equal histories.
+ *
+ * To settle means to decide the final outcome after the run, not to acknowledge. A copy is one message in one queue.
  */
 import type { QueueGone } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -105,7 +107,7 @@ export class Outcomes {
     return [...this.byExchange.values()].toSorted((a, b) => b.messages - a.messages);
   }
 
-  /** Gives every message its fate and cause. Throws InvariantError if a sum does not match. */
+  /** Gives every message its outcome and cause. Throws InvariantError if a sum does not match. */
   settle(gaps: readonly SkippedRange[] = []): void {
     for (const publisher of this.accounts.publishers) this.settlePublisher(publisher);
     for (const gap of gaps) this.settleGap(gap);
@@ -144,7 +146,7 @@ export class Outcomes {
   // --- messages --------------------------------------------------------------------------------------------------
 
   /**
-   * Decides whether the messages are safe, unreachable or lost. `fates` has the fate of each copy. Lost messages get
+   * Decides whether the messages are safe, unreachable or lost. `fates` has the outcome of each copy. Lost messages get
    * their cause from `LossCauses`.
    */
   private settleMessages(stretch: MessageRange, fates: readonly CopyFate[]): void {
@@ -342,7 +344,7 @@ export class Outcomes {
 
   // --- copies ----------------------------------------------------------------------------------------------------
 
-  /** Counts the copies in one queue, and returns their fate. */
+  /** Counts the copies in one queue, and returns their outcome. */
   private settleCopy(copy: RangeCopies, range: MessageRange): CopyFate {
     const { account, flags } = copy;
     const found = decideFate(
@@ -367,7 +369,7 @@ export class Outcomes {
     return fate;
   }
 
-  /** The fate of a copy that the delayed message plugin still has at the end. */
+  /** The outcome of a copy that the delayed message plugin still has at the end. */
   private findDelayedFate({ endDecision }: RangeCopies): CopyFate | undefined {
     const kind = this.accounts.decisions.at(endDecision)?.kind;
     if (kind === 'delay_pending') return 'delayed';
@@ -506,7 +508,7 @@ function countLateArrivals({ cameAfterEnd }: RangeCopies['account'], { from, cou
 
 /**
  * Adds copies to the metrics of their queue, with the answers that the publisher received for them. Without `wasSent`,
- * the delayed message plugin still has them, so they are no backlog of the queue.
+ * the delayed message plugin still has them, so they are not a backlog of the queue.
  */
 function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange, wasSent: boolean): void {
   const { queue, highestDelivered, highestForwarded } = copy.account;

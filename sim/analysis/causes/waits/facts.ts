@@ -1,4 +1,8 @@
-/** Declares the inputs and the results of the search for wait causes. */
+/**
+ * Declares the inputs and the results of the search for wait causes.
+ *
+ * A wait cause is a disruption of the cluster, or another reason that several waits share.
+ */
 import type { Observation } from '../../../world/records/observation.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';

@@ -84,7 +84,7 @@ function findAbsentNodes({ reasons, endUs }: WaitFacts, states: StatesByNode): r
   }));
 }
 
-/** Nodes that ran out of memory or disk space and are not reported as down. Even a recovery is no all-clear. */
+/** Nodes that ran out of memory or disk space and are not reported as down. Even a recovery is not an all-clear. */
 export function findCrashedNodes(
   { reasons }: WaitFacts,
   atEnd: readonly DisruptionDraft[],

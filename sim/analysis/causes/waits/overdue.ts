@@ -1,4 +1,8 @@
-/** Adds the waits of consumers for deliveries to the other wait causes of a run. */
+/**
+ * Adds the waits of consumers for deliveries to the other wait causes of a run.
+ *
+ * A wait cause is a disruption of the cluster, or another reason that several waits share.
+ */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -47,7 +51,8 @@ export function addDeliveryWaits(
 ): readonly StatedWait[] {
   const all = [...longWaits];
   const hasEndless = waitCauses.some(isEndlessOutage);
-  // A wait cause that spans the waits of several clients at different times is no period in which one of them waited.
+  // A wait cause that spans the waits of several clients at different times is not a period in which one of them
+  // waited.
   const stated = waitCauses.flatMap((waitCause) => {
     if (waitCause.kind !== 'long_wait') return [];
     const { fromUs, untilUs } = spanWaits(waitCause);

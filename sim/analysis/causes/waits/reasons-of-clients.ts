@@ -139,7 +139,7 @@ export class ReasonsOfClients {
     );
     if (queue === undefined) return null;
     const cause = citeCause(findStarvingCause(queue, queue.starvedBy!, history));
-    // What came later, such as the wait after the cancellation, is no cause of the timeout.
+    // What came later, such as the wait after the cancellation, is not a cause of the timeout.
     return first.kind === 'wait_prefetch'
       ? { ...cause, causes: [...getCauses(cause), ...listEntryRecords(first)] }
       : { ...cause, further: [first] };

@@ -1,4 +1,8 @@
-/** Gives each node of the service graph its longest wait and its lateness. */
+/**
+ * Gives each node of the service graph its longest wait and its lateness.
+ *
+ * The service graph shows which workloads send messages to which.
+ */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { Workload } from '../../../scenario/model.ts';

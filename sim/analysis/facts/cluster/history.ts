@@ -189,7 +189,9 @@ export class History extends FactLog {
     return { timeUs: Math.max(block.lastUs, alarm?.fromUs ?? 0), because: alarm?.number ?? 0 };
   }
 
-  /** The server behind a proxy to which this client is connected; `node` itself if it is no proxy. Interned names. */
+  /**
+   * The server behind a proxy to which this client is connected; `node` itself if it is not a proxy. Interned names.
+   */
   behindProxy(node: number, client: string): number {
     return this.sessions.latest(node, client);
   }
@@ -200,7 +202,7 @@ export class History extends FactLog {
     return node === null ? null : this.findServer(node, client, timeUs);
   }
 
-  /** The node to which a proxy had passed this client at this time; `host` itself if it is no proxy. */
+  /** The node to which a proxy had passed this client at this time; `host` itself if it is not a proxy. */
   findServer(host: string, client: string, timeUs: number): string {
     return this.sessions.at(host, `client-${client}`, timeUs);
   }

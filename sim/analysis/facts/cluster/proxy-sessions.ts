@@ -44,12 +44,12 @@ export class ProxySessions {
     return this.markedDown.get(`${proxy} ${server}`)?.all ?? [];
   }
 
-  /** The server of the client's latest session; `node` itself if it is no proxy. Interned names. */
+  /** The server of the client's latest session; `node` itself if it is not a proxy. Interned names. */
   latest(node: number, host: string): number {
     return this.sessions.get(`${this.journal.text(node)} ${host}`)?.latest?.server ?? node;
   }
 
-  /** The server of the client's session at this time; `node` itself if it is no proxy. */
+  /** The server of the client's session at this time; `node` itself if it is not a proxy. */
   at(node: string, host: string, timeUs: number): string {
     const [session] = this.sessions.get(`${node} ${host}`)?.at(timeUs) ?? [];
     return session === undefined ? node : this.journal.text(session.server);

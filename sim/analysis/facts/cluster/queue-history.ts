@@ -32,7 +32,7 @@ export interface Synchronisation extends Span {
   awaited: readonly string[];
 }
 
-/** Called when other nodes lead a queue than before, and when the state of the queue changes. */
+/** Called whenever the leaders or the state of a queue change. */
 export type OnQueueChange = (timeUs: number, queue: QueueHistory) => void;
 
 export interface QueueLookup {
@@ -51,7 +51,7 @@ export class QueueHistory {
   readonly synchronisations = new Spans<Synchronisation>(SYNCHRONISATIONS_MAX);
   type: QueueTypeName = 'classic';
   durable = true;
-  /** The queue was declared, and has not been deleted since. */
+  /** True if the queue was declared, and has not been deleted since. */
   exists = true;
   leader: string | null = null;
   mirrored = false;
@@ -59,7 +59,7 @@ export class QueueHistory {
   prioritised = false;
   /** The time at which a member of an earlier queue with the same name joined this queue; null if none did. */
   formerBackUs: number | null = null;
-  /** The moment at which a replica first went on with other messages than its leader; null if none did. */
+  /** The moment at which a replica's messages first diverged from its leader's; null if none did. */
   astray: DecisionMoment | null = null;
   /**
    * Nodes whose mirror the leader has dropped although it still runs, each with the node of a mirror that has crashed
@@ -81,21 +81,21 @@ export class QueueHistory {
   readonly runningOn = new Set<string>();
   /** Nodes with a replica that nobody finds any more: a new mirror took its place, or its record was deleted. */
   readonly abandonedOn = new Set<string>();
-  /** The queue ended because the run closed its clients. That is no deletion, and explains nothing. */
+  /** True if the queue only ended because the run closed its clients. That does not count as a deletion. */
   endedInTeardown = false;
   /** The first `DELETIONS_MAX` deletions of the queue. */
   readonly deletions: QueueGone[] = [];
-  /** The record by which the queue is gone; null while the queue is there. */
+  /** The record of why the queue is deleted or has no leader; null while the queue is there. */
   gone: QueueGone | null = null;
-  /** The last record by which the queue was gone; null if there is none. */
+  /** The latest such record, which stays when the queue is back; null if there is none. */
   lastGone: QueueGone | null = null;
-  /** The record by which other nodes lost sight of the present leader; null if they see it, or if there is none. */
+  /** The record of why other nodes cannot reach the present leader; null if they can, or if there is none. */
   lostSight: QueueGone | null = null;
   /** The last record of a leader that stepped down because another node led already; null if there is none. */
   steppedDown: QueueGone | null = null;
   /** The first `OUTAGES_MAX` periods in which the queue had no leader. */
   readonly outages: QueueOutage[] = [];
-  /** The first `OUTAGES_MAX` periods in which other nodes took the queue for down although it had a leader. */
+  /** The first `OUTAGES_MAX` periods in which other nodes considered the queue down although it had a leader. */
   readonly sightLosses: QueueOutage[] = [];
   readonly promotions: Leadership[] = [];
   readonly leaderships = new Map<string, Leadership>();

@@ -1,6 +1,8 @@
 /**
  * What the ledger keeps about jobs, in addition to its accounts of messages and copies. A message that is processed at
  * its first delivery costs two bits.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../messages/accounts.ts';
@@ -298,7 +300,7 @@ export class JobAccounts {
    */
   measureFlow(queue: string): readonly [published: number, processed: number] | null {
     const getClock = ({ publisher }: CopyAccount): PublishClock => this.getPublisherJobs(publisher).clock;
-    // A starting backlog is there at time 0, and is no traffic.
+    // A starting backlog is there at time 0, and is not traffic.
     const own = [...this.byCopies.keys()].filter(
       (copies) => copies.queue.name === queue && getClock(copies).estimateUs(Infinity) > 0,
     );

@@ -1,6 +1,9 @@
 /**
  * Declares the interface that receives jobs as they are settled. The tally of totals and the table of outcomes
  * implement it.
+ *
+ * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
+ * not to acknowledge.
  */
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { Decision } from '../messages/decisions.ts';
@@ -37,6 +40,6 @@ export interface JobSink {
   addUnwanted(jobs: readonly TracedJob[], isWhole: boolean, ...range: Parameters<RangeCounter>): void;
   /** Jobs that do not count, because another output for the same input stands for their work. */
   addSurplus?(jobs: readonly TracedJob[], ...range: Parameters<RangeCounter>): void;
-  /** A confirmed copy for a retry or an error queue, which is no message of its own. */
+  /** A confirmed copy for a retry or an error queue, which is not a message of its own. */
   addConfirmedCopy?(): void;
 }

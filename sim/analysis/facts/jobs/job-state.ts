@@ -1,4 +1,8 @@
-/** Decides the final state of one job from the copies of its message. */
+/**
+ * Decides the final state of one job from the copies of its message.
+ *
+ * A job is one message that one subscriber has to process. A copy is one message in one queue.
+ */
 import type { JobState } from '../../../scenario/results.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobMark, MessageKey, Subscription } from './job-accounts.ts';
@@ -21,7 +25,7 @@ export interface TracedJob {
   readonly standIn?: Pick<Stop, 'queue' | 'isSetAside'> | undefined;
   /** True if a consumer of its home had it. `received` also has the deliveries to a stand-in. */
   readonly wasAttempted?: boolean;
-  /** It is the last output that a service could not publish for an input, whose fate it shares. */
+  /** It is the last output that a service could not publish for an input, whose outcome it shares. */
   readonly isFailedOutput?: boolean;
   /** How often it was processed. */
   readonly successes: number;

@@ -1,4 +1,9 @@
-/** Adds up settled jobs: by group, by consumer and over time. */
+/**
+ * Adds up settled jobs: by group, by consumer and over time.
+ *
+ * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
+ * not to acknowledge.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { classifyGroup, type RoutingCounts } from '../../result/job-outcomes.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
@@ -36,7 +41,7 @@ export interface OpenGroup extends Pick<JobGroup, 'state' | 'confirmed' | 'poiso
   readonly hadRoute: boolean;
   /** The run ended before the retries or the delay of these jobs did. */
   isCutOff: boolean;
-  /** The jobs were redelivered repeatedly, but their consumers make progress, so this is no redelivery loop. */
+  /** The jobs were redelivered repeatedly, but their consumers make progress, so this is not a redelivery loop. */
   isOnlySlow?: true;
   /** Shared by the groups that wait for the same consumers. */
   backlog?: UnsettledBacklog;

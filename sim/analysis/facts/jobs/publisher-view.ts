@@ -1,4 +1,8 @@
-/** Corrects the state of a traced job by what only its publisher knows: confirms, returns, calls and failed outputs. */
+/**
+ * Corrects the state of a traced job by what only its publisher knows: confirms, returns, calls and failed outputs.
+ *
+ * A job is one message that one subscriber has to process.
+ */
 import type { Decision } from '../messages/decisions.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { IdFlag } from '../messages/message-flags.ts';
@@ -67,7 +71,7 @@ export class PublisherView {
     return role.repeatsOutputs && reason === 'lost' && !hasArrived({ publisher, sequence });
   }
 
-  /** A failed output of a service shares the fate of its input, unless a later attempt has replaced it. */
+  /** A failed output of a service shares the outcome of its input, unless a later attempt has replaced it. */
   private followInput(job: TracedJob, sequence: number): readonly TracedJob[] {
     const input = this.lastAttempts?.get(sequence);
     if (input === undefined) return [];

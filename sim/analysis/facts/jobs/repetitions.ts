@@ -1,4 +1,8 @@
-/** How often a subscriber received and processed a message, and which delivery made it a duplicate. */
+/**
+ * How often a subscriber received and processed a message, and which delivery made it a duplicate.
+ *
+ * A job is one message that one subscriber has to process.
+ */
 import type { CopyAccount } from '../messages/accounts.ts';
 import {
   isFinished,

@@ -1,5 +1,7 @@
 /**
  * Reads from the scenario how each client behaves, as far as jobs depend on it. Real clients are not in the scenario.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
@@ -16,7 +18,7 @@ export interface ClientRole {
   readonly isAutoAck: boolean | null;
   /** The client records the end of its work on a message that was acknowledged automatically. */
   readonly reportsWork: boolean;
-  /** Its messages answer calls, and are no jobs of their own. */
+  /** True if the client's messages answer RPC calls, and so are not jobs of their own. */
   readonly sendsReplies: boolean;
   /** It uses confirms or transactions, so it knows which of its messages are not safe. */
   readonly awaitsConfirms: boolean;

@@ -1,6 +1,8 @@
 /**
  * Finds the jobs of one message, and the state of each. Each consumed queue that its lineage reaches first is the home
  * of one job. The job owns every copy that follows from there, up to a queue that serves other consumers.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import { IdFlag } from '../messages/message-flags.ts';
@@ -55,7 +57,7 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
       successes === 1 &&
       [...listReachable(home)].some((stop) => stop.successes > 0 && !stops.has(stop) && !isOwned(stop));
     const job = decideState(context, home, own, successes + Number(isRepeatedElsewhere));
-    // A job that moved on to the home of another job is not lost: it shares the fate of the copies there.
+    // A job that moved on to the home of another job is not lost: it shares the outcome of the copies there.
     const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
     const final = hasMovedOn ? decideState(context, home, [...stops], successes) : job;
     traced.push({ ...final, received: received.get(home) });

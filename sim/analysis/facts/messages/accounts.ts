@@ -1,6 +1,6 @@
 /**
  * The accounts of a run hold what is known of each message id (per publisher) and of each copy (per publisher and
- * queue). The watchers beside this file update the accounts from journal records. Fates, causes and metrics are
+ * queue). The watchers beside this file update the accounts from journal records. Outcomes, causes and metrics are
  * computed from the accounts. Each publisher numbers its ids without gaps, so the tables of `state-table.ts` stay
  * small.
  */
@@ -149,7 +149,7 @@ export class QueueAccount {
 
   /**
    * Call before the delivery that ends a pause, with the flags of its copy. Lost and skipped messages stay unseen too,
-   * but they are no backlog.
+   * but they are not a backlog.
    */
   endPause(timeUs: number, word: number, publishedUs: number): void {
     const isNew = (word & CopyFlag.deliveries) === 0;

@@ -5,7 +5,7 @@
  * Publishers with confirms want confirms from their start until they have stopped and every publish has an answer. A
  * publisher with a number of `messages` and no stop has stopped with its last publish. Consumers want deliveries from
  * their start, but not before the first publisher starts, until their stop. After the last publisher has stopped,
- * consumers want deliveries only while messages are left for them: an empty queue is no outage. The metric for all
+ * consumers want deliveries only while messages are left for them: an empty queue is not an outage. The metric for all
  * consumers together also counts the time in which messages wait because the next consumer is late.
  */
 import { OUTAGE_MIN_SECONDS } from '../../result/ordering.ts';
@@ -402,7 +402,7 @@ export class Availability {
       clients.map((client) => [client, client.findLongestPause(untilUs(client), endUs)]),
     );
     const leastUs = OUTAGE_MIN_SECONDS * SECOND_US;
-    // The time between two messages of a slow publisher is no wait.
+    // The time between two messages of a slow publisher is not a wait.
     const isBetweenTurns =
       clients.some(
         (each) => (measureSpan(each.meters.outages(untilUs(each), endUs).confirm) ?? 0) >= leastUs,

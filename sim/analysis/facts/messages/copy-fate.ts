@@ -1,4 +1,8 @@
-/** Decides the one outcome of each copy, from the accounts and from the state of its queue at the end of the run. */
+/**
+ * Decides the one outcome of each copy, from the accounts and from the state of its queue at the end of the run.
+ *
+ * The accounts are the state that is kept for each message (see `accounts.ts`). A copy is one message in one queue.
+ */
 import { fail } from '../../../kernel/invariant.ts';
 import type { CopyAccount } from './accounts.ts';
 import type { History } from '../cluster/history.ts';
@@ -21,7 +25,7 @@ export type CopyFate =
   | 'lost';
 
 /**
- * The fate of the copies of messages [from, to), whose bits of `CopyFlag` are `word`. `end` is null for a queue that
+ * The outcome of the copies of messages [from, to), whose bits of `CopyFlag` are `word`. `end` is null for a queue that
  * no longer exists. Throws InvariantError if the queue is empty although its leader has the copy and no record
  * removed the copy.
  */

@@ -1,5 +1,5 @@
 /**
- * A decision is a record that decided the fate of a message, stored once for all messages that share it. For example,
+ * A decision is a record that decided a message's outcome, stored once for all messages that share it. For example,
  * mq1 boots and discards a million transient messages of "orders":
  *
  * 1. The first record adds entry 1: `destroyed` on mq1, in "orders", with its time, its reason and the record behind
@@ -87,7 +87,7 @@ export interface Decision extends DecisionDetails {
   /** `because` for the kinds whose record names it; 0 if the ledger may have inferred it. */
   readonly recordedBecause: number;
   /**
-   * For `taken_again`, `basis` is the decision that put the copy back (null if there is none), and `state` has bits of
+   * For `taken_again`, `basis` is the decision that requeued the copy (null if there is none), and `state` has bits of
    * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back. For `published_again`, it is 1 after
    * a confirm timeout, and `basis` is the refusal by a full queue, if that was the reason. For `requeued`, `basis` is
    * the decision by which a rival leader has requeued the same copy.

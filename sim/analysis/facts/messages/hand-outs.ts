@@ -1,4 +1,8 @@
-/** Tracks which consumer has a copy, from when the queue delivers it until the leader removes it. */
+/**
+ * Tracks which consumer has a copy, from when the queue delivers it until the leader removes it.
+ *
+ * A copy is one message in one queue.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { handlerInterrupted } from '../../../world/records/applications.ts';

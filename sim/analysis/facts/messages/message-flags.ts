@@ -38,7 +38,7 @@ export const IdFlag = {
   abandoned: 1 << 18,
   /** The delayed message plugin has taken the message. */
   delayed: 1 << 19,
-  /** Stands in for `returned` if the message is delayed, because that return says nothing about its fate (DM-3). */
+  /** Stands in for `returned` if the message is delayed, because that return says nothing about its outcome (DM-3). */
   returnedDelayed: 1 << 20,
 } as const;
 
@@ -59,7 +59,7 @@ export const CopyFlag = {
    */
   passedOn: 1 << 8,
   /**
-   * The copy was put back into the queue, and has not been finished since. With automatic acknowledgement the bit stays
+   * The copy was requeued, and has not been finished since. With automatic acknowledgement the bit stays
    * set until the delivery.
    */
   requeued: 1 << 9,

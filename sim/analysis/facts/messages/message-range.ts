@@ -1,6 +1,6 @@
 /**
  * A message range is a sequence of one publisher's messages with equal histories. The ledger settles a range at once,
- * so a million messages with the same fate take one step.
+ * so a million messages with the same outcome take one step.
  */
 import type { Decisions } from './decisions.ts';
 import { type CopyAccount, type PublisherAccount, walkCopies } from './accounts.ts';

@@ -1,4 +1,8 @@
-/** Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way. */
+/**
+ * Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way.
+ *
+ * The accounts are the state that is kept for each message (see `accounts.ts`).
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import {

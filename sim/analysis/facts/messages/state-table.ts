@@ -1,7 +1,7 @@
 /**
  * Tables that hold one state word for each number from 0, in little memory. Words live in pages of 1,024. An open page
  * can be written and holds plain words. A page that has not been touched for a while is put away as runs of equal
- * words, and pages with equal content are stored once for the whole run. Thus messages with the same fate share one
+ * words, and pages with equal content are stored once for the whole run. Thus messages with the same outcome share one
  * page, and each 1,024 of them cost one reference. A regular alternation (routing keys used in turn) costs a few pages.
  * Only irregular words cost more. Every word can still change at any time: its page is then opened again.
  *

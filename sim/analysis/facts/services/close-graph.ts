@@ -1,4 +1,8 @@
-/** Turns the finished service graph into the plain data of `result.services`. */
+/**
+ * Turns the finished service graph into the plain data of `result.services`.
+ *
+ * The service graph shows which workloads send messages to which.
+ */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import { SECOND_US } from '../../../time.ts';

@@ -1,4 +1,8 @@
-/** Finds the service at which the damage of a job began. */
+/**
+ * Finds the service at which the damage of a job began.
+ *
+ * A job is one message that one subscriber has to process.
+ */
 import type { OwnDamage } from '../../result/services.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';

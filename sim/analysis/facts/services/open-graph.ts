@@ -1,4 +1,8 @@
-/** Holds the service graph while its counts are still being added up. */
+/**
+ * Holds the service graph while its counts are still being added up.
+ *
+ * The service graph shows which workloads send messages to which.
+ */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { OwnDamage } from '../../result/services.ts';
 import type { Inbox } from '../jobs/inboxes.ts';

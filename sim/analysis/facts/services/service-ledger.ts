@@ -1,4 +1,9 @@
-/** Settles the jobs of a run, and builds its service graph from the same walk. */
+/**
+ * Settles the jobs of a run, and builds its service graph from the same walk.
+ *
+ * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
+ * not to acknowledge.
+ */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { describeRole, isForwarder, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';

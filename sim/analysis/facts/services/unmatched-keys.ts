@@ -1,6 +1,8 @@
 /**
  * Finds routing keys that seem to be meant for a binding which carried nothing. Its subscriber has no jobs for those
  * messages, so it would look complete as long as it gets others.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import { countEdits } from '../../../catalog/rules/suggestions.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';

@@ -1,4 +1,7 @@
-/** Projects the backlogs that have not settled: how long they would take, and whether a limit reaches them first. */
+/**
+ * Projects the backlogs that are still changing at the end of a run: how long they would take to drain, and whether a
+ * limit reaches them first.
+ */
 import { SECOND_US } from '../../../time.ts';
 import type { BacklogLimits } from '../../../world/records/pending-change.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';

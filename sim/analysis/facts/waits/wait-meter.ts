@@ -1,6 +1,8 @@
 /**
  * Records when each subscriber starts messages, and when they were pending: due, unfinished, and with no working
  * handler. That is only known once a message starts or ends. `settle-waits.ts` adds the messages that never do.
+ *
+ * A job is one message that one subscriber has to process.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
@@ -329,7 +331,9 @@ export class WaitMeter {
     }
   }
 
-  /** Notes when a moved message is due. A dead letter from a queue with consumers is no delay, so it is due at once. */
+  /**
+   * Notes when a moved message is due. A dead letter from a queue with consumers is not a delay, so it is due at once.
+   */
   private move(record: HeardRecord<'message queue from'>, isDeadLetter: boolean): void {
     const { timeUs, publisher, sequence, from } = record;
     const { accounts } = this.jobs;

@@ -1,4 +1,8 @@
-/** Offers the moves that save the messages of some nodes, before another move discards them. */
+/**
+ * Offers the moves that save the messages of some nodes, before another move discards them.
+ *
+ * A move is one action of an operator in a plan to recover the cluster.
+ */
 import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { list, quoteFew } from '../../../output/words/phrases.ts';

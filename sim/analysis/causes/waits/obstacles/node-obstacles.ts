@@ -1,4 +1,8 @@
-/** What kept a node from working: its outages with their phases, and its disk. */
+/**
+ * What kept a node from working: its outages with their phases, and its disk.
+ *
+ * An obstacle is something that a client had to wait for, such as an alarm or an election.
+ */
 import type { OutageFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';

@@ -44,8 +44,8 @@ export interface WaitObstacle {
   /** For an obstacle that stops the client altogether: its start, as the ending of the piece that it interrupts. */
   readonly beginning?: WaitEnding | undefined;
   /**
-   * True for a fault that would have stopped the work too. It has its piece of the wait, but does not change the reason,
-   * because the obstacle before it still decided what became of the messages.
+   * True for a fault that would have stopped the work too. It has its piece of the wait, but does not change the
+   * reason, because the obstacle before it still decided what became of the messages.
    */
   readonly isConcurrent?: true;
   /** Adds to the reason that the obstacles behind it give. */

@@ -1,4 +1,8 @@
-/** Turns the periods in which a queue did not serve its clients into obstacles. */
+/**
+ * Turns the periods in which a queue did not serve its clients into obstacles.
+ *
+ * An obstacle is something that a client had to wait for, such as an alarm or an election.
+ */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import {
   getWorkloadClients,

@@ -1,4 +1,8 @@
-/** Finds the recorded events that leave a client of a healthy stream waiting forever. */
+/**
+ * Finds the recorded events that leave a client of a healthy stream waiting forever.
+ *
+ * An obstacle is something that a client had to wait for, such as an alarm or an election.
+ */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';
