@@ -47,11 +47,11 @@ export function reachVerdict(
   facts: SettledFacts,
   { timeline, noteMoments }: { readonly timeline: Timeline; readonly noteMoments: NoteMoments },
 ): RunVerdict {
-  const { metrics, scenario, performed, history, atEnd, flows } = facts;
+  const { metrics, scenario, performedScenario, history, atEnd, flows } = facts;
   timeline.addMessages(metrics.groups);
-  const notes = listRunNotes(performed, metrics, history, noteMoments, atEnd, facts);
+  const notes = listRunNotes(performedScenario, metrics, history, noteMoments, atEnd, facts);
   const finishedRun = atEnd === null ? null : facts;
-  const proof = measureProof(performed, metrics, history, notes, finishedRun);
+  const proof = measureProof(performedScenario, metrics, history, notes, finishedRun);
   const evidence = collectEvidence(metrics, atEnd ?? NOTHING_SEEN, {
     gaps: listGapsOfCheck(scenario, metrics, proof.gaps),
     flows,

@@ -131,7 +131,7 @@ function collectResultParts(
   return {
     ...facts,
     ...verdict,
-    scenario: facts.performed,
+    scenario: facts.performedScenario,
     observation: facts.atEnd ?? facts.observations.at(-1) ?? NOTHING_SEEN,
     unsent: describeUnsent(facts.scenario.workloads, facts.metrics.byWorkload),
     exercised: facts.coverage.exercised(),

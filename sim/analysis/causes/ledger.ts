@@ -412,8 +412,8 @@ export class Ledger {
       for (const name of names) {
         const counts = counted.get(name) ?? createZeroCounts();
         addCounts(sum, counts);
-        const own = Object.assign(createZeroCounts(), counts, availability.get(name));
-        metrics.set(name, Object.assign(own, this.applications.summarise([name])));
+        const totals = Object.assign(createZeroCounts(), counts, availability.get(name));
+        metrics.set(name, Object.assign(totals, this.applications.summarise([name])));
         counted.delete(name);
       }
       if (names.length > 1)

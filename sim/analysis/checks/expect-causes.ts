@@ -65,8 +65,8 @@ export function checkHazard(
   const name = toCauseHazardId(id);
   // Causes may use the name of an older hazard, which can cover more than this one. If the file says how this hazard
   // is seen, such causes do not count.
-  const own = cause === null && name !== id ? [] : causes.filter((each) => each.hazard === name);
-  const observed = stateSighting('hazard', shown, own);
+  const hazardCauses = cause === null && name !== id ? [] : causes.filter((each) => each.hazard === name);
+  const observed = stateSighting('hazard', shown, hazardCauses);
   if (here)
     return { line, path, expected: stateDemand('hazardShows', cause?.text ?? id), observed, held: shown };
   return {
@@ -74,7 +74,7 @@ export function checkHazard(
     path,
     expected: stateDemand('hazardAbsent', id),
     observed,
-    held: !shown && own.length === 0,
+    held: !shown && hazardCauses.length === 0,
   };
 }
 
@@ -89,10 +89,10 @@ export function listMatchingCauses(
 }
 
 function countMessages(row: CauseExpectation, causes: readonly CauseSummary[]): MessageCount {
-  const own = listMatchingCauses(row, causes);
+  const matchingCauses = listMatchingCauses(row, causes);
   return {
-    messages: own.reduce((sum, { messages }) => sum + messages, 0),
-    confirmed: own.reduce((sum, { confirmed }) => sum + confirmed, 0),
+    messages: matchingCauses.reduce((sum, { messages }) => sum + messages, 0),
+    confirmed: matchingCauses.reduce((sum, { confirmed }) => sum + confirmed, 0),
   };
 }
 

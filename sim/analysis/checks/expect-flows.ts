@@ -91,12 +91,12 @@ function findShortfall(
       missed.length === wanted.length ? 'none' : 'some',
       stateRemark('notRouted', missed, queues),
     );
-  const own = wanted.map((flow) => received.get(toFlowId(flow))!);
-  const partial = own.find(({ share }) => share < 1);
+  const receivedFlows = wanted.map((flow) => received.get(toFlowId(flow))!);
+  const partial = receivedFlows.find(({ share }) => share < 1);
   if (partial !== undefined) return fallShort('some', stateRemark('partlyRouted', partial, queues));
   const competitor = consumer.competitors.find(
     ({ name, queue, active }) =>
-      active && own.some((flow) => flow.queues.includes(queue) && !declares(name, flow)),
+      active && receivedFlows.some((flow) => flow.queues.includes(queue) && !declares(name, flow)),
   );
   if (competitor === undefined) return null;
   return fallShort('some', stateRemark('competitor', competitor.name, competitor.queue));
@@ -107,13 +107,15 @@ function findUndelivered(
   { flows }: ConsumerFlows,
   mindsSome: boolean,
 ): FlowFailure | null {
-  const own = flows.filter(createFlowMatcher([pattern]));
-  const missed = own.filter(({ delivered }) => delivered === 'none' || (delivered === 'some' && mindsSome));
+  const matchingFlows = flows.filter(createFlowMatcher([pattern]));
+  const missed = matchingFlows.filter(
+    ({ delivered }) => delivered === 'none' || (delivered === 'some' && mindsSome),
+  );
   if (missed.length === 0) return null;
   const isTotal = missed.every(({ delivered }) => delivered === 'none');
   const queues = [...new Set(missed.flatMap((flow) => flow.queues))];
   return fallShort(
-    isTotal && missed.length === own.length ? 'none' : 'some',
+    isTotal && missed.length === matchingFlows.length ? 'none' : 'some',
     stateRemark('undelivered', missed, queues, isTotal),
   );
 }

@@ -127,10 +127,10 @@ function checkQueue(
   const leader = observedFields.get('leader') ?? observedFields.get('master');
   observedFields.set('leader', leader).set('master', leader);
   return fields.map((field) => {
-    const known = observedFields.get(field.field);
+    const observedValue = observedFields.get(field.field);
     // The fields for delayed messages and dead letters are absent if there are none.
     const isCount = field.field === 'messages_delayed' || field.field === 'messages_dlx';
-    const value = known ?? (isCount ? 0 : undefined);
+    const value = observedValue ?? (isCount ? 0 : undefined);
 
     const at = {
       line: field.line,

@@ -32,8 +32,8 @@ function locateExcess(
 ): Pick<JudgedCheck, 'brokenBy'> {
   const routing = { unroutable: evidence.messages['unroutable'] ?? 0 };
   const all = evidence.work.groups.filter((group) => findGroupColumn(group, routing) === figure);
-  const own = all.filter((group) => isOfSubject(group, subject, evidence));
-  return own.length > 0 && own.length < all.length ? { brokenBy: own } : {};
+  const subjectGroups = all.filter((group) => isOfSubject(group, subject, evidence));
+  return subjectGroups.length > 0 && subjectGroups.length < all.length ? { brokenBy: subjectGroups } : {};
 }
 
 /**
@@ -82,11 +82,11 @@ export function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvi
   const inDoubt: SubjectCounts = doubted?.(isConsumer ? subject.name : undefined) ?? {};
   for (const [outcome, jobs] of Object.entries(inDoubt)) add(outcome as OutcomeCount, jobs);
   if (subject?.of === 'queue') return counts;
-  const own = subject === null ? work : work.by_consumer[subject.name]!;
+  const subjectWork = subject === null ? work : work.by_consumer[subject.name]!;
   return {
     ...counts,
-    total: own.total,
-    processed: own.processed_once + counts.duplicates!,
-    intended: own.intended,
+    total: subjectWork.total,
+    processed: subjectWork.processed_once + counts.duplicates!,
+    intended: subjectWork.intended,
   };
 }

@@ -97,18 +97,26 @@ function checkBlock(block: ExpectBlock, evidence: RunEvidence): JudgedCheck[] {
     ...prefixPaths(['messages'], checkMetrics(block.messages, evidence.messages)),
     ...prefixPaths(['availability'], checkMetrics(block.availability, evidence.availability)),
     ...block.workloads.flatMap(({ name, figures: expectations }) => {
-      const own = evidence.byWorkload.get(name) ?? {};
-      return prefixPaths(['workloads', name], checkMetrics(expectations, own, { of: 'workload', name }));
+      const workloadMetrics = evidence.byWorkload.get(name) ?? {};
+      return prefixPaths(
+        ['workloads', name],
+        checkMetrics(expectations, workloadMetrics, { of: 'workload', name }),
+      );
     }),
     ...checkServices(block.services ?? [], evidence.services),
     ...block.queues.flatMap(({ name, figures: expectations }) => {
-      const own = evidence.byQueue.get(name) ?? {};
-      return prefixPaths(['queues', name], checkMetrics(expectations, own, { of: 'queue', name }));
+      const queueMetrics = evidence.byQueue.get(name) ?? {};
+      return prefixPaths(['queues', name], checkMetrics(expectations, queueMetrics, { of: 'queue', name }));
     }),
     ...(block.resources ?? []).flatMap(({ node, figures: expectations }) => {
       const all = Object.entries(evidence.resources?.[node] ?? {});
-      const own = Object.fromEntries(all.filter(([, value]) => typeof value === 'number')) as MetricSet;
-      return prefixPaths(['resources', node], checkMetrics(expectations, own, { of: 'node', name: node }));
+      const nodeMetrics = Object.fromEntries(
+        all.filter(([, value]) => typeof value === 'number'),
+      ) as MetricSet;
+      return prefixPaths(
+        ['resources', node],
+        checkMetrics(expectations, nodeMetrics, { of: 'node', name: node }),
+      );
     }),
     ...block.at.flatMap((row, nth) =>
       prefixPaths(['at', nth], checkMoment(row, findObservation(row.timeUs, evidence))),

@@ -70,12 +70,12 @@ export class UnfinishedLatencies {
   }
 
   measureClient(name: string): MetricSet {
-    const own = this.metrics.clientLatencies.get(name);
-    if (own === undefined) return {};
-    const index = isPublisher(own.workload) ? this.byPublisher : this.byConsumer;
+    const clientLatencies = this.metrics.clientLatencies.get(name);
+    if (clientLatencies === undefined) return {};
+    const index = isPublisher(clientLatencies.workload) ? this.byPublisher : this.byConsumer;
     return {
-      ...this.measureEndToEnd(own.endToEnd, this.findGroups(index, name)),
-      ...this.measureConfirms(own.confirm, [name]),
+      ...this.measureEndToEnd(clientLatencies.endToEnd, this.findGroups(index, name)),
+      ...this.measureConfirms(clientLatencies.confirm, [name]),
       ...this.measureCalls(name),
     };
   }

@@ -12,7 +12,7 @@ import type { BrokenOff } from '../result/broken-off.ts';
 
 export interface RunFacts extends EndedRun {
   /** The scenario with the steps that happened, and the nodes that the run found for their roles. */
-  readonly performed: Scenario;
+  readonly performedScenario: Scenario;
   readonly model: BrokerVersion;
   readonly history: History;
   /** The state of the cluster at the end; null if a limit ended the run before. */
@@ -39,7 +39,7 @@ export function gatherFacts(
   const atEnd = run.observations.find(({ timeUs }) => timeUs === null) ?? null;
   return {
     ...run,
-    performed: { ...run.scenario, chaos: run.chaos },
+    performedScenario: { ...run.scenario, chaos: run.chaos },
     model: getVersion(run.scenario.rabbitmq).name,
     history,
     atEnd,

@@ -49,12 +49,12 @@ function listWaitCausesBehind(
   });
   // The set grows while it is read.
   for (const { workloads, sources } of reached) {
-    const own = meanwhile.filter((waitCause) =>
+    const workloadCauses = meanwhile.filter((waitCause) =>
       listWaitingWorkloads(waitCause).some(
         (name) => workloads.includes(name) || workloads.includes(findWorkloadName(name)),
       ),
     );
-    if (own.length > 0) return own;
+    if (workloadCauses.length > 0) return workloadCauses;
     for (const node of graph.nodes) if (sources.some(({ name }) => name === node.name)) reached.add(node);
   }
   return [];

@@ -47,12 +47,12 @@ export function addEvidence(drafts: readonly ProblemDraft[], facts: ProblemFacts
     const byReason = [...groupBy(groups, ({ reason }) => reason).values()].map((alike) =>
       alike.flatMap((group) => listGroupCauses(group, facts, listOfQueue)),
     );
-    const own = new Set(byReason.flat());
+    const messageCauses = new Set(byReason.flat());
     const reasons = new Set(waitCauses.map(({ reason }) => reason?.key));
-    const causes = facts.causes.filter((cause) => own.has(cause) || reasons.has(cause.key));
+    const causes = facts.causes.filter((cause) => messageCauses.has(cause) || reasons.has(cause.key));
     const queues = [
       ...groups.map(({ queue }) => queue),
-      ...[...own, ...waitCauses].flatMap((each) => each.queues),
+      ...[...messageCauses, ...waitCauses].flatMap((each) => each.queues),
       laggingQueue ?? '',
     ];
     const clients = [
@@ -155,9 +155,9 @@ function listGroupCauses(
   const recorded = listShares(facts, [group]).flatMap(({ cause: { outcome, rule, ofAnyQueue }, queue }) => {
     const isSame = (each: TracedCause): boolean =>
       each.outcome === outcome && each.rule === rule && each.ofAnyQueue === ofAnyQueue;
-    const own = listOfQueue(queue).filter(isSame);
+    const queueCauses = listOfQueue(queue).filter(isSame);
     // A message that all its queues lost is listed under only one of them.
-    return own.length > 0 ? own : (facts.causes.find(isSame) ?? []);
+    return queueCauses.length > 0 ? queueCauses : (facts.causes.find(isSame) ?? []);
   });
   if (recorded.length > 0) return recorded;
   const held = findPublisherWait(facts, group)?.reason;

@@ -118,9 +118,12 @@ export function failsAt(
   if (outcome === 'diverted' || outcome === 'queued' || outcome === 'intended') return false;
   const reaches = ({ name, inherited }: ServiceNode): boolean =>
     name === service || inherited.some((each) => each.origin === service && each.outcome === outcome);
-  const own = failed.filter(({ node }) => node === undefined || reaches(node)).map(({ check }) => check);
+  const relevantChecks = failed
+    .filter(({ node }) => node === undefined || reaches(node))
+    .map(({ check }) => check);
   return (
-    failsOn(own, getColumn(outcome), groups) || (outcome === 'duplicates' && failsOn(own, 'redelivered', []))
+    failsOn(relevantChecks, getColumn(outcome), groups) ||
+    (outcome === 'duplicates' && failsOn(relevantChecks, 'redelivered', []))
   );
 }
 

@@ -149,16 +149,16 @@ function addUnplacedGroups(drafts: readonly ProblemDraft[], facts: ProblemFacts)
       groups,
       facts,
     );
-    const known = byKey.get(draft.key);
-    if (known) extend({ ...known, size: known.size + draft.size }, groups);
+    const existing = byKey.get(draft.key);
+    if (existing) extend({ ...existing, size: existing.size + draft.size }, groups);
     else byKey.set(draft.key, draft);
   }
   for (const waitCause of facts.waitCauses.filter(
     (each) => holdsOnlyMessages(each) && !holdsDamage(each, facts),
   )) {
     const draft = createQueueProblem('stuck', waitCause.queues[0] ?? '', waitCause.messages, [], facts);
-    const known = byKey.get(draft.key) ?? draft;
-    byKey.set(draft.key, { ...known, waitCauses: [...(known.waitCauses ?? []), waitCause] });
+    const existing = byKey.get(draft.key) ?? draft;
+    byKey.set(draft.key, { ...existing, waitCauses: [...(existing.waitCauses ?? []), waitCause] });
   }
   return [...byKey.values()];
 }

@@ -66,12 +66,14 @@ export function countEvaded(a: WorkDone, b: WorkDone): number {
   const expected = b.acknowledgedEarly + earlyShare * Math.max(0, undelivered - a.gone - a.unfinished);
   // Each repeated delivery is acknowledged early again, but spares no further job.
   const early = Math.min(a.acknowledgedEarly, a.jobs);
-  const earlier =
+  const extraEarlyAcks =
     b.acknowledgedEarly === 0
       ? early
       : early - expected * (1 + NOISE) - Math.max(0, -fewer) - (b.backlog ?? 0);
   return (
-    (fewer > slack ? fewer : 0) + Math.max(0, earlier) + Math.max(0, (a.discarded ?? 0) - (b.discarded ?? 0))
+    (fewer > slack ? fewer : 0) +
+    Math.max(0, extraEarlyAcks) +
+    Math.max(0, (a.discarded ?? 0) - (b.discarded ?? 0))
   );
 }
 

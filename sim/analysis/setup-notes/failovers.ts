@@ -138,11 +138,11 @@ function listWaits({ metrics }: FailoverFacts, { name }: Workload): readonly Spa
 /** An attempt that fails leaves a short gap between two waits. */
 function listDisconnections({ waits }: History, workload: Workload): readonly Span[] {
   return getWorkloadClients(workload).flatMap(({ name }) => {
-    const own = [...waits.list('client', name), ...waits.list('host', CLIENT_HOST_PREFIX + name)]
+    const disconnections = [...waits.list('client', name), ...waits.list('host', CLIENT_HOST_PREFIX + name)]
       .filter(({ kind }) => DISCONNECTED.has(kind))
       .toSorted((a, b) => a.fromUs - b.fromUs);
     const spans: Span[] = [];
-    for (const { fromUs, untilUs } of own) {
+    for (const { fromUs, untilUs } of disconnections) {
       const last = spans.at(-1);
       if (last !== undefined && fromUs - last.untilUs < SECOND_US)
         last.untilUs = Math.max(last.untilUs, untilUs);

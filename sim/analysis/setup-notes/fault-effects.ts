@@ -8,10 +8,10 @@ import { hasMajorityWithout, listLeadership } from '../facts/cluster/states.ts';
 
 export function listFaultEffects(
   history: History,
-  performed: PerformedChaos,
+  performedChaos: PerformedChaos,
   flows: RunFlows,
 ): readonly FaultEffect[] {
-  return [...listOutages(history, flows), ...listStepEffects(history, performed)];
+  return [...listOutages(history, flows), ...listStepEffects(history, performedChaos)];
 }
 
 function toEffect(subject: string, how: FaultEffect['how'], { fromUs, untilUs }: Span): FaultEffect {

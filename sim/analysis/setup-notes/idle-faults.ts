@@ -36,24 +36,24 @@ interface PerformedFault {
 
 export function noteIdleFaults(
   scenario: Scenario,
-  performed: PerformedChaos,
+  performedChaos: PerformedChaos,
   metrics: LedgerMetrics,
   history: History,
 ): readonly Note[] {
-  const faults = listPerformedFaults(performed, history);
+  const faults = listPerformedFaults(performedChaos, history);
   if (faults.length === 0 || metrics.work.total === 0) return [];
-  return noteFaults(faults, createTrafficView(scenario, performed, metrics, history));
+  return noteFaults(faults, createTrafficView(scenario, performedChaos, metrics, history));
 }
 
 /** A note for each row of `chaos` of which no step met traffic. */
 export function noteIdleRows(
   scenario: Scenario,
-  performed: PerformedChaos,
+  performedChaos: PerformedChaos,
   metrics: LedgerMetrics,
   history: History,
 ): readonly IdleFaultNote[] {
-  const faults = listPerformedFaults(performed, history);
-  const traffic = createTrafficView(scenario, performed, metrics, history);
+  const faults = listPerformedFaults(performedChaos, history);
+  const traffic = createTrafficView(scenario, performedChaos, metrics, history);
   return [...groupBy(faults, ({ row }) => row.index).values()]
     .filter((own) => own.every((fault) => noteFaults([fault], traffic).length > 0))
     .map((own) => noteFaults(own, traffic)[0]!);
@@ -79,12 +79,12 @@ interface TrafficView {
 
 function createTrafficView(
   scenario: Scenario,
-  performed: PerformedChaos,
+  performedChaos: PerformedChaos,
   metrics: LedgerMetrics,
   history: History,
 ): TrafficView {
   const overUs = findEndOfTrafficUs(scenario, metrics);
-  const findMiss = createMissFinder(scenario, performed, history);
+  const findMiss = createMissFinder(scenario, performedChaos, history);
   const waits = metrics.waitCauses.filter((waitCause) => listWaitingWorkloads(waitCause).length > 0);
   if (waits.length === 0 && metrics.causes.length === 0 && metrics.work.gone === 0)
     return { overUs, findMiss };

@@ -76,9 +76,9 @@ function noteUrgentMessages(
 }
 
 function getPrefetch(workload: Workload): number {
-  const own = 'prefetch' in workload ? workload.prefetch : 0;
+  const ofConsumer = 'prefetch' in workload ? workload.prefetch : 0;
   const ofChannel = ('globalPrefetch' in workload && workload.globalPrefetch) || 0;
-  return Math.min(own || ofChannel, ofChannel || own);
+  return Math.min(ofConsumer || ofChannel, ofChannel || ofConsumer);
 }
 
 type ConsumersByQueue = ReadonlyMap<string, readonly Workload[]>;

@@ -128,10 +128,10 @@ function countLateMessages(
   leaving: QueueAges['leaving'] | undefined,
   lifeUs: number,
 ): { readonly messages: number; readonly oldestUs: number } {
-  const own = clients.flatMap(({ name }) => leaving?.get(name) ?? []);
+  const clientAges = clients.flatMap(({ name }) => leaving?.get(name) ?? []);
   return {
-    messages: own.reduce((sum, each) => sum + each.countAbove(lifeUs * TOLERANCE + SECOND_US), 0),
-    oldestUs: Math.max(0, ...own.map(({ maxUs }) => maxUs)),
+    messages: clientAges.reduce((sum, each) => sum + each.countAbove(lifeUs * TOLERANCE + SECOND_US), 0),
+    oldestUs: Math.max(0, ...clientAges.map(({ maxUs }) => maxUs)),
   };
 }
 

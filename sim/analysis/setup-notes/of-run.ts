@@ -46,9 +46,9 @@ export function listRunNotes(
   history: History,
   moments: NoteMoments,
   atEnd: Observation | null,
-  performed: PerformedChaos & { readonly durationUs: number },
+  performedChaos: PerformedChaos & { readonly durationUs: number },
 ): readonly Note[] {
-  const endUs = performed.durationUs;
+  const endUs = performedChaos.durationUs;
   // A queue that keeps its dead letters is reported as a disruption.
   const cycles = history.letterCircles
     .filter(({ keptIn }) => keptIn === null)
@@ -61,7 +61,7 @@ export function listRunNotes(
   );
   const lostFromQueues = metrics.lostFromQueues.map((lost): Note => ({ kind: 'lost_from_queue', lost }));
   return [
-    ...noteStepOutcomes(performed.steps, scenario, atEnd !== null),
+    ...noteStepOutcomes(performedChaos.steps, scenario, atEnd !== null),
     ...lostFromQueues.slice(0, QUEUES_NAMED_MAX),
     ...noteKeptDeathHeaders(scenario, history),
     ...cycles,
@@ -85,7 +85,7 @@ export function listRunNotes(
     ...noteQuorumChurn(history),
     ...noteUntracedLosses(metrics),
     ...noteOverruledPolicies(scenario),
-    ...noteDisplacedPolicies(scenario, performed.steps),
+    ...noteDisplacedPolicies(scenario, performedChaos.steps),
     ...late,
     ...noteUnenforcedTimeouts(scenario, ofFile, metrics, history),
     ...noteExpiredBehindUrgent(scenario, metrics),
@@ -96,8 +96,8 @@ export function listRunNotes(
     ),
     ...noteUnappliedPolicies(scenario, ofFile),
     ...noteExceededClientLimits(scenario, metrics),
-    ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performed, history)),
-    ...(atEnd === null ? [] : noteIdleFaults(scenario, performed, metrics, history)),
+    ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performedChaos, history)),
+    ...(atEnd === null ? [] : noteIdleFaults(scenario, performedChaos, metrics, history)),
   ];
 }
 

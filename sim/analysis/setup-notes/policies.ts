@@ -123,10 +123,10 @@ function noteOverridden(policy: Policy, met: readonly PolicyMatch[]): readonly N
   const winners = new Set(losing.map(({ inForce }) => inForce));
   return [...winners].flatMap((winner) => {
     if (winner === null) return [];
-    const own = losing.filter(({ inForce }) => inForce === winner);
+    const losersToWinner = losing.filter(({ inForce }) => inForce === winner);
     const { name, line } = policy;
-    const queues = listNames(own.map(({ queue }) => queue));
-    const by = { by: winner.name, byLine: winner.line, keys: listMissedKeys(policy, own[0]!) };
+    const queues = listNames(losersToWinner.map(({ queue }) => queue));
+    const by = { by: winner.name, byLine: winner.line, keys: listMissedKeys(policy, losersToWinner[0]!) };
     return [{ kind: 'policy_overridden', line, policy: name, queues, ...by }];
   });
 }

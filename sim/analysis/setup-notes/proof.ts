@@ -19,13 +19,13 @@ import { listPolicyNotes } from './policies.ts';
 import { isExchangePolicyKey } from '../../catalog/rules/setting-purposes.ts';
 import { type FoundGap, stateGap } from '../notes/found-gap.ts';
 
-/** `performed` is null if a limit ended the run, which then says nothing about what would have had traffic. */
+/** `performedChaos` is null if a limit ended the run, which then says nothing about what would have had traffic. */
 export function measureProof(
   scenario: Scenario,
   metrics: LedgerMetrics,
   history: History,
   notes: readonly Note[],
-  performed: PerformedChaos | null,
+  performedChaos: PerformedChaos | null,
 ): { readonly processed: number; readonly gaps: readonly FoundGap[] } {
   const processed = metrics.work.processed_once + metrics.work.processed_repeatedly;
   const ofFile = [
@@ -34,7 +34,7 @@ export function measureProof(
       .map((note) => toGap('idle_policy', note)),
     ...listRefusedDefinitions(scenario),
   ];
-  if (performed === null) return { processed, gaps: ofFile };
+  if (performedChaos === null) return { processed, gaps: ofFile };
   const steps = notes.flatMap((note) =>
     note.kind === 'step_outcome' && note.isIdle ? toGap('idle_fault', note) : [],
   );
@@ -48,7 +48,7 @@ export function measureProof(
       ? [{ kind: 'nothing_consumed', statement: stateGap('nothingConsumed') }]
       : listIdleConsumers(scenario, metrics);
   const hasIdleSteps = notes.some(({ kind }) => kind === 'load_over' || kind === 'fault_misses_traffic');
-  const faults = hasIdleSteps ? noteIdleRows(scenario, performed, metrics, history) : [];
+  const faults = hasIdleSteps ? noteIdleRows(scenario, performedChaos, metrics, history) : [];
   return {
     processed,
     gaps: [...consumers, ...steps, ...faults.map((note) => toGap('idle_fault', note)), ...ofFile],

@@ -30,7 +30,7 @@ export function measureCoverage(
   flows: RunFlows,
   { byQueue }: Pick<LedgerMetrics, 'byQueue'>,
   notes: readonly Note[],
-  performed: PerformedChaos,
+  performedChaos: PerformedChaos,
   history: History,
 ): Omit<MeasuredCoverage, 'failovers'> {
   const graph = new BindingGraph(scenario);
@@ -52,8 +52,8 @@ export function measureCoverage(
     ...notes.filter((note) => note.kind === 'dead_letters_lead_nowhere').map(toDeadLetterGap),
   ];
   return {
-    faultEffects: listFaultEffects(history, performed, flows),
-    sparedNodes: listSparedNodes(scenario, performed),
+    faultEffects: listFaultEffects(history, performedChaos, flows),
+    sparedNodes: listSparedNodes(scenario, performedChaos),
     gaps,
   };
 }

@@ -89,13 +89,17 @@ function* describeFix(
   const { searcher, cases } = cure;
   const plan = listPatchedMoves(cure);
   const patch = rows.at(-1)!.applied;
-  const own = { each: searcher.own, before: searcher.trials.baseline, after: (yield* searcher.run(plan))! };
+  const userRuns = {
+    each: searcher.own,
+    before: searcher.trials.baseline,
+    after: (yield* searcher.run(plan))!,
+  };
   const others = yield* compareCases(context, cases.others);
   const asWritten = reduced?.confirmed
     ? { each: cure.fullSize!.each, before: context, after: reduced.confirmed }
-    : own;
+    : userRuns;
   const main = findMainDamage(cure, run.result);
-  const returns = yield* returnsWithFault(context, [own, ...others], main);
+  const returns = yield* returnsWithFault(context, [userRuns, ...others], main);
   const claims = [
     ...claimChecked(context, others, (main && toScorecardColumn(main.measure)) ?? 'lost'),
     ...(yield* listRemains(
@@ -127,7 +131,7 @@ function* describeFix(
   const unproven = others.length === 0 && cases.others.length > 0;
   return {
     ...change,
-    gain: describeGain(context, [own, ...others]),
+    gain: describeGain(context, [userRuns, ...others]),
     sentence: table.rows
       .map(({ instruction, role }) =>
         role === 'optional' ? `Optionally, ${toClause(instruction)}` : instruction,
@@ -143,7 +147,7 @@ function* describeFix(
     ...(evidence && { other_runs: evidence }),
     lines: translateTestedLines(scenario, [
       ...labelLines(context, rows, change.lines),
-      ...listAssumedLines([own, ...others].map((pair) => pair.after.run.result)),
+      ...listAssumedLines([userRuns, ...others].map((pair) => pair.after.run.result)),
     ]),
     price: joinSentences(
       formatTradeOff([describeOwnPrice(run.result, after.run.result), ...listCosts(patch)]),
@@ -152,7 +156,7 @@ function* describeFix(
     ),
     claims,
     caveats: [
-      isCutOff(own.after.run.result)
+      isCutOff(userRuns.after.run.result)
         ? 'With the change, "settle" ends the run before the cluster has settled.'
         : '',
       unproven ? 'No other run of the fix could be made to its end.' : '',

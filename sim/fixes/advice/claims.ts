@@ -190,14 +190,14 @@ export function claimChecked(
 /** Writes `Remains` for a search that found no fix. */
 export function claimUncured(context: CureContext): readonly Claim[] {
   const { reduced: _, ...whole } = context;
-  const own = recordRun(whole, whole);
+  const userRun = recordRun(whole, whole);
   const column = whole.cure.limits
     .flatMap(({ measure, isPresent }) => (isPresent ? (toScorecardColumn(measure) ?? []) : []))
-    .find((each) => readMeasure(own.scorecard, each) > 0);
+    .find((each) => readMeasure(userRun.scorecard, each) > 0);
   if (column === undefined) return [];
   const text = joinSentences(
     'No tested change prevents this.',
     findWayOut(whole.run, column) || quoteCause(whole.run, column),
   );
-  return [{ ...createClaim('remains', text, column, [own]), as_written: true }];
+  return [{ ...createClaim('remains', text, column, [userRun]), as_written: true }];
 }

@@ -67,8 +67,14 @@ export function recordRun(
   const { command, representatives } = reduced?.runner ?? runner;
   // Overrides of matrix axes are dropped, because `matrix` already gives the command those values.
   const { overrides, matrix } = toRereadOptions(scenario, []);
-  const own = overrides.filter(([path]) => !Object.keys(matrix).some((axis) => path === `matrix.${axis}`));
-  return { seed, scorecard, command: representatives ? '' : command({ overrides: own, matrix }, seed) };
+  const plainOverrides = overrides.filter(
+    ([path]) => !Object.keys(matrix).some((axis) => path === `matrix.${axis}`),
+  );
+  return {
+    seed,
+    scorecard,
+    command: representatives ? '' : command({ overrides: plainOverrides, matrix }, seed),
+  };
 }
 
 /** Adds to a title how the scenario was reduced, if it was. */

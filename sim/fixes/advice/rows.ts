@@ -52,8 +52,8 @@ function* arrangeRole(
       ...base,
       ...listMoves(isLast ? all : groups.slice(0, nth + 1).flat()),
     ]);
-    const known = new Set((rows.at(-1)?.applied ?? searcher.complete(base)).map(identifyEdit));
-    const edits = applied.filter((edit) => !known.has(identifyEdit(edit)));
+    const appliedEditIds = new Set((rows.at(-1)?.applied ?? searcher.complete(base)).map(identifyEdit));
+    const edits = applied.filter((edit) => !appliedEditIds.has(identifyEdit(edit)));
     if (edits.length === 0) continue;
     const trial = yield* searcher.own.run(applied);
     // A step that loses more messages than the run as written is merged into the next row, so nobody stops there.
@@ -77,8 +77,8 @@ function gatherAlike(
   const listEdits = (count: number): Edits =>
     searcher.complete([...base, ...listMoves(groups.slice(0, count).flat())]);
   const listAdded = (nth: number): Edits => {
-    const known = listEdits(nth).map(identifyEdit);
-    return listEdits(nth + 1).filter((edit) => !known.includes(identifyEdit(edit)));
+    const earlierEditIds = listEdits(nth).map(identifyEdit);
+    return listEdits(nth + 1).filter((edit) => !earlierEditIds.includes(identifyEdit(edit)));
   };
   for (const step of steps) {
     groups.push([step]);

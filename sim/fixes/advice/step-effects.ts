@@ -28,11 +28,13 @@ export function* measureSteps(
 ): Steps<readonly (readonly StepEffect[])[]> {
   const all: (readonly StepEffect[])[] = [];
   for (const [nth, row] of rows.entries()) {
-    const own = measureOwn(context, rows, nth);
+    const userRunEffect = measureOwn(context, rows, nth);
     const edits = [rows[nth - 1]?.applied ?? [], row.applied] as const;
     const inWorse = worse && (yield* measureWorse(context, worse, edits));
     const other = inWorse ?? (yield* measureNeed(context, row, edits));
-    const effects = [own, other && omitKnown(other, own)].filter((effect) => effect !== undefined);
+    const effects = [userRunEffect, other && omitKnown(other, userRunEffect)].filter(
+      (effect) => effect !== undefined,
+    );
     const hasGain = effects.some(({ gains }) => gains.length > 0);
     const shown = hasGain ? effects : [measureOwn(context, rows, nth, true) ?? []].flat();
     all.push(shown.filter(({ gains, costs }) => gains.length + costs.length > 0));

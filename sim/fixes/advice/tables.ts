@@ -98,10 +98,10 @@ export function labelLines(
   const parts = rows.flatMap(({ edits }, nth) => listParts(edits, nth));
   return lines.map((line) => {
     if (parts.length === 1 || line.place !== 'clients' || line.file === undefined) return line;
-    const own = parts.filter(({ edits }) =>
+    const partsWithLine = parts.filter(({ edits }) =>
       listLines(extendEdits(context, edits)).some(({ text }) => text === line.text),
     );
-    return own.length === 0 ? line : { ...line, steps: own.map(({ label }) => label) };
+    return partsWithLine.length === 0 ? line : { ...line, steps: partsWithLine.map(({ label }) => label) };
   });
 }
 

@@ -17,17 +17,17 @@ export function* describeVariedRuns(
   const { reduced, ...whole } = context;
   const { result } = whole.run;
   const { cases } = whole.cure;
-  const own = recordRun(whole, whole);
+  const userRun = recordRun(whole, whole);
   const [first, ...others] = yield* recordVariations(context, [cases.own, ...cases.varied]);
   const { isLight: _, ...written } = first!;
-  const all = [{ ...written, ...own }, ...others];
+  const all = [{ ...written, ...userRun }, ...others];
   // Variations that ran on fewer queues are not listed, because no command can repeat them.
   const variations = reduced?.changes === null ? [] : all;
   const worse = findWorseClaim(all);
   const claims = [
     ...describeStakes(result.at_stake ?? [])
       .filter((text) => result.answer.caveats.includes(text))
-      .map((text) => createClaim('could_lose', text, 'at_stake', [own])),
+      .map((text) => createClaim('could_lose', text, 'at_stake', [userRun])),
     ...(worse === null ? [] : [worse]),
   ];
   return {

@@ -24,12 +24,12 @@ const PROBLEMS_MAX = 2;
 
 export function* findWorseCase(context: CureContext): Steps<WorseCase | undefined> {
   const { cases, searcher } = context.cure;
-  const own = context.run.result;
+  const userResult = context.run.result;
   const all = [...new Set([...cases.varied, ...cases.others])].filter(({ check }) => check !== 'longer_run');
   const trials = yield* joinSteps(all.map((each) => each.run([])));
   const found = all
     .flatMap((each, nth) =>
-      listWorseProblems(trials[nth]!, own).length > 0 ? { each, trial: trials[nth]! } : [],
+      listWorseProblems(trials[nth]!, userResult).length > 0 ? { each, trial: trials[nth]! } : [],
     )
     .toSorted((a, b) => compareSeverity(b.trial.run.result.scorecard, a.trial.run.result.scorecard));
   const [worst] = found;
@@ -37,7 +37,7 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
   const describe = (each: FixCase, trial: Trial): WorseCase => {
     const { seed, command } = recordRun(context, trial);
     const isLight = hasLightTraffic(context, each);
-    const problems = listWorseProblems(trial, own);
+    const problems = listWorseProblems(trial, userResult);
     return {
       each,
       run: {
@@ -45,13 +45,13 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
         seed,
         command,
         ...(isLight && { is_light: true }),
-        ...storeVocabulary(findPublisherWords(own)),
+        ...storeVocabulary(findPublisherWords(userResult)),
         problems,
       },
     };
   };
   const rank = (trial: Trial | null): number => {
-    const [first] = listWorseProblems(trial, own);
+    const [first] = listWorseProblems(trial, userResult);
     return first === undefined ? Infinity : rankProblem(first);
   };
   for (const { each, trial } of found

@@ -197,10 +197,10 @@ function listNewNodes(scenario: Scenario, added: readonly string[]): readonly Ch
 
 /** Picks the emptiest zone, or a new one if there are under three: one of two always has half of the nodes. */
 function chooseZone(scenario: Scenario, ofNodes: readonly string[]): string {
-  const known = new Set([...listZones(scenario).map(({ name }) => name), ...ofNodes]);
-  if (known.size < MAJORITY_NODES) return known.has(NEW_ZONE) ? `${NEW_ZONE}-2` : NEW_ZONE;
+  const zoneNames = new Set([...listZones(scenario).map(({ name }) => name), ...ofNodes]);
+  if (zoneNames.size < MAJORITY_NODES) return zoneNames.has(NEW_ZONE) ? `${NEW_ZONE}-2` : NEW_ZONE;
   const count = (zone: string): number => ofNodes.filter((each) => each === zone).length;
-  return [...known].toSorted((a, b) => count(a) - count(b))[0]!;
+  return [...zoneNames].toSorted((a, b) => count(a) - count(b))[0]!;
 }
 
 /** Continues the numbering. Beside names of sites, such as `east1` and `west1`, one new node is `tiebreaker`. */

@@ -60,8 +60,8 @@ function estimateBusyHandlers({ workloads }: Scenario, workload: Workload, resul
   const perSecond = workloads
     .filter(isOriginator)
     .reduce((sum, { ratePerSecond, count }) => sum + (ratePerSecond ?? 0) * count, 0);
-  const own = result.work.by_consumer[workload.name]?.total ?? 0;
+  const workloadJobs = result.work.by_consumer[workload.name]?.total ?? 0;
   const entered = result.work.end_to_end?.entered ?? result.messages.published;
-  const share = own > 0 && entered > 0 ? own / entered : 1;
+  const share = workloadJobs > 0 && entered > 0 ? workloadJobs / entered : 1;
   return (share * perSecond * computeLongestWorkUs(workload)) / SECOND_US;
 }

@@ -127,14 +127,15 @@ function moveToOtherNode(
   workload: Workload,
   row: DataMap,
 ): InstancePlace | undefined {
-  const own = nodes.find(({ name }) => name === workload.via[0]?.name);
-  const peers = nodes.filter(({ cluster }) => cluster === own?.cluster).map(({ name }) => name);
+  const connectedNode = nodes.find(({ name }) => name === workload.via[0]?.name);
+  const peers = nodes.filter(({ cluster }) => cluster === connectedNode?.cluster).map(({ name }) => name);
   const isolated = chaos
     .flatMap(({ action }) => (action.verb === 'partition' ? action.groups : []))
     .filter((group) => 2 * group.filter((name) => peers.includes(name)).length < peers.length)
     .flat();
   const others = peers.filter((name) => !isolated.includes(name));
-  if (own === undefined || !isolated.includes(own.name) || others.length === 0) return undefined;
+  if (connectedNode === undefined || !isolated.includes(connectedNode.name) || others.length === 0)
+    return undefined;
   const via = [...others, ...peers.filter((name) => isolated.includes(name))];
   return { where: `on ${others[0]}`, keys: { [workload.kind]: { ...toMap(row[workload.kind]), via } } };
 }

@@ -132,12 +132,12 @@ function findEdits(site: SettingSite): SiteEdits {
     const milder = isBoldest ? larger.filter((each) => each !== value) : [];
     return { ...createStep(value), milder: milder.map(createMilder) };
   };
-  const known = new Set(
+  const presentValues = new Set(
     [site.readEffective(context.key) ?? null, ...(isWritten ? [] : [UNSET])].map(formatFlowValue),
   );
-  if (site.readEffective(context.key) === undefined) known.delete('null');
+  if (site.readEffective(context.key) === undefined) presentValues.delete('null');
   const isNew = (value: Data): boolean =>
-    !known.has(formatFlowValue(value)) && Boolean(known.add(formatFlowValue(value)));
+    !presentValues.has(formatFlowValue(value)) && Boolean(presentValues.add(formatFlowValue(value)));
   const listed = values.filter(isNew).map(create);
   const scaled = [...(removesLimit ? [] : larger.slice(-1)), ...smaller]
     .filter(isNew)
@@ -353,6 +353,6 @@ function writeNeeded(site: SettingSite, key: string, value: Data): readonly Advi
 /** The first choice of these keys, wherever the scenario can have them. */
 export function listSettingChanges(scenario: Scenario, keys: readonly string[]): readonly Change[] {
   const sites = listSites(scenario, []);
-  const own = keys.flatMap((key) => sites.filter(({ context }) => context.key === key));
-  return listChanges(own.flatMap((site) => listEdits(site).edits.slice(0, 1)));
+  const keySites = keys.flatMap((key) => sites.filter(({ context }) => context.key === key));
+  return listChanges(keySites.flatMap((site) => listEdits(site).edits.slice(0, 1)));
 }

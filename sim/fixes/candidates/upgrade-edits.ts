@@ -28,16 +28,17 @@ export function rehearsesUpgrade({ chaos }: Scenario): boolean {
 
 /** The upgrade to the advised series, with its path and the migration of mirrored queues. Empty from that series on. */
 export function listUpgrades(scenario: Scenario): Edits {
-  const own = getVersion(scenario.rabbitmq);
+  const currentVersion = getVersion(scenario.rabbitmq);
   // A scenario that rehearses an upgrade keeps its version, because that is where the real cluster starts.
-  if (rehearsesUpgrade(scenario) || compareVersions(own.name, ADVISED_SERIES) >= 0) return [];
+  if (rehearsesUpgrade(scenario) || compareVersions(currentVersion.name, ADVISED_SERIES) >= 0) return [];
   // The upgrade from such an old release is long, so only `listLaterFeatures` offers it, for a needed feature.
   if (isUncompared(scenario.rabbitmq)) return [];
-  const migration = own.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
+  const migration = currentVersion.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
   const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
   const renames = renameWalSettings(scenario);
   const effects = joinEffects(migration);
-  const between = findUpgradePath(scenario.rabbitmq ?? own.name, ADVISED_SERIES)?.slice(0, -1) ?? [];
+  const between =
+    findUpgradePath(scenario.rabbitmq ?? currentVersion.name, ADVISED_SERIES)?.slice(0, -1) ?? [];
   const first = migration.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
   const route = between.length === 0 ? '' : ` (through ${list(between)})`;
   const last =
@@ -54,7 +55,7 @@ export function listUpgrades(scenario: Scenario): Edits {
         ...joinEffects(renames).changes,
       ],
       cost: 'high',
-      drawback: own.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined,
+      drawback: currentVersion.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined,
     }),
   ];
 }

@@ -92,18 +92,18 @@ export function completeArgument({ path, context }: SettingSite, edit: Edit): Ed
   const isFlag = key === 'durable' || key === 'auto_delete';
   const below = isFlag ? `.${key}` : `.arguments.${key}`;
   if (!path.endsWith(below)) return edit;
-  const own = path.slice(0, -below.length);
-  const group = groupDeclarations(scenario).get(own) ?? [];
-  if (isFlag) return completeFlag(edit, own, key, group);
+  const queuePath = path.slice(0, -below.length);
+  const group = groupDeclarations(scenario).get(queuePath) ?? [];
+  if (isFlag) return completeFlag(edit, queuePath, key, group);
   const [name, ...otherNames] = new Set(group.flatMap(({ queues }) => queues.map((queue) => queue.name)));
   if (name === undefined) return edit;
   const agrees = group.every(({ fields }) => toMap(fields['arguments'])[key] === value);
   const elsewhere = group
-    .filter((each) => agrees && each.path !== own)
+    .filter((each) => agrees && each.path !== queuePath)
     .flatMap((each) =>
-      edit.changes.map((change) => ({ ...change, path: each.path + change.path.slice(own.length) })),
+      edit.changes.map((change) => ({ ...change, path: each.path + change.path.slice(queuePath.length) })),
     );
-  const isOfQueue = own.startsWith('queues.') || (agrees && otherNames.length === 0);
+  const isOfQueue = queuePath.startsWith('queues.') || (agrees && otherNames.length === 0);
   const instruction = isOfQueue
     ? edit.instruction
     : edit.instruction.replace('{name}', 'the queues that {name} {declares|declare}');

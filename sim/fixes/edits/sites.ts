@@ -61,8 +61,8 @@ export function listSites(
   scenario: Scenario,
   shortages: SettingContext['shortages'],
 ): readonly SettingSite[] {
-  const known = getOrInsert(knownSites, scenario, () => new Map<string, readonly SettingSite[]>());
-  return getOrInsert(known, shortages.join(), () => findSites(scenario, shortages));
+  const sitesByShortage = getOrInsert(knownSites, scenario, () => new Map<string, readonly SettingSite[]>());
+  return getOrInsert(sitesByShortage, shortages.join(), () => findSites(scenario, shortages));
 }
 
 function findSites(scenario: Scenario, shortages: SettingContext['shortages']): readonly SettingSite[] {
@@ -125,8 +125,10 @@ function* visit(schema: Schema, place: SiteLocation, inherited?: Setting): Gener
 function* visitTable(keys: SettingsByKey, place: SiteLocation): Generator<SettingSite> {
   const table = toMap(place.context.value);
   const readEffective = (key: string): Data | undefined => {
-    const own = keys[key];
-    return readField(table, key) ?? (own?.owner === 'nobody' ? undefined : own?.default);
+    const keyDeclaration = keys[key];
+    return (
+      readField(table, key) ?? (keyDeclaration?.owner === 'nobody' ? undefined : keyDeclaration?.default)
+    );
   };
   for (const [key, setting] of Object.entries(keys)) {
     if (setting.owner === 'nobody') continue;

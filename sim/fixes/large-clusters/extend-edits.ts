@@ -42,12 +42,12 @@ export function createExtender(small: RanScenario, { scenario, run }: RanScenari
     const alike = /^(?:queues|workloads|bindings)\./.test(target) ? sites.get(classes.get(target) ?? '') : [];
     return (alike ?? []).map((site) => createSettingEdit(site, changes[0]!.value));
   };
-  const known = new Map<string, Edits>();
+  const extendedByEdit = new Map<string, Edits>();
   return (edits) =>
     mergeEdits(
       ...new Set(
         edits.map((edit) => {
-          const extended = getOrInsert(known, identifyEdit(edit), () => extend(edit));
+          const extended = getOrInsert(extendedByEdit, identifyEdit(edit), () => extend(edit));
           return extended.length > 0 ? extended : [edit];
         }),
       ),

@@ -154,18 +154,18 @@ class FlowGraph {
     const { vhost = DEFAULT_VHOST } = spec;
     const named = (name: string): QueuePart => this.queue(toResourceName(vhost, name));
     const others = 'otherQueues' in spec ? (spec.otherQueues ?? []) : [];
-    const own = 'queue' in spec ? [spec.queue, ...others].map(named) : [];
+    const declaredQueues = 'queue' in spec ? [spec.queue, ...others].map(named) : [];
     if ('declare' in spec && spec.declare !== null)
-      for (const queue of own) queue.tables.push(spec.declare.arguments);
+      for (const queue of declaredQueues) queue.tables.push(spec.declare.arguments);
     for (const { name, declaration } of listDeclaredTargets(spec))
       named(name).tables.push(declaration.arguments);
     const { requestQueue, churnsQueues } = describeRole(spec);
-    if (requestQueue !== null) this.arrive(own[0]!, requestQueue);
+    if (requestQueue !== null) this.arrive(declaredQueues[0]!, requestQueue);
     const part: FlowPart = {
       subject: client,
       // A numbered workload's name is a trait, so it matches no other: only its last clients can be left out.
       traits: [spec.numbered === true ? spec.name : '', omitNames(spec)],
-      uses: [own],
+      uses: [declaredQueues],
       isUnique: churnsQueues,
       parent: null,
     };

@@ -194,9 +194,9 @@ function reduceDraft(draft: Draft, flows: readonly QueueFlow[], kept: ReadonlySe
       (row) => row['destination_type'] === 'exchange' || !isDropped(row, 'destination'),
     ),
     workloads: rows('workloads').flatMap((row) => {
-      const own = clients.get(toText(row['name']) ?? '') ?? [];
-      if (own[0] === undefined) return [];
-      return [own[0].workload.numbered === true ? { ...row, count: own.length } : row];
+      const rowClients = clients.get(toText(row['name']) ?? '') ?? [];
+      if (rowClients[0] === undefined) return [];
+      return [rowClients[0].workload.numbered === true ? { ...row, count: rowClients.length } : row];
     }),
   });
   const mentioned = new Set(

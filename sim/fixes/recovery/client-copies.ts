@@ -52,10 +52,10 @@ export class ClientCopies {
 
   /** Adds a copy of a workload, without its `stop`. Its secrets are masked, because plans are printed. */
   copy({ name: original, kind }: Workload, name: string, settings: FieldTable): Change {
-    const own = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
+    const copySettings = setKeys(toMap(this.written.get(original)?.[kind]), { stop: undefined, ...settings });
     return {
       path: 'workloads.+',
-      value: { name, [kind]: maskSetting(kind, own, this.headers.isIdleSecret) },
+      value: { name, [kind]: maskSetting(kind, copySettings, this.headers.isIdleSecret) },
     };
   }
 

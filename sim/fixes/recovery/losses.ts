@@ -38,7 +38,7 @@ export function measureLosses(before: HeldState, after: HeldState, clients: Clie
 
 /** Lists the queues with too few replicas. A member that was removed on purpose before the plan does not count. */
 function listReplicaGaps(before: ClusterInventory, after: ClusterInventory): readonly ReplicaGap[] {
-  const earlier = new Map(
+  const formerMembers = new Map(
     before.queues.map(({ key, seen }) => [key, seen.type === 'classic' ? [] : seen.members]),
   );
   return after.queues
@@ -51,7 +51,7 @@ function listReplicaGaps(before: ClusterInventory, after: ClusterInventory): rea
         return { queue, nodes, replicas, wanted: mirrorsWanted + 1 };
       }
       const former = group.filter(
-        (node) => after.erasedNodes.includes(node) || (earlier.get(key) ?? group).includes(node),
+        (node) => after.erasedNodes.includes(node) || (formerMembers.get(key) ?? group).includes(node),
       );
       const wanted = [...new Set([...seen.members, ...former])].slice(0, group.length);
       const nodes = wanted.filter((node) => !seen.online.includes(node));

@@ -102,8 +102,8 @@ export class SafetyGate {
     const { listFindings } = this;
     if (listFindings === undefined) return null;
     return tryIfValid(() => {
-      const own = (this.ownFindings ??= listFindings(this.trials.scenario));
-      return [...listFindings(fixed)].flatMap(([key, title]) => (own.has(key) ? [] : title));
+      const originalFindings = (this.ownFindings ??= listFindings(this.trials.scenario));
+      return [...listFindings(fixed)].flatMap(([key, title]) => (originalFindings.has(key) ? [] : title));
     });
   }
 }

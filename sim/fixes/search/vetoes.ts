@@ -168,8 +168,8 @@ export const vetoes: readonly FixVeto[] = [
         (edit) => isCorrection(edit) && edit.practice !== undefined && edit.purpose === undefined,
       );
       if (measure === 'lost' && corrects && after.work.total >= before.work.total) return false;
-      const known = listAcknowledgingEarly(scenarioBefore);
-      const acksEarlier = listAcknowledgingEarly(scenario).some((name) => !known.includes(name));
+      const earlyAckersBefore = listAcknowledgingEarly(scenarioBefore);
+      const acksEarlier = listAcknowledgingEarly(scenario).some((name) => !earlyAckersBefore.includes(name));
       const evaded = countEvaded(after, before, acksEarlier);
       return (
         evaded > 0 && 2 * evaded >= measureTotals(before)[measure] - measureTotals(after, before)[measure]

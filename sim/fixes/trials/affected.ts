@@ -27,8 +27,15 @@ export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<str
     getWorkloadClients(workload).some(({ name }) => named.has(name)),
   );
   const all = [...new Set([...topology.queues.map(({ name }) => name), ...[...used.values()].flat()])];
-  const own = [...all.filter((name) => named.has(name)), ...suffering.flatMap((each) => used.get(each)!)];
-  const queues = new Set(own.length === 0 ? all : [...own, ...listLikeQueues(scenario, new Set(own))]);
+  const affectedQueues = [
+    ...all.filter((name) => named.has(name)),
+    ...suffering.flatMap((each) => used.get(each)!),
+  ];
+  const queues = new Set(
+    affectedQueues.length === 0
+      ? all
+      : [...affectedQueues, ...listLikeQueues(scenario, new Set(affectedQueues))],
+  );
   const governs = (pattern: string): boolean => {
     const compiled = compilePattern(pattern);
     // A pattern that matches no queue also counts, because it may be a typo that was meant for these.

@@ -248,9 +248,9 @@ export class Trials {
    */
   *test(edits: Edits, each = this.own): Steps<Trial | null> {
     const changes = listChanges(edits);
-    const known = getOrInsert(this.trials, each, () => new Map<string, Trial | null>());
+    const trialsOfCase = getOrInsert(this.trials, each, () => new Map<string, Trial | null>());
     const key = identify(changes);
-    if (known.has(key)) return known.get(key)!;
+    if (trialsOfCase.has(key)) return trialsOfCase.get(key)!;
     if (!fitsCase(edits, each)) return null;
     const { changes: variation } = each;
     const varied = this.apply([...changes, ...variation]);
@@ -268,8 +268,8 @@ export class Trials {
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
     // A run that the search's limit cut short is discarded, because users would get other numbers from its command.
     const isRepeatable = each.stage !== undefined || !this.hurried.has(run);
-    known.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);
-    return known.get(key)!;
+    trialsOfCase.set(key, isDecided && isRepeatable ? { edits, variation, scenario: scenario!, run } : null);
+    return trialsOfCase.get(key)!;
   }
 
   /** Equal scenarios are run once. `similar` is a run of the same setup, or null if this one has light traffic. */

@@ -77,12 +77,12 @@ export function traceCauses(
   jobs?: readonly JobGroup[],
 ): TracedCause[] {
   const ofMessages = joinAcrossQueues(groups);
-  const known = new Set(ofMessages.map(({ cause }) => cause.key));
+  const listedKeys = new Set(ofMessages.map(({ cause }) => cause.key));
   const causes = ofMessages.map(traceGroup);
   for (const waitCause of waitCauses) {
     const { reason } = waitCause;
-    if (reason === null || known.has(reason.key)) continue;
-    known.add(reason.key);
+    if (reason === null || listedKeys.has(reason.key)) continue;
+    listedKeys.add(reason.key);
     causes.push(traceWaitCause(waitCause, reason));
   }
   // Unconfirmed messages rank as a loss only if their publishers were not notified. Otherwise they were refused.

@@ -49,21 +49,21 @@ export class Conditions {
     ends: readonly Explanation[],
     { queues, clients = [], isLasting, untilUs }: ProblemPeriod,
   ): readonly Explanation[] {
-    const known = listAncestors(ends.flatMap(listRecords));
+    const ancestors = listAncestors(ends.flatMap(listRecords));
     const period = { fromUs: Math.min(ends[0]!.timeUs, untilUs), untilUs };
-    const hasAlarm = known.some(({ type }) => type === alarmSet);
+    const hasAlarm = ancestors.some(({ type }) => type === alarmSet);
     return [
-      ...this.findSaturation(known),
-      ...this.findLossyLink(ends, known),
-      ...(known.length === 0 ? this.findBottleneck(ends, queues[0] ?? '') : []),
-      ...this.findLostQuorum(ends, queues, known),
+      ...this.findSaturation(ancestors),
+      ...this.findLossyLink(ends, ancestors),
+      ...(ancestors.length === 0 ? this.findBottleneck(ends, queues[0] ?? '') : []),
+      ...this.findLostQuorum(ends, queues, ancestors),
       ...this.findEmptyMirror(ends[0]!, queues[0] ?? ''),
-      ...this.findMissingReplicas(ends[0]!, queues[0] ?? '', known),
+      ...this.findMissingReplicas(ends[0]!, queues[0] ?? '', ancestors),
       ...listOutageConditions(this.history, this.scenario, ends, queues[0] ?? '', period),
       ...(isLasting ? this.findEndlessWait(ends[0]!, clients) : []),
-      ...this.findStaleLeader(queues[0] ?? '', clients, known, untilUs),
-      ...this.findSharedQueue(known),
-      ...this.findFailedBatch(known),
+      ...this.findStaleLeader(queues[0] ?? '', clients, ancestors, untilUs),
+      ...this.findSharedQueue(ancestors),
+      ...this.findFailedBatch(ancestors),
       ...(hasAlarm ? this.findSharedConnection(clients) : []),
     ];
   }
@@ -80,9 +80,11 @@ export class Conditions {
       .filter(isSubscriber)
       .filter(({ ack, pollUs }) => ack !== 'auto' && pollUs === undefined);
     const listHolders = (queue: string) => {
-      const own = subscribers.filter((each) => getWorkloadQueues(each).includes(queue));
+      const queueSubscribers = subscribers.filter((each) => getWorkloadQueues(each).includes(queue));
       const holders = this.history.queue(queue).requeuedFrom.get(end.record?.number ?? 0);
-      return own.length === 1 ? own : own.filter(({ name }) => holders?.has(name));
+      return queueSubscribers.length === 1
+        ? queueSubscribers
+        : queueSubscribers.filter(({ name }) => holders?.has(name));
     };
     const consumers = [...new Set(queues.flatMap(listHolders))];
     const unlimited = consumers.flatMap((each) =>
@@ -280,10 +282,10 @@ export class Conditions {
       known.some(({ number }) => number === gone.number || number === gone.because),
     );
     if (outage === undefined) return [];
-    const earlier = replicas.mirrors.all
+    const formerMirrors = replicas.mirrors.all
       .filter(({ fromUs }) => fromUs < outage.fromUs)
       .map(({ node }) => node);
-    const mirrors = [...new Set(earlier)].filter((node) => node !== outage.gone.node);
+    const mirrors = [...new Set(formerMirrors)].filter((node) => node !== outage.gone.node);
     return explain(mirrors, outage.fromUs, conclude('lostMirrors', queue, mirrors));
   }
 

@@ -122,9 +122,9 @@ function splitJobs(
     const { group } = alike[0]!;
     const messages = countShares(alike);
     const trace = () => traceJobs(facts, { group, alike, messages, cause: traceShares(alike, group) });
-    const own = [...new Set(alike.map((share) => share.group))];
+    const sharedGroups = [...new Set(alike.map((share) => share.group))];
     return {
-      ...create(own, messages, trace),
+      ...create(sharedGroups, messages, trace),
       ranges: alike.flatMap(({ ranges }) => ranges),
       origins: alike.map(({ cause, messages: count }) => ({ cause, count })),
     };
@@ -154,9 +154,9 @@ function lacksConfirms(groups: readonly JobGroup[], { byWorkload }: DamageFacts)
 function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly DamagePart[] {
   const { explainer, unsentByWorkload } = facts;
   return [...unsentByWorkload].flatMap(([publisher, batches]) => {
-    const own = groups.filter(({ publishers }) => publishers.includes(publisher));
+    const publisherGroups = groups.filter(({ publishers }) => publishers.includes(publisher));
     const total = sumMessages(batches);
-    const alone = { ...own[0]!, publishers: [publisher], messages: total };
+    const alone = { ...publisherGroups[0]!, publishers: [publisher], messages: total };
     const absences = explainer.history
       .client(publisher)
       .troubles.all.filter(({ kind }) => kind === 'disconnected' || kind === 'refused');
@@ -176,7 +176,7 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
           return { kind: 'no_connection', publisher };
         return { kind: 'chain', chain, isMixed: messages < count };
       };
-      return { outcome: 'never sent', count, groups: own, queues: [], publisher, trace };
+      return { outcome: 'never sent', count, groups: publisherGroups, queues: [], publisher, trace };
     });
   });
 }

@@ -98,7 +98,7 @@ export class WaitDivider {
   private divideFurther(node: ServiceNode): readonly DividedPeriod[] {
     return getOrInsert(this.further, node, () => {
       const longest = toSpan(node.wait!);
-      const known = this.divideLongest(node).map((piece) => identifyCause([piece]));
+      const longestWaitCauses = this.divideLongest(node).map((piece) => identifyCause([piece]));
       const waits = node.workloads
         .flatMap((name) => this.metrics.waitsByWorkload.get(name) ?? [])
         .filter((wait) => !wait.isIdle && measureSpansUs([wait]) >= LONG_WAIT_US)
@@ -112,14 +112,16 @@ export class WaitDivider {
         )
         .map(toLaneWait)
         .map((wait) => ({ wait, pieces: this.divide(node, wait) }))
-        .filter(({ pieces }) => isMostlyExplained(pieces) && !known.includes(identifyCause(pieces)));
+        .filter(
+          ({ pieces }) => isMostlyExplained(pieces) && !longestWaitCauses.includes(identifyCause(pieces)),
+        );
     });
   }
 
   private join(node: ServiceNode, { wait, pieces }: DividedPeriod): TracedDivision {
     const main = findMain(pieces);
-    const own = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
-    const isInherited = measureSpansUs(own) < PART_SHARE_MIN * measureSpansUs(pieces);
+    const localPieces = pieces.filter(({ reason, upstream }) => reason !== null && upstream === undefined);
+    const isInherited = measureSpansUs(localPieces) < PART_SHARE_MIN * measureSpansUs(pieces);
     return {
       ...joinPieces(pieces, wait.end, this.locate),
       clients: new Set(this.findWorkloads(node.workloads).flatMap(listClientNames)),
@@ -156,7 +158,7 @@ export class WaitDivider {
    * confirm or a reply, so the division that explains more time is used.
    */
   private divide(node: ServiceNode, wait: WaitPeriod): readonly ResolvedPiece[] {
-    const own = this.findWorkloads(node.workloads);
+    const nodeWorkloads = this.findWorkloads(node.workloads);
     const base = { ...toSpan(wait), isLasting: wait.end === 'never', isCutShort: wait.end === 'cut_short' };
     const [shared] = selectWaits(this.metrics, 'delivery')
       .filter((each) => listWaiting(each).some((name) => node.workloads.includes(name)))
@@ -164,24 +166,24 @@ export class WaitDivider {
       .toSorted((a, b) => measureOverlapUs(b, base) - measureOverlapUs(a, base));
     const queue = shared?.queue ?? node.sources.flatMap(({ queues }) => queues)[0];
     const periods: HeldPeriod[] = [];
-    if (own.some(isOriginator) || own.some(isDeclarer)) {
-      const [target = ''] = own
+    if (nodeWorkloads.some(isOriginator) || nodeWorkloads.some(isDeclarer)) {
+      const [target = ''] = nodeWorkloads
         .flatMap(listClientNames)
         .flatMap((name) => this.metrics.queuesByPublisher.get(name) ?? []);
       // A publisher that is still waiting when it stops has not recovered.
       periods.push({
         ...base,
         isLasting: wait.end !== 'recovered',
-        workloads: own,
+        workloads: nodeWorkloads,
         queue: target,
-        wants: own.some(isOriginator) ? 'confirm' : 'declaration',
+        wants: nodeWorkloads.some(isOriginator) ? 'confirm' : 'declaration',
       });
     }
-    if (own.some(isCaller)) periods.push({ ...periods[0]!, wants: 'reply' });
+    if (nodeWorkloads.some(isCaller)) periods.push({ ...periods[0]!, wants: 'reply' });
     else if (periods.length === 0)
       periods.push({
         ...base,
-        workloads: shared ? this.findWorkloads(shared.clients) : own,
+        workloads: shared ? this.findWorkloads(shared.clients) : nodeWorkloads,
         queue: queue ?? '',
         wants: 'delivery',
       });

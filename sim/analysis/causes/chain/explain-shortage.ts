@@ -36,11 +36,11 @@ export function explainShortage(shortage: Shortage, facts: ShortageFacts): Short
 /** The crash that began a crash loop, and the boots that died of its WAL. Empty if the shortage is not a crash. */
 export function listCrashLoop(shortage: Shortage, { shortages }: ShortageFacts): readonly Shortage[] {
   if (shortage.effect !== 'crash') return [];
-  const own = shortages.filter(({ node, effect }) => node === shortage.node && effect === 'crash');
+  const nodeCrashes = shortages.filter(({ node, effect }) => node === shortage.node && effect === 'crash');
   const beginsLoop = ({ retained }: Shortage): boolean => retained !== 'wal_recovery';
-  const from = own.findLastIndex((each) => beginsLoop(each) && each.number <= shortage.number);
-  const until = own.findIndex((each) => beginsLoop(each) && each.number > shortage.number);
-  return own.slice(Math.max(0, from), until === -1 ? undefined : until);
+  const from = nodeCrashes.findLastIndex((each) => beginsLoop(each) && each.number <= shortage.number);
+  const until = nodeCrashes.findIndex((each) => beginsLoop(each) && each.number > shortage.number);
+  return nodeCrashes.slice(Math.max(0, from), until === -1 ? undefined : until);
 }
 
 /** A follower is only blamed if it holds this many times what another node with a WAL ever held. */

@@ -248,8 +248,8 @@ export class Explainer {
   findOfflineReason(group: JobGroup, leads: JobLeads, { reason }: FoundWaitCause): Reason | null {
     if (group.reason !== 'unsent' || leads.episode === undefined || reason?.kind.startsWith('wait_'))
       return null;
-    const own = this.holdUps.findUnsent(group, leads);
-    return own?.kind === 'wait_server' || own?.kind === 'wait_reconnect' ? own : null;
+    const holdUp = this.holdUps.findUnsent(group, leads);
+    return holdUp?.kind === 'wait_server' || holdUp?.kind === 'wait_reconnect' ? holdUp : null;
   }
 
   /** Builds the chain for messages that a publisher's buffer dropped before they were sent. Null for other jobs. */

@@ -61,14 +61,14 @@ export class PartitionTracer {
 
   trace(ends: readonly Explanation[], problem: ProblemPeriod): PartitionCourse {
     const { history } = this;
-    const known = listAncestors(ends.flatMap(listRecords));
-    const steps = known.flatMap((each) =>
+    const ancestors = listAncestors(ends.flatMap(listRecords));
+    const steps = ancestors.flatMap((each) =>
       each.type === faultBegan ? (history.behind(each.number, 'step') ?? []) : [],
     );
     const silences = this.listSilences(steps);
     const untilUs = Math.min(problem.untilUs, this.endUs);
     const isKnown = ({ number }: { readonly number: number }): boolean =>
-      known.some((each) => each.number === number);
+      ancestors.some((each) => each.number === number);
     const follows = (number: number): boolean =>
       steps.includes(history.behind(number, 'step')!) ||
       listAncestors(findRecords(history, number)).some((each) =>
@@ -88,7 +88,7 @@ export class PartitionTracer {
             losses,
             isKnown,
             ({ number, timeUs }) => timeUs <= untilUs && follows(number),
-            known.some(({ type }) => type === contentErased),
+            ancestors.some(({ type }) => type === contentErased),
           );
     const outages = this.scenario.nodes
       .flatMap(({ name }) => history.node(name).outages.all)
@@ -96,7 +96,7 @@ export class PartitionTracer {
         ({ how, number, timeUs }) =>
           (how === 'paused' || how === 'autoheal') && timeUs <= untilUs && follows(number),
       );
-    const outage = this.chooseOutage(outages, known);
+    const outage = this.chooseOutage(outages, ancestors);
     const detected =
       history.behind(outage?.number ?? 0, 'lost_peer', (lost) => losses.includes(lost)) ??
       losses.find(isKnown) ??
@@ -104,15 +104,15 @@ export class PartitionTracer {
     const acts = [
       ...(failover?.settings ? [] : this.explainDetection(detected)),
       ...(failover ? [failover] : []),
-      ...this.explainStrategy(outage, known),
+      ...this.explainStrategy(outage, ancestors),
     ];
     const isDecided =
       losses.length > 0 ||
       outages.length > 0 ||
-      known.some(({ number }) => history.at(number)?.kind === 'lost_peer');
+      ancestors.some(({ number }) => history.at(number)?.kind === 'lost_peer');
     const findings = isDecided
       ? [...this.explainBridgedGap(silences, losses), ...this.explainEscalation(losses, untilUs)]
-      : this.explainUndetected(silences, known).filter(
+      : this.explainUndetected(silences, ancestors).filter(
           ({ timeUs }) => timeUs <= untilUs || ends[0]?.despite !== 'net_ticktime',
         );
     return { acts, findings };

@@ -23,7 +23,7 @@ export function listOutageConditions(
   queue: string,
   period: Span,
 ): readonly Explanation[] {
-  const known = listAncestors(ends.flatMap(listRecords));
+  const ancestors = listAncestors(ends.flatMap(listRecords));
   const deadlocks = listPodDeadlocks(history)
     .filter(
       ({ span, cause }) =>
@@ -32,11 +32,12 @@ export function listOutageConditions(
         ends.every(({ kind }) => kind !== cause.kind),
     )
     .map(({ cause }) => cause);
-  return [deadlocks, listRefusedPromotions(history, scenario, queue, known, period)].flatMap((conditions) =>
-    conditions
-      .filter((condition) => sharesFault(condition, known))
-      .slice(0, 1)
-      .map((condition) => ({ ...condition, role: 'condition' as const })),
+  return [deadlocks, listRefusedPromotions(history, scenario, queue, ancestors, period)].flatMap(
+    (conditions) =>
+      conditions
+        .filter((condition) => sharesFault(condition, ancestors))
+        .slice(0, 1)
+        .map((condition) => ({ ...condition, role: 'condition' as const })),
   );
 }
 

@@ -152,9 +152,9 @@ function addBursts(
   const faultsUs = explainer.history.steps.all
     .filter(({ line }) => lines.includes(line))
     .map(({ timeUs }) => timeUs);
-  const own = new Set(groups);
+  const wantedGroups = new Set(groups);
   const cells = workCells.filter(
-    ({ kind, group }) => (kind === 'gone' || kind === 'repeated') && own.has(group),
+    ({ kind, group }) => (kind === 'gone' || kind === 'repeated') && wantedGroups.has(group),
   );
   const bursts = cutBursts(cells, { faultsUs }).map(({ fromUs, toUs, count }) => ({
     from: fromUs / 1_000_000,
@@ -195,21 +195,21 @@ function findLargestPart(facts: TracingFacts, groups: readonly JobGroup[]): Prob
     (a, b) => b.messages - a.messages,
   );
   const { group } = parts[0]!;
-  const known = parts.filter((part): part is (typeof shares)[number] => 'cause' in part);
-  if (known.length > 0)
+  const explainedParts = parts.filter((part): part is (typeof shares)[number] => 'cause' in part);
+  if (explainedParts.length > 0)
     return {
       group,
-      messages: sumMessages(known),
-      cause: traceShares(known, group),
-      alike: shares.filter((each) => identify(each) === identify(known[0]!)),
+      messages: sumMessages(explainedParts),
+      cause: traceShares(explainedParts, group),
+      alike: shares.filter((each) => identify(each) === identify(explainedParts[0]!)),
     };
   // Without a ledger cause, the chain follows the records of one queue, so only that queue counts.
-  const own = parts.filter((part) => part.group.queue === group.queue);
-  const isWhole = own.every((part) => !byGroup.has(part.group));
+  const queueParts = parts.filter((part) => part.group.queue === group.queue);
+  const isWhole = queueParts.every((part) => !byGroup.has(part.group));
   return {
     group,
     alike: [],
-    messages: isWhole ? facts.countMessages(own.map((part) => part.group)) : sumMessages(own),
+    messages: isWhole ? facts.countMessages(queueParts.map((part) => part.group)) : sumMessages(queueParts),
   };
 }
 
@@ -352,9 +352,10 @@ export function findHoldingCause(
   { state, reason, queue }: JobGroup,
 ): TracedCause | undefined {
   if (state !== 'waiting' || reason === 'draining') return undefined;
-  const own = causes.filter(({ queues }) => queues.includes(queue));
+  const queueCauses = causes.filter(({ queues }) => queues.includes(queue));
   return (
-    own.find(({ outcome }) => outcome === 'stuck') ?? own.find(({ effect }) => effect === 'not_consumed')
+    queueCauses.find(({ outcome }) => outcome === 'stuck') ??
+    queueCauses.find(({ effect }) => effect === 'not_consumed')
   );
 }
 

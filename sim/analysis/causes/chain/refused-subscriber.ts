@@ -30,14 +30,14 @@ export function subscribesTo(
   scenario: Scenario,
 ): boolean {
   const topology = { ...scenario.topology, queues: [], bindings: [] };
-  const own = collectDeclarations({ ...scenario, topology, workloads: [subscriber], chaos: [] });
+  const declarations = collectDeclarations({ ...scenario, topology, workloads: [subscriber], chaos: [] });
   const findCluster = createHostClusterLookup(scenario);
-  if (own.queues.length === 0) return false;
+  if (declarations.queues.length === 0) return false;
   return senders.some((sender) => {
     const { exchange = '', routingKeys = [] } = describeRole(sender).publishes ?? {};
     const source = toResourceName(sender.vhost ?? DEFAULT_VHOST, exchange);
     return routingKeys.some(
-      (key) => findDeadEnd(own, findCluster(sender.via[0]!.name), source, key) === null,
+      (key) => findDeadEnd(declarations, findCluster(sender.via[0]!.name), source, key) === null,
     );
   });
 }

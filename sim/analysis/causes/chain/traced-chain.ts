@@ -53,8 +53,8 @@ function identifySource(source: ExplanationSource): string {
       return identifyStatement(source.statement);
     case 'record': {
       const { statement, reading, sequel } = source;
-      const own = statement ? identifyStatement(statement) : reading && identifyReading(reading);
-      return `${own}${sequel?.kind ?? ''}`;
+      const identity = statement ? identifyStatement(statement) : reading && identifyReading(reading);
+      return `${identity}${sequel?.kind ?? ''}`;
     }
     case 'row':
       return source.key;

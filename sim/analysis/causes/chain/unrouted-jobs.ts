@@ -53,10 +53,10 @@ function explainMissedSubscriber(history: History, group: JobGroup): Explanation
     const finding = conclude('routedWhileUnbound', queue, unbinding.exchange);
     return createOrigin(group, finding, { causes: [unbinding.record] });
   }
-  const earlier = history.queue(queue).outages.findLast(({ fromUs }) => fromUs <= untilUs);
-  if (deletion === undefined && earlier !== undefined) {
+  const lastOutage = history.queue(queue).outages.findLast(({ fromUs }) => fromUs <= untilUs);
+  if (deletion === undefined && lastOutage !== undefined) {
     const finding = conclude('unboundAfterOutage', queue);
-    return createOrigin(group, finding, { causes: findRecords(history, earlier.gone.number) });
+    return createOrigin(group, finding, { causes: findRecords(history, lastOutage.gone.number) });
   }
   if (deletion === undefined) {
     const finding = conclude('neverRouted', queue, consumers);

@@ -154,10 +154,10 @@ function joinAlike(pieces: readonly EndedPiece[]): readonly EndedPiece[] {
     // Pieces that end at about the same time are not rounds, because one event can end several obstacles.
     const isRepeated = !follows(last.untilUs, first.untilUs) && REPEATABLE.has(last.ending.kind);
     const rounds = run.filter((piece) => measureSpansUs([piece]) >= ROUND_MIN_US).length;
-    const own = isRepeated
+    const leadingPiece = isRepeated
       ? { ...last, ending: extendEnding(last.ending, { rounds: Math.max(2, rounds) }) }
       : first;
-    return { ...own, fromUs: first.fromUs, untilUs: last.untilUs };
+    return { ...leadingPiece, fromUs: first.fromUs, untilUs: last.untilUs };
   });
 }
 
@@ -217,11 +217,11 @@ function divideSmall(pieces: readonly EndedPiece[], first: EndedPiece): readonly
   const last = findLastKnown(pieces);
   const before = pieces.slice(0, pieces.indexOf(last));
   if (!inflates(before, last, first)) return [joinSmall(pieces)];
-  const earlier = findLastKnown(before);
+  const lastExplained = findLastKnown(before);
   const [longest] = before.toSorted((a, b) => measureSpansUs([b]) - measureSpansUs([a]));
-  const isMixed = inflates(before.slice(0, before.indexOf(earlier)), earlier, first);
+  const isMixed = inflates(before.slice(0, before.indexOf(lastExplained)), lastExplained, first);
   return [
-    joinSmall(before, isMixed ? endWithReason(longest!) : earlier),
+    joinSmall(before, isMixed ? endWithReason(longest!) : lastExplained),
     { ...last, untilUs: pieces.at(-1)!.untilUs },
   ];
 }
@@ -233,10 +233,10 @@ function joinSmall(pieces: readonly EndedPiece[], model = findLastKnown(pieces))
 /** The last of these small pieces that has a known ending, or an unknown one if most time is unexplained. */
 function findLastKnown(pieces: readonly EndedPiece[]): EndedPiece {
   const endUs = pieces.at(-1)!.untilUs;
-  const known = pieces.filter(
+  const explainedPieces = pieces.filter(
     ({ ending, fromUs }, nth) => ending.kind !== 'unknown' && (nth === 0 || endUs - fromUs >= REST_US),
   );
-  return 2 * measureSpansUs(known) > measureSpansUs(pieces)
-    ? known.at(-1)!
+  return 2 * measureSpansUs(explainedPieces) > measureSpansUs(pieces)
+    ? explainedPieces.at(-1)!
     : (pieces.findLast(({ ending }) => ending.kind === 'unknown') ?? pieces.at(-1)!);
 }

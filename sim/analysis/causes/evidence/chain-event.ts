@@ -39,11 +39,11 @@ export function toOutageEvent({ node, how }: NodeOutage): ChainEvent {
 
 /** True if `event` is all that the record has to tell. */
 export function isRecordOfEvent(record: LoggedRecord, event: ChainEvent, history: History): boolean {
-  const own = findEvent(record, history);
+  const recordedEvent = findEvent(record, history);
   return (
-    own?.kind === event.kind &&
-    (own.node === undefined || own.node === event.node) &&
-    (own.queue === undefined || own.queue === event.queue)
+    recordedEvent?.kind === event.kind &&
+    (recordedEvent.node === undefined || recordedEvent.node === event.node) &&
+    (recordedEvent.queue === undefined || recordedEvent.queue === event.queue)
   );
 }
 

@@ -26,8 +26,8 @@ export function findMissingRoute(history: History, missed: MissedRoute): RouteFa
 
 function classify(history: History, { exchange, queue, loss, timeUs }: MissedRoute): RouteFailure['kind'] {
   const gone = history.at(loss?.number ?? 0);
-  const own = history.queue(queue);
-  const { claimants } = own.replicas;
+  const queueHistory = history.queue(queue);
+  const { claimants } = queueHistory.replicas;
   if (!claimants.all.some(({ fromUs }) => fromUs <= timeUs)) return 'unmatched';
   const isGone =
     gone?.kind === 'queue_gone' &&
@@ -35,7 +35,8 @@ function classify(history: History, { exchange, queue, loss, timeUs }: MissedRou
   if (!isGone && exchange !== '') return 'unbound';
   // The process of a queue ends a moment before its deletion is recorded.
   const isDeleted =
-    own.findDeletion(timeUs) === gone || own.findDeletionAt(gone?.timeUs ?? timeUs) !== undefined;
+    queueHistory.findDeletion(timeUs) === gone ||
+    queueHistory.findDeletionAt(gone?.timeUs ?? timeUs) !== undefined;
   return isDeleted ? 'deleted' : 'unavailable';
 }
 

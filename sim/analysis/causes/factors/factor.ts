@@ -53,10 +53,11 @@ export function citeKey(
   value = '',
 ): readonly ChainSetting[] {
   const cited = { scope: 'workload', subject: workload.name } as const;
-  const own = locate({ ...cited, key, value });
+  const citedSetting = locate({ ...cited, key, value });
   const [alias] = Object.entries(workload.citedAs?.[key] ?? {});
-  if (own.line === null && alias !== undefined) return [locate({ ...cited, key: alias[0], value: alias[1] })];
-  return own.value === '' ? [] : [own];
+  if (citedSetting.line === null && alias !== undefined)
+    return [locate({ ...cited, key: alias[0], value: alias[1] })];
+  return citedSetting.value === '' ? [] : [citedSetting];
 }
 
 /** Cites the client's heartbeat, or the broker's if the client accepts that and the scenario sets it. */

@@ -95,16 +95,17 @@ export class CauseIndex {
     { publisher, sequence }: MessageKey,
   ): { readonly cause: Cause | undefined; readonly to: number } {
     const outcomes = listOutcomes(group);
-    const own: IndexedCause[] = [];
+    const matchingEntries: IndexedCause[] = [];
     let to = Infinity;
     for (const entry of this.byPublisher.get(publisher) ?? []) {
       const ids = outcomes.includes(entry.cause.outcome) && this.findIds(entry.ids.get(publisher)!, sequence);
       if (!ids) continue;
-      if (ids.from <= sequence) own.push(entry);
+      if (ids.from <= sequence) matchingEntries.push(entry);
       to = Math.min(to, ids.from <= sequence ? ids.to : ids.from);
     }
     const entry =
-      own.find(({ queue }) => queue === group.queue) ?? (hasMissedQueue(group) ? undefined : own[0]);
+      matchingEntries.find(({ queue }) => queue === group.queue) ??
+      (hasMissedQueue(group) ? undefined : matchingEntries[0]);
     return { cause: entry?.cause, to };
   }
 

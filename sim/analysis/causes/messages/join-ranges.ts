@@ -19,9 +19,9 @@ export function* joinFastForwarded<Item extends Joinable>(items: Iterable<Item>)
     }
     for (const range of splitByRoute(item)) {
       const key = `${item.fate.isFurther} ${identifyRange(range)}`;
-      const earlier = open.get(key);
-      const joined = earlier && joinRanges(earlier.range, range);
-      if (earlier !== undefined && joined === undefined) yield earlier;
+      const previousRange = open.get(key);
+      const joined = previousRange && joinRanges(previousRange.range, range);
+      if (previousRange !== undefined && joined === undefined) yield previousRange;
       open.set(key, { ...item, range: joined ?? range });
     }
   }

@@ -322,7 +322,7 @@ export class Outcomes {
   /** Counts the missed messages of a gap: messages that were in the stream and that the consumer has not read since. */
   private settleGap({ copies, isRead, client, from, to, decision }: SkippedRange): void {
     const { publisher, queue } = copies;
-    const own = this.accounts.workload(client).counts;
+    const workloadCounts = this.accounts.workload(client).counts;
     const jump = this.accounts.decisions.at(decision)!;
     const cause = findGapCause(jump, queue.name, this.history);
     const atJump = { publisher, cause, atUs: cause.timeUs, untilUs: cause.timeUs, isNacked: false };
@@ -330,7 +330,7 @@ export class Outcomes {
       const word = copies.flags.get(sequence);
       const wasThere = copies.holders(sequence, word) !== 0 || (word & CopyFlag.ended) !== 0;
       if (!wasThere || isRead(sequence)) continue;
-      own.missed += 1;
+      workloadCounts.missed += 1;
       queue.counts.missed += 1;
       const isConfirmed = (publisher.ids.get(sequence) & IdFlag.confirmed) !== 0;
       const range = { publisher, from: sequence, to: sequence + 1 };
@@ -355,11 +355,11 @@ export class Outcomes {
       this.queueEnds.get(account)!,
       this.history,
     );
-    const own = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
+    const queueOutcome = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
     // A dead letter is not lost while its source queue keeps it to send it again.
     const isKept = (range.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
-    const delayed = own === 'lost' ? this.findDelayedFate(copy) : undefined;
-    const fate = delayed ?? (own === 'lost' && isKept ? 'passed_on' : own);
+    const delayed = queueOutcome === 'lost' ? this.findDelayedFate(copy) : undefined;
+    const fate = delayed ?? (queueOutcome === 'lost' && isKept ? 'passed_on' : queueOutcome);
     countCopies(copy, fate, range, delayed === undefined);
     if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, range);
     // The copy counts as delivered. Its job is lost only if the consumer then fails to process it.

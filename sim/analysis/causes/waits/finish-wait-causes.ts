@@ -28,10 +28,10 @@ type ResolvedReasons = Pick<WaitCauseFindings, 'reason' | 'courses'>;
 function resolveReasons(draft: CauseDraft, history: History): ResolvedReasons {
   const reason = draft.reason && resolveReason(history, draft.reason);
   const { ownReasons = [] } = 'ownReasons' in draft ? draft : {};
-  const own = ownReasons.flatMap(([client, { course }]) =>
+  const clientCourses = ownReasons.flatMap(([client, { course }]) =>
     course ? [[client, resolveCourse(course, history)] as const] : [],
   );
-  return { reason, ...(own.length > 0 && { courses: new Map(own) }) };
+  return { reason, ...(clientCourses.length > 0 && { courses: new Map(clientCourses) }) };
 }
 
 /** A reason that returns is listed once, unless a remark sets it apart. */

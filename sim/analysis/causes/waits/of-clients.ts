@@ -45,8 +45,8 @@ export function findClientWaits(
     together
       .toSorted((a, b) => compareByLength(b, a))
       .flatMap((wait) => {
-        const own = ownReasons.get(wait);
-        return own ? [[wait.workload.name, own] as const] : [];
+        const waitReason = ownReasons.get(wait);
+        return waitReason ? [[wait.workload.name, waitReason] as const] : [];
       });
   // A client that still waits for a queue or cluster that is down waits for the same reason.
   const findReason = (wait: StatedWait): WaitReason | null => {
@@ -61,12 +61,12 @@ export function findClientWaits(
         : undefined;
     // The publisher's unsent messages are ignored here, because consumers only share its delays.
     const shared = publisher && explainWait({ ...publisher, unsent: 0 });
-    const own = explainWait(wait);
-    ownReasons.set(wait, own);
+    const waitReason = explainWait(wait);
+    ownReasons.set(wait, waitReason);
     const findFault = (reason: WaitReason) => findStep(listRecords(reason), reasons.history);
-    const isShared = shared && own !== null && findFault(own) === findFault(shared);
-    if (down?.reason && (own === null || down.reason.timeUs <= wait.untilUs)) return down.reason;
-    return isShared ? shared : own;
+    const isShared = shared && waitReason !== null && findFault(waitReason) === findFault(shared);
+    if (down?.reason && (waitReason === null || down.reason.timeUs <= wait.untilUs)) return down.reason;
+    return isShared ? shared : waitReason;
   };
   const heldUp = (together: readonly StatedWait[], reason: WaitReason | null): HeldUp => {
     if (reason?.kind === 'alarm_set') return 'blocked';

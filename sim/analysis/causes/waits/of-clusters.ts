@@ -51,8 +51,8 @@ type StatesByNode = ReadonlyMap<string, ObservedNodeState>;
 
 function draftClusterDown({ reasons, endUs, scenario }: WaitFacts, states: StatesByNode): DisruptionDraft {
   const clusters = listClusters(scenario.nodes);
-  const own = clusters.find((cluster) => states.has(cluster.nodes[0]!.name));
-  const name = clusters.length > 1 ? (own?.name ?? null) : null;
+  const affectedCluster = clusters.find((cluster) => states.has(cluster.nodes[0]!.name));
+  const name = clusters.length > 1 ? (affectedCluster?.name ?? null) : null;
   const nodes = [...states.keys()];
   return {
     kind: 'cluster_down',

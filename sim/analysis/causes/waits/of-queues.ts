@@ -96,8 +96,8 @@ export function findForgottenQueues(
   const serves = (queue: string): boolean =>
     findQueueCluster(scenario.nodes, queue).nodes.some(({ name }) => nodes[name]?.state === 'running');
   if (disruption === undefined || Object.keys(nodes).some((node) => reasons.nodes.hasLeft(node))) return [];
-  const known = new Set([queues, ...Object.values(seenBy)].flatMap((each) => Object.keys(each)));
-  const names = reasons.clients.lastingQueues().filter((name) => !known.has(name) && serves(name));
+  const visibleQueues = new Set([queues, ...Object.values(seenBy)].flatMap((each) => Object.keys(each)));
+  const names = reasons.clients.lastingQueues().filter((name) => !visibleQueues.has(name) && serves(name));
   if (names.length === 0) return [];
   return [
     {

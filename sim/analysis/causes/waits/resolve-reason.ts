@@ -91,7 +91,7 @@ function findRecordTraits(history: History, source: RecordSource): SourceTraits 
   const { record, statement } = source;
   const stated = statement && citeStatement(statement);
   const kind = nameKind(record, history);
-  const own = readRecord(record, history);
+  const recordReading = readRecord(record, history);
   const readings = listAncestors([record]).flatMap((each) => readRecord(each, history) ?? []);
   const { hazard = '', rule = '' } =
     stated ?? readings.find((each) => each.hazard) ?? readings.find((each) => each.rule) ?? {};
@@ -102,20 +102,20 @@ function findRecordTraits(history: History, source: RecordSource): SourceTraits 
     ? identifyStatement(statement)
     : JSON.stringify([
         kind,
-        own?.actor,
-        own?.identity,
+        recordReading?.actor,
+        recordReading?.identity,
         lead && nameKind(lead.record, history),
         lead?.actor,
         lead?.identity,
       ]);
-  const timeUs = own?.timeUs ?? record.timeUs;
+  const timeUs = recordReading?.timeUs ?? record.timeUs;
   return {
-    source: { ...source, reading: own },
+    source: { ...source, reading: recordReading },
     lead,
     hazard,
     rule,
     timeUs,
-    actor: own?.actor ?? '',
+    actor: recordReading?.actor ?? '',
     key,
     ofAnyQueue: key,
   };

@@ -26,7 +26,7 @@ export function addServiceWaits(
   const byQueue = groupBy(subscribers, ({ queue }) => queue);
   const settled = new Map<string, LaneWait | null>();
   const nodes = graph.nodes.map((node): ServiceNode => {
-    const own = [...new Set(node.sources.flatMap(({ queues }) => queues))]
+    const queueWaits = [...new Set(node.sources.flatMap(({ queues }) => queues))]
       .flatMap((queue) => byQueue.get(queue) ?? [])
       .filter(({ clients }) => clients.some(({ workload }) => node.workloads.includes(workload.name)));
     const waits = node.workloads.flatMap((name) => byWorkload.get(name) ?? []);
@@ -35,7 +35,7 @@ export function addServiceWaits(
       .map(({ from, until, end }) => ({ from, until, end }))
       .toSorted(compareWaits);
     const measured = chooseLaneWait(waits);
-    const starved = measured?.end === 'never' ? null : findStarvation(node, own, settled);
+    const starved = measured?.end === 'never' ? null : findStarvation(node, queueWaits, settled);
     // A subscriber that never got a message has no measured wait, so it takes the one upstream.
     const unmeasured = node.processed === 0 && measured === null ? upstream[0] : undefined;
     const wait = unmeasured ?? [measured, starved].toSorted(compareWaits)[0] ?? null;
@@ -44,15 +44,15 @@ export function addServiceWaits(
         ? (chooseLaneWait(waits.filter(({ end }) => end === 'cut_short')) ?? starved)
         : null;
     settled.set(node.name, wait);
-    const instances = wait === null ? 0 : countInstances(node, wait, own, waits);
+    const instances = wait === null ? 0 : countInstances(node, wait, queueWaits, waits);
     const isPartial =
       instances > 0 && instances < node.workloads.reduce((sum, name) => sum + (counts.get(name) ?? 1), 0);
     return {
       ...node,
       wait: wait && { ...wait, ...(isPartial && { instances }) },
       ...(unfinished && { unfinished_wait: unfinished }),
-      ...describeDesertion(own),
-      lateness: describeLateness(own),
+      ...describeDesertion(queueWaits),
+      lateness: describeLateness(queueWaits),
     };
   });
   return { ...graph, nodes };

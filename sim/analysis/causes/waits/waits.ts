@@ -245,10 +245,10 @@ export class Consumers {
 
   /** The time at which the first client of a workload moved to the cluster of the queue; 0 if it was there before. */
   private movedUs(workload: Workload, queue: string): number {
-    const own = getOrInsert(this.byWorkload, queue, () =>
+    const workloadConsumers = getOrInsert(this.byWorkload, queue, () =>
       groupBy(this.stays.possibleConsumers(queue), (each) => each.workload),
     ).get(workload)!;
-    const times = own.flatMap(({ client }) => {
+    const times = workloadConsumers.flatMap(({ client }) => {
       const stay = this.stays.of(client).findLast(({ queues }) => queues.includes(queue));
       return stay === undefined ? [] : [stay.move?.timeUs ?? 0];
     });

@@ -43,11 +43,11 @@ export function groupWaitsByWorkload(
   const findOwner = ({ clients: [client = ''] }: ClientWait): string => owners.get(client)?.name ?? client;
   const divide = (wait: ClientWait): readonly ClientWait[] =>
     listWaiting(wait).flatMap((client) => {
-      const own = { ...wait, clients: [client], callers: [] };
-      if (!isShared(wait)) return own;
+      const clientWait = { ...wait, clients: [client], callers: [] };
+      if (!isShared(wait)) return clientWait;
       // A workload that shares a queue can be busy while the others wait.
       return busy.listIdleParts(listInstances(owners.get(client)!), wait).map((part): ClientWait => ({
-        ...own,
+        ...clientWait,
         ...part,
         end: part.untilUs === wait.untilUs ? wait.end : 'recovered',
       }));

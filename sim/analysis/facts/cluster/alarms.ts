@@ -48,8 +48,8 @@ export class AlarmHistory extends Spans<AlarmFact> {
   blocking(node: string, timeUs: number): AlarmFact | null {
     const lost = new Set(this.peers.of(node, timeUs).map(({ peer }) => peer));
     const raised = this.all.filter(({ fromUs }) => fromUs <= timeUs);
-    const known = raised.filter((alarm) => !lost.has(alarm.node));
-    const endedLast = known.toSorted((a, b) => b.untilUs - a.untilUs)[0];
-    return known.find(({ untilUs }) => untilUs > timeUs) ?? endedLast ?? raised.at(-1) ?? null;
+    const visibleAlarms = raised.filter((alarm) => !lost.has(alarm.node));
+    const endedLast = visibleAlarms.toSorted((a, b) => b.untilUs - a.untilUs)[0];
+    return visibleAlarms.find(({ untilUs }) => untilUs > timeUs) ?? endedLast ?? raised.at(-1) ?? null;
   }
 }

@@ -168,12 +168,12 @@ export class ClientHistories {
     journal.on(connectionChanged, ({ timeUs, client, node, state: phase }) => {
       if (isOver) return;
       const name = journal.text(client);
-      const own = getOrInsert(this.states, name, () => new ClientStates(STATES_MAX));
+      const clientStates = getOrInsert(this.states, name, () => new ClientStates(STATES_MAX));
       const state = journal.text(phase) as ConnectionPhase;
-      if (state === 'closed') return own.leave(timeUs);
+      if (state === 'closed') return clientStates.leave(timeUs);
       const server = sessions.latest(node, `client-${name}`);
       const proxy = server !== node && { proxy: journal.text(node) };
-      own.enter({ state, node: journal.text(server), ...proxy, fromUs: timeUs, untilUs: Infinity });
+      clientStates.enter({ state, node: journal.text(server), ...proxy, fromUs: timeUs, untilUs: Infinity });
     });
   }
 
@@ -261,13 +261,18 @@ function begin(
     client.idleSinceUs ??= timeUs;
   }
   client.isNextOfPublishing = false;
-  const again = client.troubles.all.findLast((each) => each.kind === kind);
+  const latestOfKind = client.troubles.all.findLast((each) => each.kind === kind);
   // Retries that fail in the same way are one disruption. A block after an earlier one has ended is a new one.
-  const isOver = kind === 'blocked' && again?.untilUs !== Infinity;
-  if (!isOver && again?.text === text && again.code === code && again.because === because) {
-    again.times += 1;
-    again.lastUs = timeUs;
-    again.untilUs = Infinity;
+  const isOver = kind === 'blocked' && latestOfKind?.untilUs !== Infinity;
+  if (
+    !isOver &&
+    latestOfKind?.text === text &&
+    latestOfKind.code === code &&
+    latestOfKind.because === because
+  ) {
+    latestOfKind.times += 1;
+    latestOfKind.lastUs = timeUs;
+    latestOfKind.untilUs = Infinity;
     return;
   }
   client.troubles.begin({

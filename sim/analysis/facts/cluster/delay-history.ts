@@ -33,24 +33,25 @@ export class DelayHistory {
     });
     journal.on(delayEnded, ({ timeUs, queue, node }) => {
       const { sent, missed } = open(queue);
-      const known = sent.find((each) => each.node === journal.text(node));
-      if (known === undefined)
+      const nodeEntry = sent.find((each) => each.node === journal.text(node));
+      if (nodeEntry === undefined)
         sent.push({ node: journal.text(node), fromUs: timeUs, untilUs: timeUs, because: 0 });
-      else known.untilUs = timeUs;
+      else nodeEntry.untilUs = timeUs;
       for (const each of missed) if (each.lastDueUs < timeUs) each.untilUs = Math.min(each.untilUs, timeUs);
     });
     journal.on(delayOverdue, ({ timeUs, queue, node, elapsedUs, because }) => {
       const { overdue } = open(queue);
-      const own = {
+      const overduePeriod = {
         node: journal.text(node),
         fromUs: timeUs - elapsedUs,
         untilUs: because === 0 ? timeUs : Infinity,
         because,
       };
       const last = overdue.at(-1);
-      if (last?.node !== own.node || own.fromUs > last.untilUs) return void overdue.push(own);
-      last.fromUs = Math.min(last.fromUs, own.fromUs);
-      last.untilUs = Math.max(last.untilUs, own.untilUs);
+      if (last?.node !== overduePeriod.node || overduePeriod.fromUs > last.untilUs)
+        return void overdue.push(overduePeriod);
+      last.fromUs = Math.min(last.fromUs, overduePeriod.fromUs);
+      last.untilUs = Math.max(last.untilUs, overduePeriod.untilUs);
     });
     journal.on(delayMissed, ({ timeUs, queue, node, durationUs, because }) => {
       const { missed } = open(queue);

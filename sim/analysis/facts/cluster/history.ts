@@ -137,11 +137,11 @@ export class History extends FactLog {
     journal.on(bulkRedelivered, ({ rounds }) => void (this.computedRedeliveries += rounds));
     journal.on(records.deadLetterCycle, ({ timeUs, queue, from, kept }) => {
       const names = { queue: journal.text(queue), keptIn: kept ? journal.text(from) : null };
-      const known = this.letterCircles.find(
+      const existingCycle = this.letterCircles.find(
         (cycle) => cycle.queue === names.queue && cycle.keptIn === names.keptIn,
       );
-      if (known === undefined) this.letterCircles.push({ ...names, sinceUs: timeUs, messages: 1 });
-      else known.messages += 1;
+      if (existingCycle === undefined) this.letterCircles.push({ ...names, sinceUs: timeUs, messages: 1 });
+      else existingCycle.messages += 1;
     });
   }
 
@@ -164,8 +164,10 @@ export class History extends FactLog {
 
   /** The history of a client's workload. The clients of a workload `shop` are `shop.1`, `shop.2` and so on. */
   getWorkload(client: string): ClientHistory {
-    const own = this.client(client);
-    return own.connections.latest === undefined ? this.client(client.replace(/\.\d+$/, '')) : own;
+    const clientHistory = this.client(client);
+    return clientHistory.connections.latest === undefined
+      ? this.client(client.replace(/\.\d+$/, ''))
+      : clientHistory;
   }
 
   /** The record by which the first of these nodes was removed from its cluster; null unless all were removed. */

@@ -99,14 +99,15 @@ export class LinkHistories {
       for (const worker of workers.lasting()) if (worker.node === journal.text(node)) worker.untilUs = timeUs;
     };
     const noteChange = ({ timeUs, link, type, node }: HeardRecord<'link type node'>): LinkWorkers => {
-      const own = getOrInsert(this.workers, journal.text(link), (): LinkWorkers => ({
+      const linkWorkers = getOrInsert(this.workers, journal.text(link), (): LinkWorkers => ({
         type: journal.text(type),
         lives: new Spans(ENDS_MAX),
         workers: new Spans(ENDS_MAX),
       }));
-      if (own.lives.latest?.untilUs !== Infinity) own.lives.begin({ fromUs: timeUs, untilUs: Infinity });
-      endWorker(own, node, timeUs);
-      return own;
+      if (linkWorkers.lives.latest?.untilUs !== Infinity)
+        linkWorkers.lives.begin({ fromUs: timeUs, untilUs: Infinity });
+      endWorker(linkWorkers, node, timeUs);
+      return linkWorkers;
     };
     journal.on(linkRunning, (record) => {
       noteChange(record).workers.begin({

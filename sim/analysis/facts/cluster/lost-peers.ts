@@ -24,19 +24,19 @@ export class LostPeers {
     journal.on(nodedown, ({ timeUs, node, peer, reason, because }) => {
       const losses = getOrInsert(this.byNode, text(node), () => []);
       if (losses.length >= LOST_PEERS_MAX) losses.shift();
-      const earlier = rabbitDowns.get(`${node} ${peer}`);
+      const previousDown = rabbitDowns.get(`${node} ${peer}`);
       rabbitDowns.delete(`${node} ${peer}`);
       const isSameLoss =
-        earlier !== undefined &&
+        previousDown !== undefined &&
         text(reason) === 'net_tick_timeout' &&
         because > 0 &&
-        earlier.number > because;
+        previousDown.number > because;
       losses.push(
         log.keep({
           kind: 'lost_peer',
           peer: text(peer),
           reason: text(reason) as PeerLoss,
-          noticedUs: isSameLoss ? earlier.timeUs : timeUs,
+          noticedUs: isSameLoss ? previousDown.timeUs : timeUs,
           fromUs: timeUs,
           untilUs: Infinity,
           ...log.named(timeUs, because, node),

@@ -30,8 +30,8 @@ export class ProtocolHistory {
   constructor(journal: Journal) {
     const text = (id: number): string => journal.text(id);
     journal.on(records.protocolChosen, ({ workload, client, protocol, autoAck }) => {
-      const known = { name: text(protocol) as records.ProtocolName, isAtMostOnce: autoAck };
-      for (const name of [workload, client]) this.byClient.set(text(name), known);
+      const clientProtocol = { name: text(protocol) as records.ProtocolName, isAtMostOnce: autoAck };
+      for (const name of [workload, client]) this.byClient.set(text(name), clientProtocol);
     });
     journal.on(records.sessionBegan, ({ queue, client, kind }) => {
       this.sessions.set(text(queue), { client: text(client), kind: text(kind) as records.SessionKind });

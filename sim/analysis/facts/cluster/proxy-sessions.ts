@@ -34,9 +34,9 @@ export class ProxySessions {
     });
     journal.on(proxySession, ({ timeUs, proxy, server, client }) => {
       const key = `${journal.text(proxy)} ${journal.text(client)}`;
-      const own = getOrInsert(this.sessions, key, () => new Spans<ProxySessionSpan>(SESSIONS_MAX));
-      if (own.latest !== undefined) own.latest.untilUs = timeUs;
-      own.begin({ server, fromUs: timeUs, untilUs: Infinity });
+      const clientSessions = getOrInsert(this.sessions, key, () => new Spans<ProxySessionSpan>(SESSIONS_MAX));
+      if (clientSessions.latest !== undefined) clientSessions.latest.untilUs = timeUs;
+      clientSessions.begin({ server, fromUs: timeUs, untilUs: Infinity });
     });
   }
 

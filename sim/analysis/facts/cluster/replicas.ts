@@ -169,10 +169,13 @@ export class Replicas {
 
   /** The whole time in which the node of this span led without a break. A new span begins whenever its view changes. */
   findTerm({ node, fromUs, untilUs }: ClaimantSpan): Span {
-    const own = this.claimants.all.filter((span) => span.node === node);
+    const nodeClaims = this.claimants.all.filter((span) => span.node === node);
     return {
-      fromUs: own.reduceRight((startUs, span) => (span.untilUs === startUs ? span.fromUs : startUs), fromUs),
-      untilUs: own.reduce((endUs, span) => (span.fromUs === endUs ? span.untilUs : endUs), untilUs),
+      fromUs: nodeClaims.reduceRight(
+        (startUs, span) => (span.untilUs === startUs ? span.fromUs : startUs),
+        fromUs,
+      ),
+      untilUs: nodeClaims.reduce((endUs, span) => (span.fromUs === endUs ? span.untilUs : endUs), untilUs),
     };
   }
 
@@ -233,16 +236,17 @@ export class Replicas {
   }
 
   private updateMirror(timeUs: number, node: string, isSplit: boolean): void {
-    const known = this.following.get(node);
-    const leader = isSplit ? (known?.leader ?? '') : '';
+    const followed = this.following.get(node);
+    const leader = isSplit ? (followed?.leader ?? '') : '';
     const open = this.mirrors.lasting().find((span) => span.node === node);
     if (open !== undefined) {
-      if (known !== undefined && open.synchronised === known.synchronised && open.leader === leader) return;
+      if (followed !== undefined && open.synchronised === followed.synchronised && open.leader === leader)
+        return;
       if (open.fromUs === timeUs) this.mirrors.remove(open);
       else open.untilUs = timeUs;
     }
-    if (known === undefined) return;
-    const { synchronised } = known;
+    if (followed === undefined) return;
+    const { synchronised } = followed;
     this.mirrors.begin({ node, fromUs: timeUs, untilUs: Infinity, synchronised, leader });
   }
 }

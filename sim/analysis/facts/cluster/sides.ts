@@ -45,9 +45,11 @@ function findSplitUs({ separations, peers }: History, { between: [a, b], fromUs 
 
 /** The largest side carries on as the cluster. In a partial partition, both ends of each broken link are affected. */
 function listPartitioned(members: readonly string[], apart: PartitionState['apart']): readonly string[] {
-  const own = apart.filter((pair) => pair.every((node) => members.includes(node)));
-  const [largest = [], second] = groupConnectedNodes(members, own).toSorted((a, b) => b.length - a.length);
-  if (second === undefined) return members.filter((node) => own.some((pair) => pair.includes(node)));
+  const cutPairs = apart.filter((pair) => pair.every((node) => members.includes(node)));
+  const [largest = [], second] = groupConnectedNodes(members, cutPairs).toSorted(
+    (a, b) => b.length - a.length,
+  );
+  if (second === undefined) return members.filter((node) => cutPairs.some((pair) => pair.includes(node)));
   return second.length === largest.length ? members : members.filter((node) => !largest.includes(node));
 }
 

@@ -20,8 +20,8 @@ export class StoppedMembers {
   constructor(journal: Journal, log: FactLog) {
     const toKey = (queue: number, node: number): string => `${journal.text(node)} ${journal.text(queue)}`;
     const begin = ({ number, timeUs, queue, node }: HeardRecord<'queue node'>): void => {
-      const own = getOrInsert(this.stops, toKey(queue, node), () => new Spans<MemberStop>(STOPS_MAX));
-      own.begin({ number, fromUs: timeUs, untilUs: Infinity });
+      const memberStops = getOrInsert(this.stops, toKey(queue, node), () => new Spans<MemberStop>(STOPS_MAX));
+      memberStops.begin({ number, fromUs: timeUs, untilUs: Infinity });
     };
     journal.on(records.memberStopped, begin);
     // A leader that is stopped records that its queue is down.

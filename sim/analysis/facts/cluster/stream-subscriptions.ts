@@ -25,14 +25,18 @@ export class StreamSubscriptions {
   constructor(journal: Journal, records: RecordLog, queues: Pick<QueueLookup, 'find'>) {
     journal.on(consumerStarted, ({ timeUs, workload, queue }) => {
       if (queues.find(journal.text(queue))?.type !== 'stream') return;
-      const own = getOrInsert(this.latest, journal.text(queue), () => new Map<string, StreamSubscription>());
+      const queueSubscriptions = getOrInsert(
+        this.latest,
+        journal.text(queue),
+        () => new Map<string, StreamSubscription>(),
+      );
       const name = journal.text(workload);
-      own.set(name, { timeUs, earlier: (own.get(name)?.earlier ?? -1) + 1 });
+      queueSubscriptions.set(name, { timeUs, earlier: (queueSubscriptions.get(name)?.earlier ?? -1) + 1 });
     });
     journal.on(listenerDropped, ({ number, queue, node, host }) => {
       const drop = records.get(number)!;
-      const own = getOrInsert(this.drops, journal.text(queue), () => new Map<string, LoggedRecord>());
-      own.set(journal.text(node), drop);
+      const queueDrops = getOrInsert(this.drops, journal.text(queue), () => new Map<string, LoggedRecord>());
+      queueDrops.set(journal.text(node), drop);
       const byHost = getOrInsert(this.dropsByHost, journal.text(queue), () => new Map<string, ChannelDrop>());
       byHost.set(journal.text(host), { node: journal.text(node), drop });
     });

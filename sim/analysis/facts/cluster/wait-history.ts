@@ -46,12 +46,12 @@ export class WaitHistory {
         fromUs: timeUs,
         untilUs: Infinity,
       };
-      const own = getOrInsert(
+      const subjectWaits = getOrInsert(
         this.bySubject,
         `${journal.text(scope)} ${journal.text(subject)}`,
         () => new Map<string, RecordedWait[]>(),
       );
-      const waits = getOrInsert(own, wait.on, () => []);
+      const waits = getOrInsert(subjectWaits, wait.on, () => []);
       if (waits.length % WAITS_MAX === WAITS_MAX - 1) mergeClosest(waits);
       waits.push(wait);
       this.open.set(number, wait);
@@ -63,8 +63,12 @@ export class WaitHistory {
       if (wait.ending.how === 'timed_out') this.timedOut.begin(wait);
     });
     journal.on(watchdogFired, ({ timeUs, client }) => {
-      const own = getOrInsert(this.watchdogs, journal.text(client), () => new Spans<Span>(WAITS_MAX));
-      own.begin({ fromUs: timeUs, untilUs: timeUs });
+      const clientWatchdogs = getOrInsert(
+        this.watchdogs,
+        journal.text(client),
+        () => new Spans<Span>(WAITS_MAX),
+      );
+      clientWatchdogs.begin({ fromUs: timeUs, untilUs: timeUs });
     });
     journal.on(waitEnded, ({ timeUs, explains }) => {
       const wait = this.open.get(explains);

@@ -17,10 +17,10 @@ const CAUSE_CHANGES_MAX = 1_000;
 export function watchHeldDeliveries(journal: Journal, queues: QueueLookup): void {
   const open = new Map<number, { readonly span: Span; readonly before: Span | null }>();
   journal.on(records.queueDepth, ({ timeUs, queue, unacknowledged }) => {
-    const known = open.get(queue);
-    if (unacknowledged > 0 === (known !== undefined)) return;
+    const openPeriod = open.get(queue);
+    if (unacknowledged > 0 === (openPeriod !== undefined)) return;
     const history = queues.get(journal.text(queue));
-    if (known === undefined) {
+    if (openPeriod === undefined) {
       open.set(queue, {
         before: history.held,
         span: (history.held = { fromUs: timeUs, untilUs: Infinity }),
@@ -28,8 +28,8 @@ export function watchHeldDeliveries(journal: Journal, queues: QueueLookup): void
       return;
     }
     open.delete(queue);
-    known.span.untilUs = timeUs;
-    if (timeUs - known.span.fromUs < HELD_LONG_US) history.held = known.before;
+    openPeriod.span.untilUs = timeUs;
+    if (timeUs - openPeriod.span.fromUs < HELD_LONG_US) history.held = openPeriod.before;
   });
 }
 

@@ -66,14 +66,14 @@ export class FlowWatch {
       ({ timeUs, publisher, sequence }) => void this.countPublish(publisher, sequence, timeUs),
     );
     journal.on(republished, ({ publisher, sequence }) => {
-      const own = this.getPublisher(publisher);
-      if (own.tallies.length > 0) own.retries.add(sequence);
+      const publisherFlows = this.getPublisher(publisher);
+      if (publisherFlows.tallies.length > 0) publisherFlows.retries.add(sequence);
     });
     // A shovel or federation link passes a message on, which is no further publish.
     journal.on(linkRouted, ({ timeUs, publisher, sequence }) => {
-      const own = this.getPublisher(publisher);
-      own.lastSequence = sequence;
-      own.lastUs = timeUs;
+      const publisherFlows = this.getPublisher(publisher);
+      publisherFlows.lastSequence = sequence;
+      publisherFlows.lastUs = timeUs;
     });
     // A delay queue is part of the route. Other dead letters are exceptions, and belong to no flow.
     journal.on(deadLetterRouted, ({ publisher, sequence, queue, from, reason }) => {
@@ -82,11 +82,11 @@ export class FlowWatch {
       if (isDelayed && tally?.copies.has(from) === true) addCopy(tally, queue);
     });
     journal.on(delivered, ({ workload, publisher, sequence, queue, redelivered }) => {
-      const own = this.getPublisher(publisher);
+      const publisherFlows = this.getPublisher(publisher);
       // After a crash, a classic queue also flags messages that it has never delivered.
-      const isNewest = sequence > (own.highestDelivered.get(queue) ?? -1);
-      if (isNewest) own.highestDelivered.set(queue, sequence);
-      const deliveries = findTally(own, sequence)?.deliveries;
+      const isNewest = sequence > (publisherFlows.highestDelivered.get(queue) ?? -1);
+      if (isNewest) publisherFlows.highestDelivered.set(queue, sequence);
+      const deliveries = findTally(publisherFlows, sequence)?.deliveries;
       deliveries?.set(queue, (deliveries.get(queue) ?? 0) + Number(isNewest || !redelivered));
       const clients = this.receivers.get(queue);
       if (clients === undefined) this.receivers.set(queue, new Set([workload]));
@@ -152,17 +152,18 @@ export class FlowWatch {
   }
 
   private countPublish(publisher: number, sequence: number, timeUs: number): FlowTally | undefined {
-    const own = this.getPublisher(publisher);
-    const tally = findTally(own, sequence);
-    if (tally !== undefined && (sequence !== own.lastSequence || timeUs !== own.lastUs)) tally.publishes += 1;
-    own.lastSequence = sequence;
-    own.lastUs = timeUs;
+    const publisherFlows = this.getPublisher(publisher);
+    const tally = findTally(publisherFlows, sequence);
+    if (tally !== undefined && (sequence !== publisherFlows.lastSequence || timeUs !== publisherFlows.lastUs))
+      tally.publishes += 1;
+    publisherFlows.lastSequence = sequence;
+    publisherFlows.lastUs = timeUs;
     return tally;
   }
 
   private getPublisher(client: number): PublisherFlows {
-    let own = this.publishers.get(client);
-    if (own === undefined) {
+    let publisherFlows = this.publishers.get(client);
+    if (publisherFlows === undefined) {
       const { spec } = this.roles.get(client);
       const tallies = (spec === null ? [] : listPublishedFlows(spec)).map((flow) =>
         getOrInsert(this.tallies, toFlowId(flow), () => ({
@@ -172,10 +173,16 @@ export class FlowWatch {
           deliveries: new Map(),
         })),
       );
-      own = { tallies, retries: new Set(), highestDelivered: new Map(), lastSequence: 0, lastUs: 0 };
-      this.publishers.set(client, own);
+      publisherFlows = {
+        tallies,
+        retries: new Set(),
+        highestDelivered: new Map(),
+        lastSequence: 0,
+        lastUs: 0,
+      };
+      this.publishers.set(client, publisherFlows);
     }
-    return own;
+    return publisherFlows;
   }
 }
 

@@ -36,21 +36,23 @@ export class Handovers {
     successor: Workload,
     predecessors: readonly Workload[],
   ): (flows: readonly MessageFlowKey[]) => boolean {
-    const own = this.listBindings(successor);
+    const successorBindings = this.listBindings(successor);
     const former = predecessors.flatMap((each) => this.listBindings(each));
     const published = this.listPublished();
-    const known = new Set([...published, ...former].flatMap(({ key }) => listKeyWords(key)));
+    const usedWords = new Set([...published, ...former].flatMap(({ key }) => listKeyWords(key)));
     const isMistake = (binding: KeyBinding): boolean =>
       !published.some((flow) => takes(binding, flow)) &&
       !former.some(({ exchange, key }) => exchange === binding.exchange && key === binding.key) &&
-      !isNewTopic(binding.key, known);
-    if (own.length === 0 || own.some(isMistake)) return () => false;
+      !isNewTopic(binding.key, usedWords);
+    if (successorBindings.length === 0 || successorBindings.some(isMistake)) return () => false;
     return (flows) => {
       const bound = (flows.length > 0 ? flows : published).filter((flow) =>
         former.some((each) => takes(each, flow)),
       );
       // Only the keys are compared, because a message may reach another exchange through a binding between the two.
-      return bound.length > 0 && !bound.some(({ key }) => own.some(({ matches }) => matches(key)));
+      return (
+        bound.length > 0 && !bound.some(({ key }) => successorBindings.some(({ matches }) => matches(key)))
+      );
     };
   }
 

@@ -301,16 +301,16 @@ export class JobAccounts {
   measureFlow(queue: string): readonly [published: number, processed: number] | null {
     const getClock = ({ publisher }: CopyAccount): PublishClock => this.getPublisherJobs(publisher).clock;
     // A starting backlog is there at time 0, and is not traffic.
-    const own = [...this.byCopies.keys()].filter(
+    const queueCopies = [...this.byCopies.keys()].filter(
       (copies) => copies.queue.name === queue && getClock(copies).estimateUs(Infinity) > 0,
     );
-    if (own.length === 0 || [...this.routes].some(([from, to]) => from === queue || to.has(queue)))
+    if (queueCopies.length === 0 || [...this.routes].some(([from, to]) => from === queue || to.has(queue)))
       return null;
-    const messages = own.reduce((sum, { routedCopies }) => sum + routedCopies, 0);
+    const messages = queueCopies.reduce((sum, { routedCopies }) => sum + routedCopies, 0);
     const inUs =
-      Math.max(...own.map((copies) => getClock(copies).estimateUs(Infinity))) -
-      Math.min(...own.map((copies) => getClock(copies).estimateUs(0)));
-    const { count, firstUs, lastUs } = this.getSubscription(own[0]!.queue.nameId).progress;
+      Math.max(...queueCopies.map((copies) => getClock(copies).estimateUs(Infinity))) -
+      Math.min(...queueCopies.map((copies) => getClock(copies).estimateUs(0)));
+    const { count, firstUs, lastUs } = this.getSubscription(queueCopies[0]!.queue.nameId).progress;
     if (Math.min(inUs, lastUs - firstUs) < CHECKPOINT_US) return null;
     return [((messages - 1) * 1_000_000) / inUs, ((count - 1) * 1_000_000) / (lastUs - firstUs)];
   }
@@ -360,9 +360,13 @@ export class JobAccounts {
     if (copy?.followsSuccess === false) return copy.source.queue === queue || wasDelivered(copy.cause, queue);
     const outputs = this.repeatedOutputs.findAll(publisher, sequence);
     if (outputs === undefined) return false;
-    const own = outputs.findIndex((each) => each.publisher === publisher && each.sequence === sequence);
+    const outputIndex = outputs.findIndex(
+      (each) => each.publisher === publisher && each.sequence === sequence,
+    );
     // Another reader of a stream may already have got the later ones.
-    return (queue.isStream ? outputs.slice(0, own) : outputs).some((each) => wasDelivered(each, queue));
+    return (queue.isStream ? outputs.slice(0, outputIndex) : outputs).some((each) =>
+      wasDelivered(each, queue),
+    );
   }
 
   getSubscription(queue: number): Subscription {
@@ -408,11 +412,11 @@ export class JobAccounts {
   /** Notes that a message moves from one queue to another. Call before the copy in the target is counted. */
   addMove(source: CopyAccount, target: CopyAccount, sequence: number): void {
     const { targets } = this.getCopyJobs(source);
-    const known = targets.get(sequence);
-    if (!this.targetSets[known]!.includes(target)) {
+    const targetSetIndex = targets.get(sequence);
+    if (!this.targetSets[targetSetIndex]!.includes(target)) {
       const larger = getOrInsert(this.largerSets, target, () => new Map<number, number>());
-      const add = (): number => this.targetSets.push([...this.targetSets[known]!, target]) - 1;
-      targets.set(sequence, getOrInsert(larger, known, add));
+      const add = (): number => this.targetSets.push([...this.targetSets[targetSetIndex]!, target]) - 1;
+      targets.set(sequence, getOrInsert(larger, targetSetIndex, add));
       getOrInsert(this.routes, source.queue.name, () => new Set<string>()).add(target.queue.name);
     }
     const { flags } = this.getCopyJobs(target);

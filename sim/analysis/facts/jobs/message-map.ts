@@ -26,22 +26,22 @@ export class MessageMap {
   }
 
   get({ publisher, sequence }: MessageKey): MessageKey | undefined {
-    const own = this.byPublisher.get(publisher);
-    const place = own?.places.get(sequence) ?? 0;
-    if (own === undefined || place === 0) return undefined;
-    return { publisher: own.publishers[place - 1]!, sequence: sequence + own.offsets.get(sequence) };
+    const mapped = this.byPublisher.get(publisher);
+    const place = mapped?.places.get(sequence) ?? 0;
+    if (mapped === undefined || place === 0) return undefined;
+    return { publisher: mapped.publishers[place - 1]!, sequence: sequence + mapped.offsets.get(sequence) };
   }
 
   set({ publisher, sequence }: MessageKey, value: MessageKey): void {
-    let own = this.byPublisher.get(publisher);
-    if (own === undefined) {
-      own = { publishers: [], places: new StateTable(this.pool), offsets: new StateTable(this.pool) };
-      this.byPublisher.set(publisher, own);
+    let mapped = this.byPublisher.get(publisher);
+    if (mapped === undefined) {
+      mapped = { publishers: [], places: new StateTable(this.pool), offsets: new StateTable(this.pool) };
+      this.byPublisher.set(publisher, mapped);
     }
-    own.places.set(
+    mapped.places.set(
       sequence,
-      own.publishers.indexOf(value.publisher) + 1 || own.publishers.push(value.publisher),
+      mapped.publishers.indexOf(value.publisher) + 1 || mapped.publishers.push(value.publisher),
     );
-    own.offsets.set(sequence, value.sequence - sequence);
+    mapped.offsets.set(sequence, value.sequence - sequence);
   }
 }

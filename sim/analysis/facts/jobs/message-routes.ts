@@ -55,17 +55,17 @@ export function findMessageRoutes(
 /** Numbers the routes of handler modules by exchange and routing key, unless headers may decide too. */
 export function watchChosenRoutes(journal: Journal, jobs: JobAccounts, scenario: WorkScenario): void {
   if (mayRouteByHeaders(scenario)) return;
-  const known = new Map<number, Map<string, number>>();
+  const numbersByPublisher = new Map<number, Map<string, number>>();
   journal.on(outputAddressed, ({ publisher, sequence, exchange, key }) => {
-    const numbers = getOrInsert(known, publisher, () => new Map<string, number>());
+    const numbers = getOrInsert(numbersByPublisher, publisher, () => new Map<string, number>());
     const route = getOrInsert(
       numbers,
       `${journal.text(exchange)}\n${journal.text(key)}`,
       () => numbers.size + 1,
     );
-    const own = jobs.getPublisherJobs(jobs.accounts.publisher(publisher, sequence, 'an output'));
-    own.chosenRoutes.set(sequence, route);
-    own.lastOnRoute[route] = Math.max(sequence, own.lastOnRoute[route] ?? 0);
+    const publisherJobs = jobs.getPublisherJobs(jobs.accounts.publisher(publisher, sequence, 'an output'));
+    publisherJobs.chosenRoutes.set(sequence, route);
+    publisherJobs.lastOnRoute[route] = Math.max(sequence, publisherJobs.lastOnRoute[route] ?? 0);
   });
 }
 

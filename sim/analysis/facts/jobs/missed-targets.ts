@@ -94,22 +94,28 @@ function hasFailed(
   { queue, sequence, mark, targets }: Stop,
   target: CopyAccount,
 ): boolean {
-  const own = history.queue(target.queue.name);
+  const targetHistory = history.queue(target.queue.name);
   if (mark?.reason === 'dead_lettered') {
-    const deletion = own.findDeletion(mark.timeUs + SECOND_US);
-    if (deletion && !demand.endedWith(own.name, deletion, Math.max(mark.timeUs, deletion.timeUs)))
+    const deletion = targetHistory.findDeletion(mark.timeUs + SECOND_US);
+    if (deletion && !demand.endedWith(targetHistory.name, deletion, Math.max(mark.timeUs, deletion.timeUs)))
       return true;
-    return !own.findDeletionAt(mark.timeUs) && own.findAbsence(mark.timeUs, SECOND_US) !== undefined;
+    return (
+      !targetHistory.findDeletionAt(mark.timeUs) &&
+      targetHistory.findAbsence(mark.timeUs, SECOND_US) !== undefined
+    );
   }
   // Links to different clusters compete for the messages of a queue.
-  const isBeside = [...targets].some((each) => getClusterSuffix(each.queue) === getClusterSuffix(own.name));
+  const isBeside = [...targets].some(
+    (each) => getClusterSuffix(each.queue) === getClusterSuffix(targetHistory.name),
+  );
   const { hasLink } = subscribers.get(queue);
   if (!hasLink || !isBeside || sequence < jobs.getCopyJobs(target).lowest) return false;
   // The accounts do not keep the time at which a link forwarded a message.
   const publishedUs = jobs.getPublisherJobs(target.publisher).clock.estimateUs(sequence);
   return (
-    own.deletions.some((each) => !demand.endedWith(own.name, each, Math.max(publishedUs, each.timeUs))) ||
-    own.outages.some(({ untilUs }) => untilUs >= publishedUs)
+    targetHistory.deletions.some(
+      (each) => !demand.endedWith(targetHistory.name, each, Math.max(publishedUs, each.timeUs)),
+    ) || targetHistory.outages.some(({ untilUs }) => untilUs >= publishedUs)
   );
 }
 

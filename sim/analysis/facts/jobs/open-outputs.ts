@@ -67,8 +67,12 @@ export class OpenOutputs<Book> {
       for (const [sequence, outputs] of open) {
         if (outputs.some(hasArrived)) continue;
         const last = outputs.at(-1)!;
-        const own = getOrInsert(attempts, last.publisher, () => new Map<number, ServiceInput>());
-        own.set(last.sequence, { copies, sequence });
+        const publisherAttempts = getOrInsert(
+          attempts,
+          last.publisher,
+          () => new Map<number, ServiceInput>(),
+        );
+        publisherAttempts.set(last.sequence, { copies, sequence });
       }
     return attempts;
   }

@@ -120,8 +120,8 @@ function sumByWorkload(
   for (const cell of cells) {
     const column = findColumn(cell);
     for (const name of listWorkloads(cell)) {
-      const own = getOrInsert(totals, name, (): Partial<Record<CountColumn, number>> => ({}));
-      own[column] = (own[column] ?? 0) + cell.count;
+      const columnTotals = getOrInsert(totals, name, (): Partial<Record<CountColumn, number>> => ({}));
+      columnTotals[column] = (columnTotals[column] ?? 0) + cell.count;
     }
   }
   return Object.fromEntries(totals);

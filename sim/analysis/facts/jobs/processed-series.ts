@@ -63,16 +63,16 @@ export class ProcessedSeries {
     const siblings = this.jobs.repeatedOutputs.findAll(copies.publisher, sequence);
     if (siblings === undefined) return isFinished(book.flags.get(sequence));
     return siblings.some((sibling) => {
-      const own = sibling.publisher.copies[copies.queue.nameId];
-      const ofQueue = own && this.jobs.getCopyJobs(own);
+      const siblingCopies = sibling.publisher.copies[copies.queue.nameId];
+      const ofQueue = siblingCopies && this.jobs.getCopyJobs(siblingCopies);
       const ownBook = copies.queue.isStream ? ofQueue?.readers.get(workload) : ofQueue;
       return isFinished(ownBook?.flags.get(sibling.sequence) ?? 0);
     });
   }
 
   private get({ queue }: CopyAccount, { subscription }: JobBook, moment: WorkMoment): CountsOverTime {
-    const known = this.bySubscription.get(subscription);
-    if (known !== undefined) return known;
+    const existing = this.bySubscription.get(subscription);
+    if (existing !== undefined) return existing;
     const { workload } = this.roles.get(moment.workload);
     const competitors = queue.isStream ? [] : (this.consumers.get(omitCluster(queue.name)) ?? []);
     const key = [workload, ...competitors.map(({ name }) => name)].join('\n');

@@ -41,7 +41,7 @@ export class PublisherView {
     const { publisher, role } = this;
     const id = publisher.ids.get(sequence);
     const isConfirmed = (id & IdFlag.confirmed) !== 0;
-    const own = jobs
+    const correctedJobs = jobs
       .flatMap((job) => keepDuplicate(job, this.addPublisherView(job, sequence, id)))
       .flatMap((job) =>
         this.isFailedOutput(job, sequence)
@@ -53,10 +53,12 @@ export class PublisherView {
     // publisher lost the connection.
     const hasVanished =
       end?.kind === 'connection_lost' &&
-      own.every(({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic');
+      correctedJobs.every(
+        ({ queue }) => queue !== '' && this.context.history.queue(queue).type === 'classic',
+      );
     const decision = hasVanished ? { ...end, timeUs: 0 } : end;
     const isDelivered = (id & (IdFlag.delivered | IdFlag.abandoned)) !== 0;
-    return this.surplus.createCounters(own, {
+    return this.surplus.createCounters(correctedJobs, {
       publisher: role.workload,
       isConfirmed,
       isDelivered,

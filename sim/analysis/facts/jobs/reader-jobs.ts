@@ -112,7 +112,7 @@ function judgeReading(
 ): TracedJob {
   const { copies, sequence, queue } = stream;
   const word = book?.flags.get(sequence) ?? 0;
-  const own = jobs.getMark(book?.marks.get(sequence) ?? 0);
+  const readerMark = jobs.getMark(book?.marks.get(sequence) ?? 0);
   const successes = countSuccesses(book, sequence);
   const job = {
     queue,
@@ -122,7 +122,7 @@ function judgeReading(
     received: readDeliveries(jobs, copies, book, sequence),
     consumers: [roles.find(client).workload],
     isPoison: (word & JobFlag.poison) !== 0,
-    mark: own,
+    mark: readerMark,
     repeatedUs: findDuplicateUs(jobs, book, sequence),
     subscription: null,
   };
@@ -131,11 +131,11 @@ function judgeReading(
   if (stream.held === null)
     return { ...job, state: 'gone', reason: nameLoss(stream.mark), mark: stream.mark };
   if (stream.held === 'not_due') return { ...job, state: 'waiting', reason: 'not_due' };
-  if (own?.reason === 'discarded') return { ...job, state: 'gone', reason: 'discarded' };
+  if (readerMark?.reason === 'discarded') return { ...job, state: 'gone', reason: 'discarded' };
   const resumption = book?.resumptions.find(({ highestPassed }) => sequence <= highestPassed);
   const isAbandoned = resumption !== undefined && (word & JobFlag.inHand) === 0;
   if (isAbandoned || sequence < (book?.highestSucceeded ?? -1))
-    return { ...job, state: 'gone', reason: 'skipped', mark: resumption?.mark ?? own };
+    return { ...job, state: 'gone', reason: 'skipped', mark: resumption?.mark ?? readerMark };
   const reason = stream.held === 'unreachable' ? 'unreachable' : 'draining';
   return { ...job, state: 'waiting', reason, subscription: (book ?? jobs.getCopyJobs(copies)).subscription };
 }

@@ -199,8 +199,10 @@ class PublisherSettlement {
         if ((publisher.ids.get(from) & IdFlag.confirmed) !== 0) this.sink.addConfirmedCopy?.();
         return;
       }
-      const known = canRemember ? this.remembered.find((each) => areEqual(each.words, words)) : undefined;
-      this.settleRange(known ?? this.traceHistory(from, words), from, to);
+      const rememberedHistory = canRemember
+        ? this.remembered.find((each) => areEqual(each.words, words))
+        : undefined;
+      this.settleRange(rememberedHistory ?? this.traceHistory(from, words), from, to);
     };
     const tables = this.listTables();
     for (let page = 0; page < publisher.ids.pageCount; page += 1) {
@@ -362,10 +364,10 @@ class PublisherSettlement {
   private followAudience(roots: readonly MeantQueue[], from: number, to: number): readonly TracedJob[] {
     const { context, publisher, audiences } = this;
     const route = this.routes.find(from);
-    const known = audiences[route]!;
-    const first = (this.firstAudiences[route] ??= known.length > 0 ? known : roots);
+    const routeAudience = audiences[route]!;
+    const first = (this.firstAudiences[route] ??= routeAudience.length > 0 ? routeAudience : roots);
     this.audience = roots;
-    if (areEqual(roots, known)) {
+    if (areEqual(roots, routeAudience)) {
       this.missed = [];
       return [];
     }
@@ -377,8 +379,8 @@ class PublisherSettlement {
     if (latecomers.length > 0) this.firstAudiences[route] = [...first, ...latecomers];
     // A publisher that starts during a failure shows its whole audience only later.
     const audience: readonly MeantQueue[] =
-      known.length > 0
-        ? known
+      routeAudience.length > 0
+        ? routeAudience
         : [
             ...listRoots(jobs, { publisher, sequence: this.routes.findLast(from) }),
             ...this.listUnreached(from, roots),
@@ -438,10 +440,10 @@ class PublisherSettlement {
     if (reached.some(({ queue }) => !bound.includes(queue.name))) return [];
     const names = new Set(publisher.copyAccounts.map(({ queue }) => queue.name));
     return bound.flatMap((name) => {
-      const known = names.has(name) ? undefined : context.history.queues.find(name);
-      if (known === undefined) return [];
+      const queueHistory = names.has(name) ? undefined : context.history.queues.find(name);
+      if (queueHistory === undefined) return [];
       return getOrInsert(this.unreached, name, () => ({
-        queue: { name, isStream: known.type === 'stream' },
+        queue: { name, isStream: queueHistory.type === 'stream' },
       }));
     });
   }

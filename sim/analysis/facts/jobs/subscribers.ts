@@ -26,7 +26,7 @@ export class Subscribers {
   readonly hasConsumers: boolean;
   /** Some consumer's queues have not received a single message. */
   readonly hasIdleConsumer: boolean;
-  private readonly known = new Map<string, JobSubscriber>();
+  private readonly byQueue = new Map<string, JobSubscriber>();
   private readonly clients = new Map<string, readonly string[]>();
   private readonly ownWork = new Map<string, boolean>();
 
@@ -50,7 +50,7 @@ export class Subscribers {
   }
 
   get(queue: string): JobSubscriber {
-    return getOrInsert(this.known, queue, () => {
+    return getOrInsert(this.byQueue, queue, () => {
       // A queue that never got a message has no account.
       const clients = getOrInsert(this.clients, queue, () => (queue === '' ? [] : this.listPlanned(queue)));
       const meant = this.listDestinations(queue)

@@ -43,7 +43,7 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
       traced.push(traceLinkBesideReaders(context, home));
       continue;
     }
-    const own = [...stops].filter((stop) => stop === home || !homes.has(stop));
+    const ownedStops = [...stops].filter((stop) => stop === home || !homes.has(stop));
     const elsewhere = [...stops]
       .filter((stop) => stop !== home)
       .map((stop) => {
@@ -56,9 +56,9 @@ export function traceMessage(context: TraceContext, message: MessageKey): readon
     const isRepeatedElsewhere =
       successes === 1 &&
       [...listReachable(home)].some((stop) => stop.successes > 0 && !stops.has(stop) && !isOwned(stop));
-    const job = decideState(context, home, own, successes + Number(isRepeatedElsewhere));
+    const job = decideState(context, home, ownedStops, successes + Number(isRepeatedElsewhere));
     // A job that moved on to the home of another job is not lost: it shares the outcome of the copies there.
-    const hasMovedOn = job.state === 'gone' && isMove(job.mark, own);
+    const hasMovedOn = job.state === 'gone' && isMove(job.mark, ownedStops);
     const final = hasMovedOn ? decideState(context, home, [...stops], successes) : job;
     traced.push({ ...final, received: received.get(home) });
   }

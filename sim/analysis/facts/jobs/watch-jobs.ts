@@ -358,8 +358,8 @@ function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void 
     const book = jobs.getCopyJobs(findCopies(jobs, record));
     const how = journal.text(record.how) as JobMark['reason'];
     book.flags.set(sequence, book.flags.get(sequence) | JobFlag.departed);
-    const known = getReason(book, sequence);
-    const isExplained = known === 'dead_letter_unroutable' || known === 'dead_letter_cycle';
+    const recordedReason = getReason(book, sequence);
+    const isExplained = recordedReason === 'dead_letter_unroutable' || recordedReason === 'dead_letter_cycle';
     const cause = how === 'purged' ? removals.findPurgeCause(record.queue) : null;
     if (how !== 'dead_lettered' || !isExplained) setMark(jobs, book, record, how, cause);
   });

@@ -468,8 +468,8 @@ export class Accounts {
 
   /** The publisher with this number. The first publish creates its account. */
   publishing(number: number, workload: number): PublisherAccount {
-    const known = this.publisherByNumber[number];
-    if (known !== undefined) return known;
+    const existing = this.publisherByNumber[number];
+    if (existing !== undefined) return existing;
     const publisher = new PublisherAccount(number, this.workload(workload), this.pool);
     setAt(this.publisherByNumber, number, publisher);
     this.publishers.push(publisher);
@@ -489,8 +489,8 @@ export class Accounts {
 
   /** The account of a publisher's copies in a queue. The first copy creates the account. */
   routedTo(publisher: PublisherAccount, queue: number): CopyAccount {
-    const known = publisher.copies[queue];
-    if (known !== undefined) return known;
+    const existing = publisher.copies[queue];
+    if (existing !== undefined) return existing;
     const copies = new CopyAccount(publisher, this.queue(queue), this.pool);
     // Left sparse: filling the gaps would cost each publisher a slot for every name in the run.
     publisher.copies[queue] = copies;
@@ -499,8 +499,8 @@ export class Accounts {
   }
 
   queue(nameId: number): QueueAccount {
-    const known = this.queueByName[nameId];
-    if (known !== undefined) return known;
+    const existing = this.queueByName[nameId];
+    if (existing !== undefined) return existing;
     const queue = new QueueAccount(nameId, this.journal);
     setAt(this.queueByName, nameId, queue);
     this.queues.push(queue);
@@ -508,8 +508,8 @@ export class Accounts {
   }
 
   workload(nameId: number): WorkloadAccount {
-    const known = this.workloadByName[nameId];
-    if (known !== undefined) return known;
+    const existing = this.workloadByName[nameId];
+    if (existing !== undefined) return existing;
     const workload = new WorkloadAccount(nameId, this.journal.text(nameId));
     setAt(this.workloadByName, nameId, workload);
     this.workloads.push(workload);

@@ -53,10 +53,10 @@ function watchHoldUps(
     const publisher = accounts.publisher(name, sequence, 'routed');
     const sentUs = publisher.sendTimes.of(sequence);
     if (sentUs === -1 || timeUs - sentUs < HELD_UP_US) return;
-    const own = getOrInsert(ranges, publisher, () => []);
-    const latest = own.at(-1);
+    const publisherRanges = getOrInsert(ranges, publisher, () => []);
+    const latest = publisherRanges.at(-1);
     const isApart = latest === undefined || sequence < latest.first || sequence > latest.last + 1;
-    if (isApart) own.push({ first: sequence, last: sequence });
+    if (isApart) publisherRanges.push({ first: sequence, last: sequence });
     else latest.last = Math.max(latest.last, sequence);
   });
   return (publisher, sequence) =>

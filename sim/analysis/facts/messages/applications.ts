@@ -134,12 +134,12 @@ export class Applications {
 
   /** Sums up the RPC calls of these clients and their timeouts. Null if no call timed out. */
   unansweredCalls(names: readonly string[]): UnansweredCalls | null {
-    const own = this.named(names);
-    if (own.every(({ timedOut }) => timedOut === 0)) return null;
+    const callers = this.named(names);
+    if (callers.every(({ timedOut }) => timedOut === 0)) return null;
     return {
-      calls: own.reduce((sum, { calls }) => sum + calls, 0),
-      timedOut: own.reduce((sum, { timedOut }) => sum + timedOut, 0),
-      series: own.flatMap(({ timeouts }) => timeouts),
+      calls: callers.reduce((sum, { calls }) => sum + calls, 0),
+      timedOut: callers.reduce((sum, { timedOut }) => sum + timedOut, 0),
+      series: callers.flatMap(({ timeouts }) => timeouts),
     };
   }
 

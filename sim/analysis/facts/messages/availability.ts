@@ -419,10 +419,12 @@ export class Availability {
       byClient: new Map(
         clients.map((client) => {
           const metrics = client.meters.summarise(untilUs(client), endUs);
-          const own = client.slow && pauses.get(client);
+          const longestPause = client.slow && pauses.get(client);
           return [
             client.name,
-            own ? { ...metrics, longest_confirm_wait: toSeconds(measureSpan(own)) } : metrics,
+            longestPause
+              ? { ...metrics, longest_confirm_wait: toSeconds(measureSpan(longestPause)) }
+              : metrics,
           ];
         }),
       ),

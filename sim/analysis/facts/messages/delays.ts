@@ -33,8 +33,8 @@ export function watchDelays(journal: Journal, accounts: Accounts, history: Histo
       copies.queue.counts.published += 1;
     }
     // The loss of one instance is none while a node still holds another.
-    const known = accounts.decisions.at(copies.endDecisions.get(sequence));
-    if (!hasArrived(copies, sequence) && known?.kind !== 'delay_pending')
+    const endDecision = accounts.decisions.at(copies.endDecisions.get(sequence));
+    if (!hasArrived(copies, sequence) && endDecision?.kind !== 'delay_pending')
       copies.endDecisions.set(sequence, decide(kind, record, because));
   };
 

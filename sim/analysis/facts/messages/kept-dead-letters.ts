@@ -84,7 +84,7 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
   function noteSentAgain({ timeUs, publisher, sequence, queue, from, node }: SentLetter, rule: Rule): void {
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_routed');
     const because = history.queues.findTakeover(from, node) || history.queues.lastGoneBy(queue);
-    const again = accounts.decisions.add('sent_again', {
+    const resendDecision = accounts.decisions.add('sent_again', {
       timeUs,
       node,
       queue,
@@ -93,7 +93,7 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
       details: { source: from },
     });
     copies.flags.set(sequence, copies.flags.get(sequence) | CopyFlag.requeued);
-    copies.returnDecisions.set(sequence, again);
+    copies.returnDecisions.set(sequence, resendDecision);
   }
 
   journal.on(copyEnded, ({ publisher, sequence, queue }) => {

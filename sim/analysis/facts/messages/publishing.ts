@@ -65,14 +65,14 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
   journal.on(published, ({ timeUs, workload, publisher: name, sequence, attempt, node }) => {
     const publisher = accounts.publishing(name, workload);
     publisher.node = node;
-    const own = publisher.workload.counts;
-    own.publishes += 1;
+    const workloadCounts = publisher.workload.counts;
+    workloadCounts.publishes += 1;
     publisher.workload.lastPublishUs = timeUs;
     publisher.times.written(sequence, timeUs);
     const word = publisher.ids.get(sequence);
     if (word === 0) {
       publisher.sendTimes.note(sequence, timeUs);
-      own.published += 1;
+      workloadCounts.published += 1;
       accounts.traffic.getClient(workload).published.add(timeUs, 1);
       publisher.publishedIds += 1;
       publisher.ids.set(sequence, IdFlag.published | (attempt > 1 ? IdFlag.republished : 0));

@@ -27,11 +27,11 @@ export function readQueueEnd(
   drained: boolean,
 ): QueueEnd | null {
   const views = Object.values(observation.seenBy).map((queues) => queues[name]);
-  const known = [observation.queues[name], ...views].filter((queue) => queue !== undefined);
-  if (known.length === 0)
+  const queueViews = [observation.queues[name], ...views].filter((queue) => queue !== undefined);
+  if (queueViews.length === 0)
     return wasDeleted ? null : { readable: false, heldUp: false, leaders: [], strandedOn: [], empty: false };
   const leaders = new Set<string>();
-  for (const queue of known) {
+  for (const queue of queueViews) {
     const leader = getQueueLeader(queue);
     // After a partition, a node can still name a leader that has ended. That leader's disk has what the running leaders
     // never had.
@@ -40,10 +40,10 @@ export function readQueueEnd(
     const hasNoReaders = queue.type === 'stream' && !seesMajority(queue);
     if (leader !== null && !isEnded && !hasNoReaders) leaders.add(leader);
   }
-  const serving = known.filter((queue) => queue.state === 'running' && seesMajority(queue));
+  const serving = queueViews.filter((queue) => queue.state === 'running' && seesMajority(queue));
   const isRunning = serving.length > 0;
-  const isSyncing = known.some(({ state }) => state === 'syncing');
-  const groups = known.filter((queue) => queue.type !== 'classic');
+  const isSyncing = queueViews.some(({ state }) => state === 'syncing');
+  const groups = queueViews.filter((queue) => queue.type !== 'classic');
   const served = serving.flatMap((queue) =>
     queue.type === 'classic' ? (queue.master ?? []) : queue.members,
   );
@@ -55,7 +55,7 @@ export function readQueueEnd(
     heldUp: isSyncing && !isRunning && drained,
     leaders: [...leaders].filter((node) => !strandedOn.includes(node)),
     strandedOn,
-    empty: known.every((queue) => measureDepth(queue) === 0),
+    empty: queueViews.every((queue) => measureDepth(queue) === 0),
   };
 }
 

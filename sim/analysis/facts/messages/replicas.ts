@@ -98,13 +98,15 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     (word & CopyFlag.requeued) === 0 ? null : decisions.at(copies.returnDecisions.get(sequence));
   journal.on(copyStored, ({ timeUs, publisher, sequence, queue, node, role, how, stage }) => {
     const copies = accounts.copies(publisher, sequence, queue, 'copy_stored');
-    const known = copies.routed(sequence, 'copy_stored');
-    const hasLeft = (known & LEFT) !== 0;
+    const copyFlags = copies.routed(sequence, 'copy_stored');
+    const hasLeft = (copyFlags & LEFT) !== 0;
     const isAtClassicLeader = hasLeft && journal.text(role) === 'leader';
     // Every replica of a quorum queue is a member. Its leader is the one that commits.
     const isBack = isAtClassicLeader || (hasLeft && journal.text(stage) === 'commit');
     const word =
-      isAtClassicLeader && (known & CopyFlag.finished) !== 0 ? known | CopyFlag.storedAgain : known;
+      isAtClassicLeader && (copyFlags & CopyFlag.finished) !== 0
+        ? copyFlags | CopyFlag.storedAgain
+        : copyFlags;
     const slot = copies.queue.getSlot(node);
     if (journal.text(how) === 'recover')
       copies.flags.set(sequence, copies.recovered(sequence, word, slot) | CopyFlag.recovered);
@@ -126,13 +128,13 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     if (taker >= 0) {
       const before = copies.queue.nodes[taker]!;
       const last = findRequeue(copies, sequence, word);
-      const own = [last, last?.basis].find((each) => each?.node === journal.text(node));
-      const basis = (own ?? last)?.index ?? 0;
+      const decisionOnNode = [last, last?.basis].find((each) => each?.node === journal.text(node));
+      const basis = (decisionOnNode ?? last)?.index ?? 0;
       const state = encodeLeaderFlags(history, copies.queue.name, before, journal.text(node));
       const leader = history.queue(copies.queue.name).leaderships.get(journal.text(node));
       const isAnew = state !== 0 || (word & CopyFlag.recovered) !== 0;
       const since = isAnew ? (leader?.number ?? 0) : 0;
-      const again = decisions.add('taken_again', {
+      const redelivery = decisions.add('taken_again', {
         timeUs,
         node,
         queue,
@@ -141,8 +143,8 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
         basis,
         state,
       });
-      copies.handOutDecisions.set(sequence, again);
-      if ((word & CopyFlag.deliveries) < 2) copies.repeatDecisions.set(sequence, again);
+      copies.handOutDecisions.set(sequence, redelivery);
+      if ((word & CopyFlag.deliveries) < 2) copies.repeatDecisions.set(sequence, redelivery);
     }
     copies.queue.lastTakenUs = timeUs;
     const slot = copies.queue.getSlot(node);
@@ -210,12 +212,13 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
     const copies = accounts.copies(publisher, sequence, queue, 'forwarded');
     const word = copies.routed(sequence, 'forwarded');
     const { ids } = copies.publisher;
-    const again = wasForwarded(copies, sequence) ? IdFlag.forwardedAgain : 0;
+    const forwardedAgainFlag = wasForwarded(copies, sequence) ? IdFlag.forwardedAgain : 0;
     const linkEnd = history.links.findLastEnd(journal.text(link))?.number ?? 0;
     // A link that resumes after a freeze forwards what its successor has already forwarded, for the same reason.
-    const earlier = again === 0 ? 0 : decisions.at(copies.endDecisions.get(sequence))!.because;
-    const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || earlier;
-    ids.set(sequence, ids.get(sequence) | IdFlag.forwarded | again);
+    const forwardingCause =
+      forwardedAgainFlag === 0 ? 0 : decisions.at(copies.endDecisions.get(sequence))!.because;
+    const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || forwardingCause;
+    ids.set(sequence, ids.get(sequence) | IdFlag.forwarded | forwardedAgainFlag);
     copies.endDecisions.set(
       sequence,
       decisions.add('forwarded', { timeUs, node, queue, rule, because: back, details: { link, ackMode } }),

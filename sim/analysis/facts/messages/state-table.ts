@@ -189,10 +189,12 @@ export class StateTable {
     let changed = 0;
     for (let number = sequence; number < end;) {
       const place = number >>> PAGE_BITS;
-      const known = this.places[place];
+      const existingPage = this.places[place];
       const base = place * PAGE_WORDS;
       const last = Math.min(end - base, PAGE_WORDS);
-      const words = (known === undefined || known.home === null ? this.openAt(place) : known).reserve(last);
+      const words = (
+        existingPage === undefined || existingPage.home === null ? this.openAt(place) : existingPage
+      ).reserve(last);
       let offset = number - base;
       for (; offset < last; offset += stride) {
         const word = words[offset]!;

@@ -38,7 +38,7 @@ type StayScenario = Pick<Scenario, 'workloads'> & Partial<Pick<Scenario, 'nodes'
 export class Stays {
   private readonly specs = new Map<string, Workload>();
   /** Stays that were asked for before, by client. */
-  private readonly known = new Map<string, readonly Stay[]>();
+  private readonly staysByClient = new Map<string, readonly Stay[]>();
   /** The clients that consume a queue in any of the clusters. Built when it is first needed. */
   private consumers: ReadonlyMap<string, readonly PossibleConsumer[]> | null = null;
   private readonly clusterAt: (host: string) => string;
@@ -58,10 +58,10 @@ export class Stays {
     const spec = this.specs.get(client);
     if (spec === undefined) return [];
     const { moves } = this.history.client(client);
-    const known = this.known.get(client);
-    if (known?.length === moves.length + 1) return known;
+    const cachedStays = this.staysByClient.get(client);
+    if (cachedStays?.length === moves.length + 1) return cachedStays;
     const stays = this.listStays(spec, moves);
-    this.known.set(client, stays);
+    this.staysByClient.set(client, stays);
     return stays;
   }
 

@@ -101,8 +101,10 @@ export class Urgency {
 
   /** The priority of a message; null if its publisher uses none. */
   private getPriority(publisher: number, sequence: number): number | null {
-    const own = this.priorities.get(this.accounts.publisherName(publisher));
-    return own === undefined ? null : own[(sequence - 1) % own.length]!;
+    const publisherPriorities = this.priorities.get(this.accounts.publisherName(publisher));
+    return publisherPriorities === undefined
+      ? null
+      : publisherPriorities[(sequence - 1) % publisherPriorities.length]!;
   }
 
   private watch(journal: Journal): void {

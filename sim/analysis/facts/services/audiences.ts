@@ -38,7 +38,7 @@ export class Audiences {
   private routes: Routes | undefined;
   /** By cluster. */
   private readonly bindings = new Map<string, BindingGraph>();
-  private readonly known = new Map<string, Audience>();
+  private readonly audienceCache = new Map<string, Audience>();
   private readonly workloads: ReadonlyMap<string, Workload>;
 
   constructor(
@@ -58,7 +58,7 @@ export class Audiences {
   }
 
   find(sender: OpenSender): Audience {
-    return getOrInsert(this.known, sender.workload, () =>
+    return getOrInsert(this.audienceCache, sender.workload, () =>
       sender.messages > sender.unaddressed ? this.observe(sender) : this.predict(sender),
     );
   }
@@ -110,10 +110,10 @@ export class Audiences {
     );
     for (const [subscriber, { jobs, queues }] of sender.edges) {
       const copies = jobs / (sender.messages - sender.unaddressed);
-      const own = new Set([...queues].map(omitCluster));
+      const plainNames = new Set([...queues].map(omitCluster));
       const getsAll =
         routes.length === 1 ||
-        (routes.length > 1 && routes.every((route) => route?.some((queue) => own.has(queue))));
+        (routes.length > 1 && routes.every((route) => route?.some((queue) => plainNames.has(queue))));
       audience.set(subscriber, getsAll && Number.isInteger(copies) ? copies : null);
     }
     return audience;

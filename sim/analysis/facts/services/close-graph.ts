@@ -253,8 +253,8 @@ class GraphWriter {
       if (role.sendsReplies) continue;
       const name = this.nameWorkload(role.workload);
       for (const copies of copyAccounts) {
-        const own = getOrInsert(publishers, copies.queue.name, () => new Set<string>());
-        if (!jobs.getCopyJobs(copies).beganWithMove) own.add(name);
+        const queuePublishers = getOrInsert(publishers, copies.queue.name, () => new Set<string>());
+        if (!jobs.getCopyJobs(copies).beganWithMove) queuePublishers.add(name);
       }
     }
     const nodes = new Set(this.settled.inheritance.order);

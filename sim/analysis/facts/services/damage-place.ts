@@ -34,7 +34,7 @@ export function findDamagePlace(job: TracedJob): OwnDamage['place'] {
 
 /** Finds the first service that repeated a piece of work. */
 export class RepeatOrigins {
-  private readonly known = new Map<SiblingOutputs | undefined, PublisherAccount>();
+  private readonly publisherCache = new Map<SiblingOutputs | undefined, PublisherAccount>();
 
   constructor(private readonly jobs: JobAccounts) {}
 
@@ -53,13 +53,13 @@ export class RepeatOrigins {
     while (outputs.length > 1 && origin === undefined) {
       const siblings = this.jobs.repeatedOutputs.findAll(outputs[0]!.publisher, outputs[0]!.sequence);
       passed.push(siblings);
-      origin = this.known.get(siblings);
+      origin = this.publisherCache.get(siblings);
       const inputs = this.listInputs(outputs);
       if (inputs.length === 1 && !this.isRepublishedOutput(inputs[0]!)) break;
       outputs = inputs;
     }
     origin ??= outputs[0]!.publisher;
-    for (const siblings of passed) this.known.set(siblings, origin);
+    for (const siblings of passed) this.publisherCache.set(siblings, origin);
     return origin;
   }
 

@@ -31,9 +31,9 @@ export function inheritDoubts(
     // The set grows while it is read.
     const reached = new Set([origin]);
     for (const subscriber of reached) {
-      const own = getOrInsert(bySubscriber, subscriber, () => []);
-      if (own.some(({ kind }) => kind === doubt.kind)) continue;
-      own.push(doubt);
+      const subscriberDoubts = getOrInsert(bySubscriber, subscriber, () => []);
+      if (subscriberDoubts.some(({ kind }) => kind === doubt.kind)) continue;
+      subscriberDoubts.push(doubt);
       for (const next of inheritance.findAudience(subscriber).keys()) reached.add(next);
     }
   }

@@ -54,8 +54,8 @@ export class DamageTally {
 
   get(ending: WorkEnding): OpenDamage {
     const { group, place, queue, outcome, origin, standIn } = ending;
-    const known = getOrInsert(this.byGroup, group, () => []);
-    let damage = known.find(
+    const groupDamage = getOrInsert(this.byGroup, group, () => []);
+    let damage = groupDamage.find(
       (each) =>
         each.place === place &&
         each.queue === queue &&
@@ -64,7 +64,7 @@ export class DamageTally {
         each.standIn === standIn,
     );
     if (damage === undefined)
-      known.push((damage = { ...ending, work: new WorkSet(), unforwarded: new WorkSet() }));
+      groupDamage.push((damage = { ...ending, work: new WorkSet(), unforwarded: new WorkSet() }));
     return damage;
   }
 

@@ -86,8 +86,8 @@ export function settleServices(
   };
   const written = new Map(scenario.workloads.map((each) => [each.name, each]));
   const findSent = (name: string) => {
-    const own = traffic.getWorkload(name);
-    return own[chooseSentMeasure(written.get(name), own)];
+    const workloadTraffic = traffic.getWorkload(name);
+    return workloadTraffic[chooseSentMeasure(written.get(name), workloadTraffic)];
   };
   return {
     work: endToEnd ? { ...metrics, work: { ...metrics.work, end_to_end: endToEnd } } : metrics,
@@ -101,14 +101,14 @@ function collectNames(workloads: readonly Workload[]): ReadonlySet<string> {
 
 /** Adds the consumers that got no message to the graph. Workloads that compete for a queue are one subscriber. */
 function addIdleSubscribers(graph: OpenGraph, { inboxes }: SettleContext, { workloads }: WorkScenario): void {
-  const known = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
+  const subscribedWorkloads = new Set([...graph.subscribers.values()].flatMap((each) => each.workloads));
   for (const workload of workloads) {
-    if (describeRole(workload).intake === null || known.has(workload.name)) continue;
-    const own = [...new Set(listConsumedQueues(workload))]
+    if (describeRole(workload).intake === null || subscribedWorkloads.has(workload.name)) continue;
+    const workloadInboxes = [...new Set(listConsumedQueues(workload))]
       .flatMap((queue) => inboxes.listOfQueue(queue))
       .filter((inbox) => inbox.workloads.includes(workload.name));
-    for (const inbox of own) graph.getOwner(inbox);
-    if (own.length === 0) graph.getSubscriber([workload.name]);
+    for (const inbox of workloadInboxes) graph.getOwner(inbox);
+    if (workloadInboxes.length === 0) graph.getSubscriber([workload.name]);
   }
 }
 

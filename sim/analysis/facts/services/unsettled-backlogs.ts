@@ -36,16 +36,16 @@ export function listUnsettledBacklogs(
       const { queue, jobs, outPerSecond } = backlog;
       const ownUs = Math.max(later.forUs, backlog.drainUs, measureWorkUs(outPerSecond, jobs + later.jobs));
       finishUs.set(subscriber, Math.max(finishUs.get(subscriber)!, ownUs));
-      const own = groups.filter((group) => group.backlog === backlog);
+      const backlogGroups = groups.filter((group) => group.backlog === backlog);
       const isStream = history.queue(queue).type === 'stream';
       const expirationUs = isStream
         ? Infinity
         : findExpirationUs(
             scenario,
-            own.flatMap(({ publishers }) => [...publishers]),
+            backlogGroups.flatMap(({ publishers }) => [...publishers]),
           );
       // A delay queue is meant to let its messages expire.
-      const limits = own[0]!.subscription === null ? undefined : pendingWork?.limits.get(queue);
+      const limits = backlogGroups[0]!.subscription === null ? undefined : pendingWork?.limits.get(queue);
       const reached =
         limits &&
         listReachedLimits(
@@ -92,8 +92,8 @@ function measureLaterArrivals(
 
 /** The shortest `expiration` that these publishers give their messages. */
 function findExpirationUs({ workloads }: WorkScenario, publishers: readonly string[]): number {
-  const own = workloads.filter(isPublisher).filter(({ name }) => publishers.includes(name));
-  return Math.min(...own.map(({ expirationUs }) => expirationUs ?? Infinity));
+  const sendingWorkloads = workloads.filter(isPublisher).filter(({ name }) => publishers.includes(name));
+  return Math.min(...sendingWorkloads.map(({ expirationUs }) => expirationUs ?? Infinity));
 }
 
 /** The run does not keep the age of each waiting message, so the last one is taken to be as old as the first. */

@@ -24,12 +24,12 @@ export class BusyPeriods {
 
   constructor(journal: Journal) {
     journal.on(handlersOccupied, ({ timeUs, client, elapsedUs, durationUs }) => {
-      const own = getOrInsert(this.byClient, journal.text(client), () => new Spans<Span>());
-      const { latest } = own;
+      const clientPeriods = getOrInsert(this.byClient, journal.text(client), () => new Spans<Span>());
+      const { latest } = clientPeriods;
       const span = { fromUs: timeUs - elapsedUs, untilUs: timeUs + durationUs };
-      if (latest === undefined) own.begin(span);
+      if (latest === undefined) clientPeriods.begin(span);
       else if (span.fromUs - latest.untilUs <= ROUND_TRIP_US) latest.untilUs = span.untilUs;
-      else if (latest.untilUs - latest.fromUs >= SHORT_WAIT_US) own.begin(span);
+      else if (latest.untilUs - latest.fromUs >= SHORT_WAIT_US) clientPeriods.begin(span);
       else {
         if (span.fromUs - latest.untilUs >= SHORT_WAIT_US)
           getOrInsert(this.shortByClient, journal.text(client), () => new Spans<Span>()).begin({ ...latest });

@@ -434,15 +434,16 @@ class WaitSettlement {
     for (const feed of this.listFeeds(log)) {
       const sender = this.findSender(feed);
       if (sender === null) continue;
-      const earlier = this.listInputs(feed).flatMap((input) =>
+      const upstreamSubscribers = this.listInputs(feed).flatMap((input) =>
         seen.has(input) ? [] : this.traceUpstream(input, seen),
       );
-      for (const name of [sender.name, ...earlier.flatMap((each) => each.workloads)]) workloads.add(name);
-      for (const name of earlier.flatMap((each) => each.queues)) queues.add(name);
+      for (const name of [sender.name, ...upstreamSubscribers.flatMap((each) => each.workloads)])
+        workloads.add(name);
+      for (const name of upstreamSubscribers.flatMap((each) => each.queues)) queues.add(name);
       const routes = describeRole(sender).publishes?.routingKeys.length ?? 1;
       intervalUs = Math.max(
         intervalUs,
-        routes * Math.max(computeTurnUs(sender), ...earlier.map((each) => each.intervalUs)),
+        routes * Math.max(computeTurnUs(sender), ...upstreamSubscribers.map((each) => each.intervalUs)),
       );
     }
     return { workloads: [...workloads], queues: [...queues], intervalUs };

@@ -143,8 +143,8 @@ export class SubscriberLog {
     const fromUs = Math.max(dueUs, this.startUs);
     if (untilUs - fromUs < SHORT_WAIT_US) return;
     merge(this.late, fromUs, untilUs);
-    const known = this.greatestLateness;
-    if (known !== null && untilUs - fromUs <= known.untilUs - known.fromUs) return;
+    const greatestSoFar = this.greatestLateness;
+    if (greatestSoFar !== null && untilUs - fromUs <= greatestSoFar.untilUs - greatestSoFar.fromUs) return;
     this.greatestLateness = { fromUs, untilUs };
     this.latestPublisher = copies.publisher.name;
     this.wasLatestRequeued = (copies.flags.get(sequence) & CopyFlag.requeued) !== 0;

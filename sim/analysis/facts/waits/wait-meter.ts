@@ -413,9 +413,10 @@ export class WaitMeter {
 
   /** Lists the logs of a queue. If it is declared again as a stream, each reader gets a copy of the shared log. */
   private listLogs(queue: QueueAccount): readonly SubscriberLog[] {
-    const known = this.byQueue.get(queue);
-    const shared = known?.[0];
-    if (known !== undefined && !(queue.isStream && (shared?.clients.length ?? 0) > 1)) return known;
+    const queueSubscribers = this.byQueue.get(queue);
+    const shared = queueSubscribers?.[0];
+    if (queueSubscribers !== undefined && !(queue.isStream && (shared?.clients.length ?? 0) > 1))
+      return queueSubscribers;
     return this.createLogs(queue, shared);
   }
 

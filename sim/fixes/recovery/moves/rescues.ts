@@ -70,8 +70,8 @@ export function listRescues(
   if (isAssumed) {
     const mayHaveClassic = guess === 'queues' || hasClassicQueues(state);
     const rest = onlyEndsFault || !mayHaveClassic ? [] : consumeRest(state, nodes);
-    const known = ways.length === 0 && rest.length > 0 ? [[]] : ways.toReversed();
-    return known.map((way) => [...away, ...way, ...rest]);
+    const orderedWays = ways.length === 0 && rest.length > 0 ? [[]] : ways.toReversed();
+    return orderedWays.map((way) => [...away, ...way, ...rest]);
   }
   return [...ways.map((way) => [...away, ...way]), synchroniseMirrors(queues), away].filter(
     ({ length }) => length > 0,

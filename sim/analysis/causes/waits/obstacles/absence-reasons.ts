@@ -76,11 +76,13 @@ export class AbsenceReasons {
     const citation: Citation =
       hasTimedOut || context.isOfMetadata ? this.citeSilence(context) : ['HAZ-45', 'NET-8'];
     // The roles are read just before the silence, because a leader that loses power is gone once it begins.
-    const known = context.isOfMetadata ? null : this.findRoles(context.queue, Math.max(0, wait.fromUs - 1));
+    const recordedRoles = context.isOfMetadata
+      ? null
+      : this.findRoles(context.queue, Math.max(0, wait.fromUs - 1));
     const isUnreachable = (each: string): boolean =>
       network.listAbsences(node, each).some((other) => measureOverlapUs(other, wait) > 0);
-    const roles = known && {
-      ...known,
+    const roles = recordedRoles && {
+      ...recordedRoles,
       lacksQuorum: !hasMajorityWithout(history.queue(context.queue), wait.fromUs, isUnreachable),
       ...(context.isUpstream && node === context.server && { client: context.workload }),
     };
@@ -90,7 +92,7 @@ export class AbsenceReasons {
         state('waitedForPeer', node, peer, roles, citation));
     // net_ticktime is not cited if the wait ended before the silence did, because a quorum queue elects another leader
     // without it.
-    const isBypassed = known?.type === 'quorum' && wait.untilUs > period.untilUs + SHORT_WAIT_US;
+    const isBypassed = recordedRoles?.type === 'quorum' && wait.untilUs > period.untilUs + SHORT_WAIT_US;
     return { ...citeRecord(history, record, statement), ...(isBypassed && { despite: 'net_ticktime' }) };
   }
 

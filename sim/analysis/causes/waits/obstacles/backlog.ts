@@ -72,8 +72,8 @@ export class BacklogExplainer {
       .flatMap((type) => records.listSeries(type))
       .filter((record) => (records.read(record) as RecordTexts)['queue'] === queue);
     const affected = MessageSet.join(returns.map((record) => record.messages!));
-    const own = this.findOwn(affected, [messages.rejectSent], queue, Infinity);
-    return own.length > 0 ? own : this.findRejectedLetters(queue, affected);
+    const rejections = this.findOwn(affected, [messages.rejectSent], queue, Infinity);
+    return rejections.length > 0 ? rejections : this.findRejectedLetters(queue, affected);
   }
 
   /** Follows dead letters back to the queue whose consumers rejected them, since that may not be `target`. */

@@ -110,15 +110,15 @@ function cover(
       continue;
     }
     const successor = findSuccessor(choices, chosen, { fromUs, untilUs: period.untilUs });
-    const own = { fromUs, untilUs: Math.min(successor?.fromUs ?? chosen.untilUs, period.untilUs) };
-    const held = intersect(chosen, own);
+    const pieceSpan = { fromUs, untilUs: Math.min(successor?.fromUs ?? chosen.untilUs, period.untilUs) };
+    const held = intersect(chosen, pieceSpan);
     const longer = [...path, ...chosen.route.map((obstacle) => ({ obstacle, period: held }))];
     const { listBehind } = chosen.route.at(-1)!;
     const behind = listBehind && longer.length < DEPTH_MAX ? listSpans(listBehind(held), held, held, []) : [];
-    pieces.push(...cover([() => behind], own, longer));
+    pieces.push(...cover([() => behind], pieceSpan, longer));
     const ending = successor?.route.at(-1)!.beginning;
     if (ending !== undefined) pieces.push({ ...pieces.pop()!, ending });
-    fromUs = own.untilUs;
+    fromUs = pieceSpan.untilUs;
   }
   return absorbMoments(pieces, path.length);
 }

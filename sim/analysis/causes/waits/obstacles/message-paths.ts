@@ -72,7 +72,7 @@ export class MessagePaths {
     const sources = this.sources.get(copies.queue.name);
     if (sources === undefined) return [];
     const { copyAccounts } = copies.publisher;
-    const earlier = copyAccounts.slice(0, copyAccounts.indexOf(copies)).map(({ queue }) => queue.name);
-    return earlier.filter((name) => sources.includes(name));
+    const earlierQueues = copyAccounts.slice(0, copyAccounts.indexOf(copies)).map(({ queue }) => queue.name);
+    return earlierQueues.filter((name) => sources.includes(name));
   }
 }

@@ -47,7 +47,7 @@ export class NetworkObstacles {
 
   private joinAbsences(node: string, peer: string): readonly PeerAbsence[] {
     const { history } = this;
-    const own = [
+    const interruptions = [
       ...this.listSilences(node, peer).map((silence) => ({
         span: silence as Span,
         silences: [silence],
@@ -63,7 +63,9 @@ export class NetworkObstacles {
         })),
     ];
     const joined: PeerAbsence[] = [];
-    for (const { span, silences, losses } of own.toSorted((a, b) => a.span.fromUs - b.span.fromUs)) {
+    for (const { span, silences, losses } of interruptions.toSorted(
+      (a, b) => a.span.fromUs - b.span.fromUs,
+    )) {
       const { fromUs, untilUs } = span;
       if (fromUs > (joined.at(-1)?.untilUs ?? -Infinity) + SHORT_WAIT_US)
         joined.push({ node, peer, fromUs, untilUs, silences: [], losses: [] });

@@ -113,9 +113,9 @@ export class ObstacleTiers {
         () => this.clients.list(client.workload, client.name, period),
         () => listOwnFailures(this.history, client.workload),
       ];
-    const own = this.listForSender(client, period);
-    if (wants === 'reply') return [...own, () => this.listForServers(period)];
-    return wants === 'episode' ? [...own, slowLinks] : own;
+    const senderTiers = this.listForSender(client, period);
+    if (wants === 'reply') return [...senderTiers, () => this.listForServers(period)];
+    return wants === 'episode' ? [...senderTiers, slowLinks] : senderTiers;
   }
 
   /** The tiers for a shovel or federation link. The queue of the period is its source or its destination. */
@@ -180,7 +180,7 @@ export class ObstacleTiers {
   ): readonly WaitObstacle[] {
     const { clients, queues, replicas } = this;
     const context = this.createContext(client, period);
-    const own = clients.list(client.workload, client.name, period).map((each) => ({
+    const clientObstacles = clients.list(client.workload, client.name, period).map((each) => ({
       ...each,
       ...(TIMED_WAITS.has(each.kind) && {
         listBehind: (held: Span) => this.listBehindTimer(each, context, held, period),
@@ -199,14 +199,14 @@ export class ObstacleTiers {
     const servers = this.channels.listStays(client.name, period).map(({ node }) => node);
     return [
       ...queues.listStuck(period),
-      ...own.filter(({ kind }) => kind === 'frozen'),
+      ...clientObstacles.filter(({ kind }) => kind === 'frozen'),
       ...queues.listLostQuorum(period).map(whileConnected),
-      ...own.filter(({ kind }) => kind === 'silence'),
+      ...clientObstacles.filter(({ kind }) => kind === 'silence'),
       ...queues.listDeclaredTargets(period),
       ...replicas.listOutages(context, period, hasResumed(period)).map(whileConnected),
       ...queues.listKeptConsumers(period),
       ...queues.listMemberWaits(period),
-      ...own.filter(({ kind }) => kind !== 'frozen' && kind !== 'silence'),
+      ...clientObstacles.filter(({ kind }) => kind !== 'frozen' && kind !== 'silence'),
       ...queues.listRefusals(period),
       ...queues.listSynchronisations(period.queue),
       ...(period.isLasting ? this.lasting.list(period, servers) : []),

@@ -81,9 +81,9 @@ export class Obstacles {
     const [losses] = groupPieces(this.divideBy([() => this.tiers.queues.listLostQuorum(period)], period));
     if (losses === undefined || 2 * measureSpansUs(losses) <= measureSpansUs([period])) return reason;
     const loss = findReason(losses);
-    const known = new Set(listAncestors([reason, ...further].flatMap(listRecords)));
+    const ancestors = new Set(listAncestors([reason, ...further].flatMap(listRecords)));
     const needsOtherFault = listAncestors(listRecords(loss)).some(
-      (each) => each.type === faultBegan && !known.has(each),
+      (each) => each.type === faultBegan && !ancestors.has(each),
     );
     return needsOtherFault ? reason : { ...reason, further: [...further, loss] };
   }
@@ -93,8 +93,8 @@ export class Obstacles {
     const { history } = this;
     const period = { ...span, workloads: [], queue, wants: 'delivery', isLasting: true } as const;
     const destination = history.queues.all.find(({ linkSources }) => linkSources.has(history.queue(queue)));
-    const own = this.explain(period);
-    if (own !== null || destination === undefined) return own;
+    const directReason = this.explain(period);
+    if (directReason !== null || destination === undefined) return directReason;
     // A link goes on forwarding, up to its prefetch, long after a lost peer has ended its confirms.
     const leader = destination.replicas.claimants.all.at(-1)?.node;
     const losses =
@@ -111,9 +111,9 @@ export class Obstacles {
   /** The reason that follows from the waits of this workload alone. */
   explainOwn(workload: Workload, span: Span): WaitReason | null {
     const period = { ...span, workloads: [workload], queue: '', wants: 'relief', isLasting: false } as const;
-    const own: ObstacleTier = () =>
+    const clientTier: ObstacleTier = () =>
       listQueueClients(workload, period).flatMap((name) => this.tiers.clients.list(workload, name, period));
-    const [main] = groupPieces(this.divideBy([own], period));
+    const [main] = groupPieces(this.divideBy([clientTier], period));
     return main === undefined ? null : findReason(main);
   }
 
@@ -130,12 +130,15 @@ export class Obstacles {
   private divideUnsent(period: HeldPeriod): readonly ExplainedPiece[] | null {
     const { wants, unsent = 0, workloads } = period;
     if (wants !== 'episode' || unsent === 0) return null;
-    const own = workloads
+    const clientObstacles = workloads
       .flatMap((workload) => listQueueClients(workload, period).map((name) => ({ workload, name })))
       .flatMap(({ workload, name }) => this.tiers.clients.list(workload, name, period));
     const dueUs = Math.min(measureSpansUs([period]), unsent * Math.max(0, ...workloads.map(computeTurnUs)));
     for (const kinds of SEND_STOPPERS) {
-      const pieces = this.divideBy([() => own.filter(({ kind }) => kinds.includes(kind))], period);
+      const pieces = this.divideBy(
+        [() => clientObstacles.filter(({ kind }) => kinds.includes(kind))],
+        period,
+      );
       const heldUs = measureSpansUs(pieces.filter(({ reason }) => reason !== null));
       if (heldUs > 0 && 2 * heldUs >= dueUs) return pieces;
     }
@@ -216,8 +219,11 @@ function trace(tiers: readonly ObstacleTier[], period: HeldPeriod): readonly Tra
   return divideWait(tiers, { fromUs, untilUs }, hasResumed(period)).map((piece) => {
     const { path } = piece;
     const deepest = findExplaining(path);
-    const own = deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
-    const reason = own ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, own) : null;
+    const deepestReason =
+      deepest && getOrInsert(reasons, deepest, () => deepest.obstacle.explain!(deepest.period));
+    const reason = deepestReason
+      ? path.flatMap(({ obstacle }) => obstacle.remark ?? []).reduce(addRemark, deepestReason)
+      : null;
     return { ...piece, reason, upstream: path.find(({ obstacle }) => obstacle.upstream)?.obstacle.upstream };
   });
 }
@@ -258,8 +264,10 @@ function summarise(
   const lasting = period.isLasting ? groups.find((alike) => alike.at(-1) === pieces.at(-1)) : undefined;
   const main = lasting ?? groups[0]!;
   const further = groups.filter((alike) => alike !== main && isWorthNaming(alike, main, period));
-  const own = lasting?.at(-1)!.reason ?? findReason(main);
-  const reason = endless ? markIfEnded(own, main, endless) : limitToPieces(own, main, pieces, period);
+  const mainReason = lasting?.at(-1)!.reason ?? findReason(main);
+  const reason = endless
+    ? markIfEnded(mainReason, main, endless)
+    : limitToPieces(mainReason, main, pieces, period);
   const course = [main, ...further]
     .toSorted((a, b) => a[0]!.fromUs - b[0]!.fromUs)
     .map((alike) => (alike === main ? reason : findReason(alike)));

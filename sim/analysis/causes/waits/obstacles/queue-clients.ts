@@ -11,8 +11,8 @@ const indexes = new WeakMap<Workload, ReadonlyMap<string, readonly string[]>>();
  */
 export function listQueueClients(workload: Workload, { queue = '', wants = '' }): readonly string[] {
   const index = getOrInsert(indexes, workload, () => indexByQueue(workload));
-  const own = wants === 'delivery' ? index.get(queue) : undefined;
-  return own ?? getWorkloadClients(workload).map(({ name }) => name);
+  const queueConsumers = wants === 'delivery' ? index.get(queue) : undefined;
+  return queueConsumers ?? getWorkloadClients(workload).map(({ name }) => name);
 }
 
 function indexByQueue(workload: Workload): ReadonlyMap<string, readonly string[]> {

@@ -127,8 +127,8 @@ export class ReplicaObstacles {
   ): readonly WaitObstacle[] {
     const { history, network } = this;
     const before = { fromUs: period.fromUs, untilUs: timeUs };
-    const own = history.measuredWaits.list({ queue }, before).filter(({ host }) => host === node);
-    const hasSuspected = own.some(({ kind }) => kind === 'suspicion');
+    const nodeWaits = history.measuredWaits.list({ queue }, before).filter(({ host }) => host === node);
+    const hasSuspected = nodeWaits.some(({ kind }) => kind === 'suspicion');
     // The timeouts of all nodes on the new leader's side count, because a promotion changes metadata, which waits until
     // each of them has declared the others down.
     const timeouts = history.waits.timedOut
@@ -136,7 +136,7 @@ export class ReplicaObstacles {
       .filter(({ subject, on, untilUs }) => untilUs <= timeUs && !isClientHost(subject) && !isClientHost(on))
       .filter(({ subject }) => subject !== former && !network.isAbsent(node, subject, timeUs - 1));
     return [
-      ...own.flatMap((wait) => this.toElectionPhase(wait) ?? []),
+      ...nodeWaits.flatMap((wait) => this.toElectionPhase(wait) ?? []),
       ...(hasSuspected ? [] : timeouts.map((silence) => network.toTimeoutPhase(silence))),
     ];
   }
@@ -189,13 +189,13 @@ export class ReplicaObstacles {
     const absences = network
       .listAbsences(node, peer)
       .filter((absence) => measureOverlapUs(absence, period) > 0);
-    const own = history.measuredWaits
+    const peerWaits = history.measuredWaits
       .list({ queue: context.queue }, period)
       .filter(({ host }) => host === peer);
     return [
       ...absences.flatMap((absence) => this.splitAtFailover(absence, context)),
       ...network.listDelays(node, peer, period),
-      ...own.flatMap((wait) => this.follow(wait, context)),
+      ...peerWaits.flatMap((wait) => this.follow(wait, context)),
     ];
   }
 
