@@ -11,6 +11,8 @@ import type { Rounds } from './rounds.ts';
 /** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
 const EVENTS_MAX = 6_000_000;
 const RERUNS_MAX = 40;
+/** Up to this size, fast-forward saves little of a run. */
+const EXACT_EVENTS_MAX = 250_000;
 const OTHER_SEEDS = 2;
 /** The share of a problem that must go with a fault. Around one half, chance would decide. */
 const CLEAR_SHARE = 0.6;
@@ -132,7 +134,16 @@ export class Reruns {
     const chaos = this.scenario.chaos.filter(
       ({ line, action }) => isStaging(action) || !without.includes(line),
     );
-    const varied: Scenario = { ...this.scenario, chaos, seed, expect: null, stopsAt: 'causes' };
+    // Without any step the traffic is steady, so a large run can be computed in bulk.
+    const isSteady = chaos.length === 0 && this.original.events > EXACT_EVENTS_MAX;
+    const varied: Scenario = {
+      ...this.scenario,
+      chaos,
+      seed,
+      expect: null,
+      stopsAt: 'causes',
+      ...(isSteady && { fastForward: true }),
+    };
     return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
   }
 }

@@ -48,6 +48,19 @@ test('the trials of a run with many messages are fast-forwarded', () => {
   expect(advice?.gain).toMatch(/with fast-forward/);
 });
 
+test('a long run that cannot be cut to its fault is searched at a lower rate in fast-forward', () => {
+  const text = `nodes: [rabbit1]
+queues: [{ name: orders }]
+exchanges: [{ name: sales, type: direct }]
+bindings: [{ source: sales, destination: orders, routing_key: order.placed }]
+workloads:
+  - { name: shop, publish: { exchange: sales, routing_key: orders.placed, rate: 10/s, stop: 11m } }
+  - { name: till, consume: { queue: orders } }
+`;
+  const { trials } = searched(text, { events: 2_000_000 });
+  expect(trials[0]).toMatchObject({ fastForward: true, workloads: [{ ratePerSecond: 4 }, {}] });
+});
+
 test('duplicates that need busy handlers are searched at a lower rate with slower handlers', () => {
   const text = `nodes: [rabbit1]
 queues: [{ name: orders }]

@@ -52,8 +52,10 @@ const SEARCHABLE_EVENTS_MAX = 600_000;
 const SEEDS = 4;
 /** A reduced run is stopped at this share of the full run's events, because it would save too little. */
 const EVENTS_SHARE_MAX = 0.5;
-/** Fast-forward is only used from this many messages on. Below, most events belong to faults and timers. */
+/** At the user's rate, fast-forward is used from this many messages on. Below, most events belong to faults. */
 const FAST_FORWARD_MESSAGES = 50_000;
+/** At a lower rate, it is used for a run of at least this length, most of which is steady. */
+const FAST_FORWARD_SECONDS = 600;
 
 /** `measures` are the damages of the run, the most serious first. Null if it is small, or cannot be reduced. */
 export function* reduceScenario(
@@ -105,14 +107,13 @@ function listForms(
   const runner = createRunner(base);
   const window = findWindow(base, duration * SECOND_US);
   const fastest = Math.max(0, ...listTotalRates(base));
-  const mayCompute =
-    computed === undefined &&
-    messages.published >= FAST_FORWARD_MESSAGES &&
-    findScenarioObstacle(base) === null;
+  const mayCompute = computed === undefined && findScenarioObstacle(base) === null;
+  const isBusy = messages.published >= FAST_FORWARD_MESSAGES;
+  const isLong = window === null && duration >= FAST_FORWARD_SECONDS;
   return LOADS.filter(
     ({ ratePerSecond: rate }) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest,
   ).flatMap(({ ratePerSecond: rate, lower }) => {
-    const computes = rate === Infinity && mayCompute;
+    const computes = mayCompute && (rate === Infinity ? isBusy : isLong);
     const changes = [
       ...(window === null ? [] : limitToWindow(base, window)),
       ...lower(base, rate),

@@ -109,3 +109,18 @@ test.each([
     { kind: expect.stringContaining('wrongly attributed') },
   ]);
 });
+
+test('a large run is repeated without its only step in fast-forward, and gets the same blame', () => {
+  const scenario = load(writeScenario('', cap(2)));
+  const run = simulate(scenario);
+  const listFastForwards = (events: number) => {
+    const rounds = confirmBlame(scenario, { ...run, events });
+    const { scenarios } = rounds.next().value as { scenarios: readonly (typeof scenario)[] };
+    return scenarios.map(({ fastForward }) => fastForward === true);
+  };
+  expect(listFastForwards(run.events)).toEqual([false]);
+  expect(listFastForwards(500_000)).toEqual([true]);
+  expect(confirm(writeScenario('', cap(2)), 500_000).answer.chain).toEqual(
+    confirm(writeScenario('', cap(2))).answer.chain,
+  );
+});
