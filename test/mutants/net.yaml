@@ -2,21 +2,21 @@
 
 - rule: NET-1
   breaks: 'looks at its links only twice in net_ticktime'
-  file: sim/world/erlang/net-kernel.ts
+  file: sim/world/erlang/net-ticktime.ts
   original: 'this.tickIntervalUs = Math.floor(options.netTicktimeUs / LOOKS_PER_TICKTIME);'
   replacement: 'this.tickIntervalUs = Math.floor(options.netTicktimeUs / 2);'
   noticed_by: { file: test/world/erlang/distribution.test.ts, test: 'NET-3, NET-5: each end gives up a silent connection' }
 
 - rule: NET-2
   breaks: 'counts every look as silent, whatever was heard'
-  file: sim/world/erlang/net-kernel.ts
+  file: sim/world/erlang/net-ticktime.ts
   original: 'if (peer.end!.lastHeardUs() > peer.lastLookUs) peer.silentLooks = 0;'
   replacement: 'if (peer.end!.lastHeardUs() > nowUs) peer.silentLooks = 0;'
   noticed_by: { file: test/world/erlang/distribution.test.ts, test: 'NET-7: messages that are sent during a short cut' }
 
 - rule: NET-3
   breaks: 'gives a silent link up one look early'
-  file: sim/world/erlang/net-kernel.ts
+  file: sim/world/erlang/net-ticktime.ts
   original: 'if (peer.silentLooks >= LOOKS_PER_TICKTIME)'
   replacement: 'if (peer.silentLooks >= LOOKS_PER_TICKTIME - 1)'
   noticed_by: { file: test/world/erlang/distribution.test.ts, test: 'NET-3, NET-5: each end gives up a silent connection' }
@@ -30,7 +30,7 @@
 
 - rule: NET-5
   breaks: 'lets all nodes look at the same moment'
-  file: sim/world/erlang/net-kernel.ts
+  file: sim/world/erlang/net-ticktime.ts
   original: 'simulation.after(options.tickPhaseUs, Priority.timer'
   replacement: 'simulation.after(0 * options.tickPhaseUs, Priority.timer'
   noticed_by: { file: test/world/erlang/distribution.test.ts, test: 'NET-3, NET-5: each end gives up a silent connection' }

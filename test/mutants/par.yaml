@@ -80,7 +80,7 @@
 
 - rule: PAR-11
   breaks: 'notices a cut before its tick says so'
-  file: sim/world/erlang/net-kernel.ts
+  file: sim/world/erlang/net-ticktime.ts
   original: 'if (peer.silentLooks >= LOOKS_PER_TICKTIME)'
   replacement: 'if (peer.silentLooks >= 1)'
   noticed_by: { file: test/world/erlang/distribution.test.ts, test: 'NET-3, NET-5: each end gives up a silent connection' }

@@ -64,7 +64,10 @@ export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['OVR-6', at('each random choice has its own named random stream', 'sim/kernel/random.ts')],
   [
     'NET-2',
-    at('the tick timer asks TCP when it last received data from the peer', 'sim/world/erlang/net-kernel.ts'),
+    at(
+      'the tick timer asks TCP when it last received data from the peer',
+      'sim/world/erlang/net-ticktime.ts',
+    ),
   ],
   ['NET-4', at('the TCP model accounts for how often brokers write', 'sim/world/erlang/net-kernel.ts')],
   ['NET-6', at('a sender whose acknowledgements are lost stalls too', 'sim/world/network/tcp-stall.ts')],

@@ -305,7 +305,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
       reason: reason as PeerLoss,
       because,
     });
-    if (reason === 'net_tick_timeout') this.vm.netKernel.citeTicktime(lost);
+    if (reason === 'net_tick_timeout') this.vm.netKernel.ticker.citeTicktime(lost);
     this.vm.why.now.lostPeer = lost;
     this.lostPeers.set(node, lost);
     const nodeCreation = this.creations.get(node);

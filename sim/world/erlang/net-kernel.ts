@@ -1,27 +1,25 @@
 /**
- * The distribution of one VM: one connection to each peer, and one ticker that checks all connections together (NET-1
- * to NET-11). A signal or a ping opens a connection. A closed socket, the net tick or a deliberate disconnect ends it.
+ * The distribution of one VM: one connection to each peer (NET-1 to NET-11). A signal or a ping opens a connection. A
+ * closed socket, the net tick (`net-ticktime.ts`) or a deliberate disconnect ends it.
  *
  * The handshake takes two round trips. epmd, hidden nodes and TLS are left out. A peer with a different cookie is
  * refused, as in the real handshake (NET-20). Bytes on an idle link are not simulated: every RabbitMQ node writes
  * something every 100 ms (NET-4), which the TCP connection knows as its chatter.
  */
 import { FRAGMENT_BYTES } from '../../catalog/versions/defaults.ts';
-import { Priority, type EventHandle, type Simulation } from '../../kernel/virtual-clock.ts';
+import { Priority, type Simulation } from '../../kernel/virtual-clock.ts';
 import type { Internet } from '../network/dial.ts';
 import type { PeerLoss } from '../records/cluster.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import type { NetworkHost, TcpEnd } from '../network/tcp.ts';
 import { BUSY_LIMIT_BYTES, DRAINED_BYTES, Peer, type Signal, type Suspendable } from './peer.ts';
+import { NetTicker, type TickOptions } from './net-ticktime.ts';
 import { announceWait } from '../records/measured-waits.ts';
-import { cite } from '../records/reasons.ts';
 import type { NodeName } from '../records/names.ts';
 
-const { NET_1, NET_3, NET_5, NET_10, NET_11, NET_14, NET_20, NET_23 } = rulesByName;
+const { NET_10, NET_11, NET_14, NET_20, NET_23 } = rulesByName;
 
 export const DISTRIBUTION_PORT = 25672;
-/** Checks of the byte counters in each `net_ticktime`. Four checks without a new byte end the connection (NET-2). */
-const LOOKS_PER_TICKTIME = 4;
 const CHATTER_INTERVAL_US = 100_000;
 const NET_SETUPTIME_US = 7_000_000;
 /** Time until a name server answers that it does not know a name. */
@@ -41,13 +39,8 @@ const HANDSHAKE_BYTES = 80;
 const STEP_MEDIAN_US = 2_500;
 const STEP_P99_US = 4_000;
 
-export interface NetKernelOptions {
-  readonly netTicktimeUs: number;
+export interface NetKernelOptions extends TickOptions {
   readonly cookie: string;
-  /** Time from the start of the distribution to the ticker's first check, at most one interval. */
-  readonly tickPhaseUs: number;
-  /** Called for every rule that the distribution uses. */
-  readonly markRule: (rule: { readonly index: number }) => void;
   /** Called when the output queue for a peer is full. Processes that send to that peer are suspended from now on. */
   readonly portBusy?: (peer: string) => void;
 }
@@ -80,8 +73,7 @@ export interface DistributedVm {
 
 export class NetKernel {
   private readonly peers = new Map<string, Peer>();
-  private readonly tickIntervalUs: number;
-  private ticker: EventHandle = 0;
+  readonly ticker: NetTicker;
   /** Grows whenever a connection comes up or goes down. */
   connectionsVersion = 0;
   /** Peers that refused the last connection attempt of this VM (NET-20). */
@@ -93,9 +85,8 @@ export class NetKernel {
     private readonly vm: DistributedVm,
     readonly options: NetKernelOptions,
   ) {
-    this.tickIntervalUs = Math.floor(options.netTicktimeUs / LOOKS_PER_TICKTIME);
     vm.machine.listen(DISTRIBUTION_PORT, (end) => this.accept(end));
-    this.ticker = vm.simulation.after(options.tickPhaseUs, Priority.timer, () => this.tick());
+    this.ticker = new NetTicker(vm, options, this.peers, (peer) => this.drop(peer, 'net_tick_timeout'));
   }
 
   connectedNodes(): string[] {
@@ -201,39 +192,10 @@ export class NetKernel {
   }
 
   stop(): void {
-    this.vm.simulation.cancel(this.ticker);
+    this.ticker.stop();
     this.vm.machine.stopListening(DISTRIBUTION_PORT);
     for (const peer of this.peers.values()) this.abandon(peer);
     this.peers.clear();
-  }
-
-  // --- ticks -----------------------------------------------------------------------------------------------
-
-  /** Names `net_ticktime` as the setting behind a record. */
-  citeTicktime(record: number): void {
-    const us = this.tickIntervalUs * LOOKS_PER_TICKTIME;
-    cite(this.vm.simulation.journal, record, 'node', this.vm.node, { net_ticktime: { us } });
-  }
-
-  private tick(): void {
-    this.ticker = this.vm.simulation.after(this.tickIntervalUs, Priority.timer, () => this.tick());
-    if (this.vm.isFrozen) return;
-    this.options.markRule(NET_1);
-    const nowUs = this.vm.simulation.nowUs;
-    for (const peer of [...this.peers.values()]) {
-      if (peer.state !== 'up') {
-        peer.looksWaiting++;
-        continue;
-      }
-      if (peer.end!.lastHeardUs() > peer.lastLookUs) peer.silentLooks = 0;
-      else peer.silentLooks++;
-      peer.lastLookUs = nowUs;
-      if (peer.silentLooks >= LOOKS_PER_TICKTIME) {
-        this.options.markRule(NET_3);
-        this.options.markRule(NET_5);
-        this.drop(peer, 'net_tick_timeout');
-      }
-    }
   }
 
   // --- connecting ------------------------------------------------------------------------------------------
@@ -301,7 +263,7 @@ export class NetKernel {
         if (message.kind === 'handshake') vm.whenRunning(hear.bind(undefined, message as Handshake));
         else if (peer !== undefined) this.arrive(peer, message);
       },
-      silenced: (wait) => this.citeTicktime(wait),
+      silenced: (wait) => this.ticker.citeTicktime(wait),
       closed: (reason) => {
         const peer = getPeer();
         if (peer !== undefined) peer.isReset = reason === 'reset';

@@ -154,7 +154,7 @@ export class PeerMonitor extends ErlangProcess<PeerMonitorMailbox, StatusCall> i
       reason: reason as PeerLoss,
       because,
     });
-    if (reason === 'net_tick_timeout') this.vm.netKernel.citeTicktime(loss);
+    if (reason === 'net_tick_timeout') this.vm.netKernel.ticker.citeTicktime(loss);
     why.now.lostPeer = loss;
     this.lost.add(node);
     this.lookForMissing();
