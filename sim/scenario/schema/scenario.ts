@@ -79,9 +79,7 @@ export const scenario = z.strictObject({
       'whether to compute steady traffic in bulk; messages around faults, alarms and limits are still simulated one by one',
     ),
   ),
-  expect: fact(
-    expect.optional().describe('assertions about the result; without them, a run passes whatever it loses'),
-  ),
+  expect: fact(expect.optional().describe('checks of the result, and the damage that `test` accepts')),
   matrix: fact(
     z
       .record(z.string(), z.array(fieldValue).min(1, { error: 'the list must not be empty' }))
