@@ -54,8 +54,8 @@ export function* searchAcrossFailures(failureSet: FailureSet): Rounds<readonly S
   );
   const withWorst = failures[0] && applyChanges(scenario, failures[0].changes);
   if (!withWorst) return [];
-  const cured = yield* cureFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });
-  const fixes = cured === null ? [] : [cured.edits, ...(yield* cured.listParts())];
+  const found = yield* cureFailures({ scenario, withWorst, failed, passed: [], allowsChoices: false });
+  const fixes = found === null ? [] : [found.edits, ...(yield* found.listParts())];
   const tested = yield* runTogether(fixes.map((edits) => testAgainstAll(failureSet, edits)));
   return tested
     .filter((fix) => fix !== null)

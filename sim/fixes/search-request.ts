@@ -15,7 +15,7 @@ import type { SearchGoalName } from './search/goals.ts';
 export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
 
 export interface FixSearchOptions extends AdviceOptions {
-  /** `damage` stops at the cure, like `run` without `--harden`. The default is `hardening`. */
+  /** `damage` stops once the damage is fixed, like `run` without `--harden`. The default is `hardening`. */
   readonly goal?: SearchGoalName | undefined;
   /** For Watership's own `test`: the earlier values of the settings that have changed since a baseline. */
   readonly undo?: readonly Change[] | undefined;

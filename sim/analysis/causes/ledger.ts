@@ -262,7 +262,7 @@ export class Ledger {
     const { accounts, history } = this;
     const { publishers, queues } = accounts;
     const getQueueEnd = this.queueEnds(observation);
-    const fates = new Outcomes(accounts, history, this.series, {
+    const outcomes = new Outcomes(accounts, history, this.series, {
       endUs,
       brokenOff,
       stays: this.stays,
@@ -270,9 +270,9 @@ export class Ledger {
       estimatePublishUs: (publisher, sequence) => this.jobs.estimatePublishUs(publisher, sequence),
       isLastMoment: (publisher, sequence) => this.jobs.isLastMoment(publisher, sequence, endUs),
     });
-    fates.settle(this.readers.gaps);
-    const series = this.series.close(fates.groups.sorted());
-    const { lossClock } = fates;
+    outcomes.settle(this.readers.gaps);
+    const series = this.series.close(outcomes.groups.sorted());
+    const { lossClock } = outcomes;
     const { work, settled } = settleServices(
       this.jobs,
       {
@@ -288,10 +288,10 @@ export class Ledger {
     );
     accounts.pool.putAllAway();
     const tally = new CauseTally();
-    tally.include(fates.groups);
+    tally.include(outcomes.groups);
     tally.include(this.disorder.tally);
     if (version !== undefined)
-      for (const each of [tally, fates.unroutable, fates.lostFromQueues, fates.index])
+      for (const each of [tally, outcomes.unroutable, outcomes.lostFromQueues, outcomes.index])
         each.cite((rule) => resolveRuleId(version, rule));
     const groups = tally.sorted();
     const { byClient, ...waits } = this.waits.close({
@@ -299,10 +299,10 @@ export class Ledger {
       observation: brokenOff ? null : observation,
       work,
       groups,
-      unroutable: fates.unroutableSummaries,
+      unroutable: outcomes.unroutableSummaries,
       onOneSide: this.onOneSide,
     });
-    const graph = closeServiceGraph(settled, (jobs) => fates.index.listKinds(jobs, work.workSources));
+    const graph = closeServiceGraph(settled, (jobs) => outcomes.index.listKinds(jobs, work.workSources));
     const messages = accounts.totals();
     const outcomeCells = listOutcomeCells(work, messages);
     const redeliveries = series.seriesCells.filter(({ kind }) => kind === 'redelivered');
@@ -313,7 +313,7 @@ export class Ledger {
       ...graph,
       services: this.waits.addToServices(graph.services, waits),
       messages,
-      outcomes: new ExplainedTable(work.table, this.jobs, fates.index, history),
+      outcomes: new ExplainedTable(work.table, this.jobs, outcomes.index, history),
       outcomeSeries: countOverTime(outcomeCells, this.seriesEdgesUs),
       breakdown: breakDownOutcomes(outcomeCells, redeliveries),
       shortages: this.history.shortages.all,
@@ -330,11 +330,11 @@ export class Ledger {
       ),
       causes: tally.summarise(),
       groups,
-      causeIndex: fates.index,
-      unroutable: fates.unroutableSummaries,
-      unroutableCauses: fates.unroutable,
-      distinct: fates.distinct,
-      lostFromQueues: fates.lostFromQueues.sorted(),
+      causeIndex: outcomes.index,
+      unroutable: outcomes.unroutableSummaries,
+      unroutableCauses: outcomes.unroutable,
+      distinct: outcomes.distinct,
+      lostFromQueues: outcomes.lostFromQueues.sorted(),
       priorityWaits: this.urgency.waits(endUs),
       unread: new Map(queues.filter(({ isStream }) => isStream).map(({ name, left }) => [name, left])),
       callLatencies: this.applications.callLatencies,

@@ -10,7 +10,7 @@ import type { RunEvidence } from './evidence.ts';
 import type { JudgedCheck } from './judged-check.ts';
 
 /** The expectations that are about what became of messages. */
-const FATE_METRICS: ReadonlySet<unknown> = new Set([
+const OUTCOME_METRICS: ReadonlySet<unknown> = new Set([
   ...scopedOutcomes,
   ...messageMetrics,
   ...workMetrics,
@@ -58,7 +58,7 @@ function hasAcceptedMessages({ work, messages }: RunEvidence): boolean {
 function isIdleWithoutMessages({ path, held, observed }: JudgedCheck): boolean {
   const metric = path.at(-1);
   const sawNothing = observed === 0 || metric === 'guarantee';
-  return held && sawNothing && FATE_METRICS.has(metric) && !INTAKE_METRICS.has(metric);
+  return held && sawNothing && OUTCOME_METRICS.has(metric) && !INTAKE_METRICS.has(metric);
 }
 
 /** True if the scenario has expectations that are judged apart from the top level of `expect`. */

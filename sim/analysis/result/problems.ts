@@ -150,7 +150,7 @@ export function needsCause({ substantial, follows, kind }: ProblemMetrics): bool
   return substantial && follows === undefined && kind !== 'redelivered' && !isWarning(kind);
 }
 
-/** True for a problem that also needs a cure of its own. A service's waits are judged by the longest. */
+/** True for a problem that also needs a fix of its own. A service's waits are judged by the longest. */
 export function needsAttention(problem: ProblemMetrics): boolean {
   return needsCause(problem) && !problem.is_further;
 }

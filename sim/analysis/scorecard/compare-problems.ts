@@ -69,7 +69,7 @@ export function listGrownProblems(
   );
 }
 
-/** The worst first. Further waits are left out, because one of them is the longest once that is cured. */
+/** The worst first. Further waits are left out, because one of them is the longest once that is fixed. */
 function pairProblems(
   before: readonly ProblemMetrics[],
   after: readonly ProblemMetrics[],

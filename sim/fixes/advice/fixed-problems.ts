@@ -21,7 +21,7 @@ import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { Trial } from '../trials/trials.ts';
 
 /**
- * Compares the problems of the run as written with those after the fix. With `listsCured`, the cured ones are listed
+ * Compares the problems of the run as written with those after the fix. With `listsFixed`, the fixed ones are listed
  * too, for a fix whose steps have no figures at the user's traffic.
  */
 export function compareFixed(
@@ -29,14 +29,14 @@ export function compareFixed(
   { scenario, run: { result: fixed } }: Pick<Trial, 'scenario' | 'run'>,
   patch: Edits,
   claims: readonly Claim[],
-  listsCured: boolean,
+  listsFixed: boolean,
 ): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
   const [before, after] = [written.answer.problems, fixed.answer.problems];
   if (before === undefined || after === undefined || !isQuotable(fixed)) return {};
   const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
   const remaining = listRemainingProblems(before, after);
   const left = new Set(remaining.map(({ key }) => key));
-  const cured = listsCured ? gains.filter(({ key }) => !left.has(key)) : [];
+  const fixedProblems = listsFixed ? gains.filter(({ key }) => !left.has(key)) : [];
   const lead = before.find((problem) => problem.in_chain && needsAttention(problem));
   const unhelped = gains.some(({ key }) => key === lead?.key)
     ? undefined
@@ -57,8 +57,8 @@ export function compareFixed(
     return claims.find(({ is_own: isOwn, measure }) => isOwn && isFirst && measure === column)?.way_out;
   };
   return {
-    remaining: [...remaining, ...cured],
-    overall: { gains: listsCured ? gains : [], costs: listGrownProblems(before, after) },
+    remaining: [...remaining, ...fixedProblems],
+    overall: { gains: listsFixed ? gains : [], costs: listGrownProblems(before, after) },
     open: open.map((problem) => {
       const wayOut = findWayOut(problem);
       const isExplained = before.some(

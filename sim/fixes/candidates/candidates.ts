@@ -67,14 +67,14 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   // More capacity is not offered against a leak or a purge, where it would only hide the problem.
   const mayNeedRoom =
     !hasLeak(run.result) && !run.result.answer.lead?.groups?.some(({ reason }) => reason === 'purged');
-  const isRemedy = ([edit]: Edits): boolean =>
+  const isRealFix = ([edit]: Edits): boolean =>
     (mayNeedRoom || edit!.purpose !== 'room') && !isBypass(scenario, run, edit!);
   return {
     preventions: realisePreventions(
       { scenario, run, affected, edits },
       [cited, others].flatMap(groupOffers),
-    ).filter(isRemedy),
-    cited: groupOffers(cited).filter(isRemedy),
+    ).filter(isRealFix),
+    cited: groupOffers(cited).filter(isRealFix),
   };
 }
 

@@ -93,7 +93,7 @@ export class StepChooser {
     }
   }
 
-  /** Runs the fix so far in all cases, and cures those in which it leaves damage. */
+  /** Runs the fix so far in all cases, and extends it for those in which it leaves damage. */
   *cover(limits: readonly DamageLimit[], cases: readonly FixCase[]): Steps<void> {
     const { searcher, plan } = this;
     yield* joinSteps(cases.map((each) => searcher.run(plan, each)));

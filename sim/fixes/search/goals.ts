@@ -33,7 +33,7 @@ export interface DamageGoal {
 }
 
 export interface DamageLimit extends DamageGoal {
-  /** True if the run as written has the damage. Any other only needs a cure if a step brings it about. */
+  /** True if the run as written has the damage. Any other only needs a fix if a step brings it about. */
   readonly isPresent: boolean;
   /** True if the user's own check sets the limit. */
   readonly isExpected?: boolean;

@@ -7,7 +7,7 @@ import { type Measure, findProblemMeasure } from '../../analysis/result/problem-
 import { needsAttention, type RunProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 
-/** The problems of this measure that need a cure of their own. */
+/** The problems of this measure that need a fix of their own. */
 export function listOpenProblems({ answer }: RunResult, measure: Measure): readonly RunProblem[] {
   return (answer.problems ?? []).filter(
     (problem) => findProblemMeasure(problem.kind) === measure && needsAttention(problem),

@@ -124,11 +124,11 @@ export class Outcomes {
 
     walkMessageRanges(publisher, (range) => {
       const { copies, count } = range;
-      const fates = copies.map((copy) => this.settleCopy(copy, range));
+      const copyOutcomes = copies.map((copy) => this.settleCopy(copy, range));
       this.countDuplicates(range);
-      this.countMessages(range, fates);
+      this.countMessages(range, copyOutcomes);
       noteUnanswered(range, channelLoss?.fromUs ?? -Infinity);
-      this.settleMessages(range, fates);
+      this.settleMessages(range, copyOutcomes);
       idsSettled += count;
       for (const { account } of copies) copiesSettled.set(account, (copiesSettled.get(account) ?? 0) + count);
     });
@@ -146,19 +146,19 @@ export class Outcomes {
   // --- messages --------------------------------------------------------------------------------------------------
 
   /**
-   * Decides whether the messages are safe, unreachable or lost. `fates` has the outcome of each copy. Lost messages get
+   * Decides whether the messages are safe, unreachable or lost. `copyOutcomes` has the outcome of each copy. Lost messages get
    * their cause from `LossCauses`.
    */
-  private settleMessages(stretch: MessageRange, fates: readonly CopyFate[]): void {
+  private settleMessages(stretch: MessageRange, copyOutcomes: readonly CopyFate[]): void {
     const { publisher, flags, count, isConfirmed, copies } = stretch;
     const { counts } = publisher.workload;
-    const isWaiting = fates.includes('waiting') || fates.includes('delayed');
-    if ((flags & SAFE) !== 0 || isWaiting) return this.countLostFromQueues(stretch, fates);
+    const isWaiting = copyOutcomes.includes('waiting') || copyOutcomes.includes('delayed');
+    if ((flags & SAFE) !== 0 || isWaiting) return this.countLostFromQueues(stretch, copyOutcomes);
     if (this.end.brokenOff && this.isUnderWay(stretch)) return;
     if (this.wasForNobody(stretch)) return this.countForNobody(stretch);
     if (copies.length > 0 && copies.every((copy) => this.cameAfterLastUser(copy, stretch))) return;
     const metric = isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost';
-    const unreachable = copies.find((_, index) => fates[index] === 'unreachable');
+    const unreachable = copies.find((_, index) => copyOutcomes[index] === 'unreachable');
     if (unreachable !== undefined) {
       counts[metric] += count;
       return this.countUnreachable(unreachable, stretch);
@@ -185,7 +185,7 @@ export class Outcomes {
         : found;
       counts[metric] += range.to - range.from;
       const group = this.groups.add(cause, queue, range, isConfirmed);
-      if (!isAfterEnd) this.indexOtherCopies(stretch, fates, queue, range);
+      if (!isAfterEnd) this.indexOtherCopies(stretch, copyOutcomes, queue, range);
       for (const part of this.series.settleLoss(group, cause, range, isConfirmed))
         this.lossClock.add(publisher, {
           from: part.from,
@@ -205,13 +205,13 @@ export class Outcomes {
    */
   private indexOtherCopies(
     stretch: MessageRange,
-    fates: readonly CopyFate[],
+    copyOutcomes: readonly CopyFate[],
     deciding: string,
     range: IdRange,
   ): void {
     if (deciding === '' || (!stretch.isConfirmed && stretch.publisher.hasConfirms)) return;
     for (const [nth, copy] of stretch.copies.entries()) {
-      if (fates[nth] !== 'lost' || copy.account.queue.name === deciding) continue;
+      if (copyOutcomes[nth] !== 'lost' || copy.account.queue.name === deciding) continue;
       const { cause, queue, hasGoneOn } = this.losses.judgeCopy(copy, stretch, stretch.publishEnd);
       if (!hasGoneOn && cause.hazard !== UNEXPLAINED) this.index.add(cause, queue, range);
     }
@@ -225,13 +225,16 @@ export class Outcomes {
   }
 
   /** Adds messages to the metrics that do not depend on whether the messages are lost. */
-  private countMessages(range: MessageRange, fates: readonly CopyFate[]): void {
+  private countMessages(range: MessageRange, copyOutcomes: readonly CopyFate[]): void {
     const { publisher, flags, count } = range;
     if ((flags & (IdFlag.drained | IdFlag.delivered)) === IdFlag.drained)
       publisher.workload.counts.drained += count;
-    if ((flags & IdFlag.delivered) === 0 && (fates.includes('drained') || fates.includes('waiting')))
+    if (
+      (flags & IdFlag.delivered) === 0 &&
+      (copyOutcomes.includes('drained') || copyOutcomes.includes('waiting'))
+    )
       this.distinct.waiting += count;
-    if ((flags & IdFlag.droppedLater) !== 0) countDroppedLater(range, fates);
+    if ((flags & IdFlag.droppedLater) !== 0) countDroppedLater(range, copyOutcomes);
     this.countHeldBack(range);
   }
 
@@ -275,10 +278,12 @@ export class Outcomes {
   }
 
   /** Counts messages that are safe, but lost from one of the queues to which they came. */
-  private countLostFromQueues(range: MessageRange, fates: readonly CopyFate[]): void {
-    if (this.end.brokenOff || !fates.includes('lost')) return;
+  private countLostFromQueues(range: MessageRange, copyOutcomes: readonly CopyFate[]): void {
+    if (this.end.brokenOff || !copyOutcomes.includes('lost')) return;
     const { publisher, count, copies, isConfirmed } = range;
-    const lost = copies.filter((copy, index) => fates[index] === 'lost' && !this.cameTooLate(copy, range));
+    const lost = copies.filter(
+      (copy, index) => copyOutcomes[index] === 'lost' && !this.cameTooLate(copy, range),
+    );
     if (lost.length > 0) publisher.workload.counts.lost_from_queue += count;
     for (const copy of lost) {
       copy.account.queue.counts.lost_from_queue += count;
@@ -358,19 +363,19 @@ export class Outcomes {
     const queueOutcome = found === 'lost' && this.wasQueuedAtEnd(copy) ? 'waiting' : found;
     // A dead letter is not lost while its source queue keeps it to send it again.
     const isKept = (range.flags & IdFlag.letterKept) !== 0 && (flags & CopyFlag.deadLetter) !== 0;
-    const delayed = queueOutcome === 'lost' ? this.findDelayedFate(copy) : undefined;
-    const fate = delayed ?? (queueOutcome === 'lost' && isKept ? 'passed_on' : queueOutcome);
-    countCopies(copy, fate, range, delayed === undefined);
+    const delayed = queueOutcome === 'lost' ? this.findDelayedOutcome(copy) : undefined;
+    const copyOutcome = delayed ?? (queueOutcome === 'lost' && isKept ? 'passed_on' : queueOutcome);
+    countCopies(copy, copyOutcome, range, delayed === undefined);
     if ((flags & CopyFlag.deliveries) >= 2) this.countRepeat(copy, range);
     // The copy counts as delivered. Its job is lost only if the consumer then fails to process it.
     const isUnanswered = (flags & CopyFlag.deliveries) !== 0 && (flags & HANDLED) === 0;
     if (isUnanswered && this.accounts.decisions.at(copy.endDecision)?.kind === 'finished')
       this.index.add(this.losses.judgeCopy(copy, range, range.publishEnd).cause, account.queue.name, range);
-    return fate;
+    return copyOutcome;
   }
 
   /** The outcome of a copy that the delayed message plugin still has at the end. */
-  private findDelayedFate({ endDecision }: RangeCopies): CopyFate | undefined {
+  private findDelayedOutcome({ endDecision }: RangeCopies): CopyFate | undefined {
     const kind = this.accounts.decisions.at(endDecision)?.kind;
     if (kind === 'delay_pending') return 'delayed';
     return kind === 'delay_stranded' ? 'unreachable' : undefined;
@@ -510,31 +515,35 @@ function countLateArrivals({ cameAfterEnd }: RangeCopies['account'], { from, cou
  * Adds copies to the metrics of their queue, with the answers that the publisher received for them. Without `wasSent`,
  * the delayed message plugin still has them, so they are not a backlog of the queue.
  */
-function countCopies(copy: RangeCopies, fate: CopyFate, range: MessageRange, wasSent: boolean): void {
+function countCopies(copy: RangeCopies, copyOutcome: CopyFate, range: MessageRange, wasSent: boolean): void {
   const { queue, highestDelivered, highestForwarded } = copy.account;
   const { from, count, isConfirmed } = range;
   const { counts, isStream } = queue;
   if (isConfirmed) counts.confirmed += count;
   if ((range.flags & IdFlag.nacked) !== 0) counts.nacked += count;
   if ((range.flags & (IdFlag.returned | IdFlag.returnedDelayed)) !== 0) counts.returned += count;
-  const isOnlyDrained = fate === 'drained' && (copy.flags & CopyFlag.deliveries) === 0;
+  const isOnlyDrained = copyOutcome === 'drained' && (copy.flags & CopyFlag.deliveries) === 0;
   if (isOnlyDrained) counts.drained += count;
-  else if (fate === 'drained' && !isStream) queue.returned += count;
-  if (fate === 'unreachable') counts.unreachable += count;
+  else if (copyOutcome === 'drained' && !isStream) queue.returned += count;
+  if (copyOutcome === 'unreachable') counts.unreachable += count;
   if (!isStream && (copy.flags & SPINNING) === CopyFlag.deliveries) queue.spinning += count;
   if (isCircling(copy, range)) queue.circling += count;
-  if (wasSent && isStream && from > highestForwarded && fate !== 'lost' && fate !== 'ended') {
+  if (wasSent && isStream && from > highestForwarded && copyOutcome !== 'lost' && copyOutcome !== 'ended') {
     const { unforwarded } = queue;
     unforwarded.messages += count - countLateArrivals(copy.account, range);
     unforwarded.oldestUs = Math.min(unforwarded.oldestUs, range.publisher.times.about(from));
   }
   // Nobody waits for messages of a stream that its consumers have skipped.
   const isPassedOver = isStream && from < highestDelivered;
-  if (wasSent && !isPassedOver && (fate === 'waiting' || fate === 'unreachable' || isOnlyDrained)) {
+  if (
+    wasSent &&
+    !isPassedOver &&
+    (copyOutcome === 'waiting' || copyOutcome === 'unreachable' || isOnlyDrained)
+  ) {
     queue.left += count - countLateArrivals(copy.account, range);
     if (isStream && from <= highestForwarded) queue.leftByLink += count;
   }
-  if (fate === 'unreachable' || (fate === 'lost' && !isDirectReply(queue.name)))
+  if (copyOutcome === 'unreachable' || (copyOutcome === 'lost' && !isDirectReply(queue.name)))
     counts[isConfirmed ? 'confirmed_lost' : 'unconfirmed_lost'] += count;
 }
 
@@ -550,9 +559,9 @@ function isHandled({ copies }: MessageRange): boolean {
 }
 
 /** Counts messages that came back from consumers and were then dropped, unless somebody handled them or still can. */
-function countDroppedLater(range: MessageRange, fates: readonly CopyFate[]): void {
+function countDroppedLater(range: MessageRange, copyOutcomes: readonly CopyFate[]): void {
   const { publisher, count } = range;
-  if (isHandled(range) || (range.flags & IdFlag.drained) !== 0 || fates.includes('waiting')) return;
+  if (isHandled(range) || (range.flags & IdFlag.drained) !== 0 || copyOutcomes.includes('waiting')) return;
   publisher.workload.counts.dropped_after_return += count;
   for (const { account, flags } of range.copies)
     if ((flags & CopyFlag.ended) !== 0) account.queue.counts.dropped_after_return += count;

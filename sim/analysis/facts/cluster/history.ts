@@ -213,11 +213,12 @@ export class History extends FactLog {
   private linkToQueues(): void {
     for (const type of [records.requestRefused, records.consumerCancelled, requestAbandoned])
       this.journal.on<HeardRecord<'queue'>>(type, ({ number, queue }) =>
-        this.records.inferCause(number, this.queues.goneBy(queue)),
+        this.records.inferCause(number, this.queues.findGoneRecord(queue)),
       );
     this.journal.on(records.exchangeLost, ({ timeUs, exchange, queue, node, because }) => {
       const cause =
-        because || Math.max(this.queues.lastGoneBy(queue), this.removals.findUnbinding(exchange, queue));
+        because ||
+        Math.max(this.queues.findLastGoneRecord(queue), this.removals.findUnbinding(exchange, queue));
       this.removals.noteLostExchange(exchange, this.add('exchange_lost', timeUs, node, cause).number);
     });
     // A channel fails if it asks a former leader, even when the queue has a new one.
@@ -225,7 +226,10 @@ export class History extends FactLog {
     this.journal.on(records.memberStopped, ({ number, queue }) => stopped.set(queue, number));
     this.journal.on(records.requestRefused, ({ number, node, queue, code }) => {
       if (code !== INTERNAL_ERROR) return;
-      this.records.inferCause(number, Math.max(this.queues.lastGoneBy(queue), stopped.get(queue) ?? 0));
+      this.records.inferCause(
+        number,
+        Math.max(this.queues.findLastGoneRecord(queue), stopped.get(queue) ?? 0),
+      );
       // A change of metadata times out while the node cannot reach its peers.
       if (this.records.get(number)?.causes.length === 0)
         this.records.inferCause(number, this.findSeparation(node));

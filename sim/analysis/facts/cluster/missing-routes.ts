@@ -62,7 +62,9 @@ export class MissingRoutes {
     // A queue that is declared again does not get back the bindings that were deleted with it.
     const hadBinding = wasBound && journal.text(exchange) !== '' && journal.text(queue) !== '';
     const deletion = hadBinding ? queues.get(journal.text(queue)).findDeletion(Infinity) : undefined;
-    return queues.goneBy(queue) || Math.max(removals.findUnbinding(exchange, queue), deletion?.number ?? 0);
+    return (
+      queues.findGoneRecord(queue) || Math.max(removals.findUnbinding(exchange, queue), deletion?.number ?? 0)
+    );
   }
 
   /** The records of the dead letters for which the queue has still found no route. */

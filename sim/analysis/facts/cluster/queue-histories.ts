@@ -119,13 +119,13 @@ export class QueueHistories implements QueueLookup {
    * Returns the number of the record that explains why the queue is missing now: it is gone, other nodes cannot reach
    * its leader, or an import left it out. Returns 0 if there is none. `queue` is an interned name.
    */
-  goneBy(queue: number): number {
+  findGoneRecord(queue: number): number {
     const history = this.byName.get(this.journal.text(queue));
     return (history?.gone ?? history?.lostSight ?? history?.notImported)?.number ?? 0;
   }
 
   /** Returns the number of the record with which the queue was last gone, even if it is back; 0 if it never was. */
-  lastGoneBy(queue: number): number {
+  findLastGoneRecord(queue: number): number {
     return this.byName.get(this.journal.text(queue))?.lastGone?.number ?? 0;
   }
 

@@ -79,14 +79,16 @@ export class PublisherView {
     if (input === undefined) return [];
     // A stream keeps its messages, whether or not the service will read them again.
     if (input.copies.queue.isStream) return [job];
-    const fate = traceInput(this.trace, input);
-    if (fate === 'set_aside') return [job];
-    if (fate === 'queued' || fate === 'unreachable') {
-      const reason = fate === 'queued' ? 'stalled' : fate;
+    const inputState = traceInput(this.trace, input);
+    if (inputState === 'set_aside') return [job];
+    if (inputState === 'queued' || inputState === 'unreachable') {
+      const reason = inputState === 'queued' ? 'stalled' : inputState;
       return [{ ...job, state: 'waiting', reason, queue: input.copies.queue.name }];
     }
     const lineageBreak = { kind: 'deduplicated_without_output', service: this.role.workload } as const;
-    return [{ ...job, state: 'gone', reason: 'lost', ...(fate === 'deduplicated' && { lineageBreak }) }];
+    return [
+      { ...job, state: 'gone', reason: 'lost', ...(inputState === 'deduplicated' && { lineageBreak }) },
+    ];
   }
 
   /** Closing the clients can overtake their last publishes, which is the end of the run and no failure. */

@@ -48,7 +48,7 @@ export function watchDelays(journal: Journal, accounts: Accounts, history: Histo
     const copies = accounts.copies(publisher, sequence, queue, 'delay_ended');
     copies.queue.hasDelayedMessages = true;
     if (!hasArrived(copies, sequence))
-      copies.endDecisions.set(sequence, decide('delay_ended', record, history.queues.goneBy(queue)));
+      copies.endDecisions.set(sequence, decide('delay_ended', record, history.queues.findGoneRecord(queue)));
   });
 
   journal.on(records.delayRepeated, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {

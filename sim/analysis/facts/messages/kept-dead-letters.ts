@@ -83,7 +83,7 @@ export function watchKeptLetters(journal: Journal, accounts: Accounts, history: 
 
   function noteSentAgain({ timeUs, publisher, sequence, queue, from, node }: SentLetter, rule: Rule): void {
     const copies = accounts.copies(publisher, sequence, queue, 'dead_letter_routed');
-    const because = history.queues.findTakeover(from, node) || history.queues.lastGoneBy(queue);
+    const because = history.queues.findTakeover(from, node) || history.queues.findLastGoneRecord(queue);
     const resendDecision = accounts.decisions.add('sent_again', {
       timeUs,
       node,

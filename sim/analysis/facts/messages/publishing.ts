@@ -266,7 +266,7 @@ function watchRouting(journal: Journal, accounts: Accounts, history: History): v
     if (endDecisions.get(sequence) === 0)
       endDecisions.set(
         sequence,
-        decisions.add('letter_sent', { timeUs, node, queue, because: history.queues.goneBy(queue) }),
+        decisions.add('letter_sent', { timeUs, node, queue, because: history.queues.findGoneRecord(queue) }),
       );
   });
 
