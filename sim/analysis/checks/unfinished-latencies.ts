@@ -139,7 +139,7 @@ export class UnfinishedLatencies {
   }
 }
 
-/** In seconds. Infinity if `share` of all reaches into the unfinished ones. */
+/** Returns a percentile of the latency in seconds, or Infinity if it falls among the unfinished messages. */
 function findPercentile({ finished, total, unfinished }: LatencySample, share: number): number | null {
   const rank = Math.ceil(share * total);
   if (rank > total - unfinished) return Infinity;

@@ -16,7 +16,9 @@ export const deliveryOutcomes = sortByProblem(
   (outcome) => KINDS[outcome],
 );
 
-/** 0 for the worst. A missing message breaks no promise if the broker had not confirmed it. */
+/**
+ * Ranks an outcome, with 0 for the worst. A missing message ranks as unconfirmed if the broker had not confirmed it.
+ */
 export function rankDelivery(outcome: MessageOutcome, isConfirmed: boolean): number {
   const isMissing = outcome === 'lost' || outcome === 'stuck';
   return rankKind(isMissing && !isConfirmed ? 'unconfirmed' : KINDS[outcome]);

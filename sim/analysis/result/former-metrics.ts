@@ -17,7 +17,7 @@ export function renameFormerMetrics<Metrics extends object>(metrics: Metrics): M
   return Object.fromEntries(entries) as Metrics;
 }
 
-/** For the metrics of each queue or workload. */
+/** Renames the former metrics of each queue or workload. */
 export function renameFormerMetricsOfEach<Metrics extends object>(
   byName: Readonly<Record<string, Metrics>>,
 ): Record<string, Metrics> {

@@ -49,23 +49,23 @@ export function isLost({ reason, queue, had_route: hadRoute }: EndedJobs, routin
 const isDropped = (job: EndedJobs, routing: RoutingCounts): boolean =>
   job.state === 'gone' && !isLost(job, routing);
 
-/** It was not processed, and its publisher waited in vain for a confirm. */
+/** True if the message was not processed, and its publisher never got a confirm. */
 const isUnconfirmed = ({ reason }: EndedJobs): boolean => reason === 'unconfirmed';
 
-/** It was due while its publisher could not publish. */
+/** True if the message was due while its publisher could not publish. */
 const isNeverSent = ({ reason }: EndedJobs): boolean => reason === 'unsent';
 
-/** It still waits at the end, and nothing shows that a longer run would process it. */
+/** True if the message still waits at the end, and nothing shows that a longer run would process it. */
 const isStuck = ({ state, reason }: EndedJobs): boolean =>
   state === 'waiting' && reason !== 'draining' && reason !== 'not_due';
 
-/** It is kept in a queue that nobody consumes, although the scenario has consumers. */
+/** True if the message is kept in a queue that nobody consumes, although the scenario has consumers. */
 const isParked = ({ state, reason }: EndedJobs): boolean => state === 'parked' && reason !== 'stored';
 
-/** It was processed more than once. A second delivery alone makes no duplicate. */
+/** True if the message was processed more than once. A second delivery alone is not a duplicate. */
 const isDuplicate = ({ state }: EndedJobs): boolean => state === 'processed_repeatedly';
 
-/** It arrived with the broker's `redelivered` flag, which can go with any outcome. */
+/** True if the message arrived with the broker's `redelivered` flag, which can go with any outcome. */
 export function isRedelivered({ redeliveries }: { readonly redeliveries: number }): boolean {
   return redeliveries > 0;
 }
@@ -82,7 +82,10 @@ export function classifyGroup(job: EndedJobs, routing: RoutingCounts): JobOutcom
   return job.state === 'refused' ? REFUSALS[job.reason as JobReasons['refused']] : null;
 }
 
-/** With `messages`, a message counts once for each of its outcomes, however many subscribers share it. */
+/**
+ * Counts the jobs with each outcome. With the unit `messages`, a message counts once for each of its outcomes, however
+ * many subscribers share it.
+ */
 export function countJobOutcomes(
   { work, messages }: Pick<RunResult, 'work' | 'messages'>,
   unit: 'jobs' | 'messages' = 'jobs',
@@ -95,7 +98,7 @@ export function countJobOutcomes(
   return counts;
 }
 
-/** Only queues in which something went wrong have an entry. */
+/** Counts the outcomes in each queue. Only queues in which something went wrong have an entry. */
 export function countOutcomesByQueue({
   work,
   messages,

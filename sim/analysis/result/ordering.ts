@@ -27,7 +27,7 @@ export function rateGroup(group: JobGroup): DamageLevel {
   return state === 'parked' && reason !== 'stored' ? 'contained' : 'none';
 }
 
-/** Negative if `a` is worse. Within a level, a broken promise comes first, and then the larger group. */
+/** Negative if `a` is worse. Within a level, confirmed messages come first, and then the larger group. */
 export function compareGroups(a: JobGroup, b: JobGroup): number {
   return (
     compareLevels(rateGroup(a), rateGroup(b)) ||

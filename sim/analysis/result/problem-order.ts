@@ -53,7 +53,7 @@ export const problemKinds: readonly ProblemKind[] = ENTRIES.flatMap(({ kinds }) 
 /** Worst first. */
 export const measures: readonly Measure[] = ENTRIES.flatMap(({ measure }) => measure ?? []);
 
-/** 0 for the worst. No problem at all ranks last. */
+/** Ranks a kind of problem, with 0 for the worst. Null, which means no problem, ranks last. */
 export function rankKind(kind: ProblemKind | null): number {
   return kind === null ? problemKinds.length : problemKinds.indexOf(kind);
 }

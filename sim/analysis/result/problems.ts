@@ -135,7 +135,7 @@ export function dependsOnTraffic(kind: ProblemKind): boolean {
   return !isBadEnding(kind) && !isDuration(kind) && !isWarning(kind) && kind !== 'not_recovered';
 }
 
-/** Infinity for a wait that never ends. */
+/** Returns the size of a problem, or Infinity for a wait that never ends. */
 export function measureProblem({ size, end }: ProblemSize): number {
   return end === 'never' ? Infinity : size;
 }

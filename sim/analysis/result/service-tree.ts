@@ -45,7 +45,7 @@ export function isLongWait(wait: ServiceNode['wait']): boolean {
 const isSubstantialDamage = (damage: ServiceDamage): boolean =>
   isServiceDamage(damage) && isSubstantial(findOutcomeMeasure(damage.outcome), damage.count);
 
-/** Its damage, its wait or its lateness is substantial. */
+/** True if the service's damage, wait or lateness is substantial. */
 export function wasHit({ own, inherited, wait, lateness }: ServiceNode): boolean {
   return (
     [...own, ...inherited].some(isSubstantialDamage) || isLongWait(wait) || lateness?.substantial === true

@@ -77,7 +77,7 @@ export function countEvaded(a: WorkDone, b: WorkDone): number {
   );
 }
 
-/** Without the outputs that services repeated. A run that avoids those does no less work. */
+/** Counts the jobs without the outputs that services repeated, because a run that avoids those does no less work. */
 function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number {
   return Math.min(result.work.total, countDueJobs(result));
 }

@@ -7,7 +7,7 @@ import { compareScorecards } from './compare-scorecards.ts';
 import { compareSeverity } from './run-order.ts';
 import { type Scorecard, type ScorecardColumn, hasProblem } from './scorecard.ts';
 
-/** Infinity for an outage that never ends. */
+/** Reads one measure from a scorecard. An outage that never ends is Infinity. */
 export function readMeasure(run: Scorecard, measure: ClaimedMeasure): number {
   if (measure === 'at_stake') return run.atStake ?? 0;
   if (measure === 'ends') return Number(run.ends.length > 0);
@@ -15,7 +15,7 @@ export function readMeasure(run: Scorecard, measure: ClaimedMeasure): number {
   return run[measure];
 }
 
-/** Needs at least one run. */
+/** Creates a claim from the runs that show it. `runs` must not be empty. */
 export function createClaim(
   kind: Claim['kind'],
   text: string,

@@ -69,7 +69,10 @@ export function listGrownProblems(
   );
 }
 
-/** The worst first. Further waits are left out, because one of them is the longest once that is fixed. */
+/**
+ * Pairs the problems of two runs, worst first. Only the longest wait of each service is paired, because another one
+ * takes its place once it is fixed.
+ */
 function pairProblems(
   before: readonly ProblemMetrics[],
   after: readonly ProblemMetrics[],

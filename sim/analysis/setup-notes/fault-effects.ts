@@ -57,7 +57,9 @@ export function staysUnavailable(
   return !hasMajorityWithout(queue, lastUs, (node) => !runs(node)) || !leadership.leaders.some(runs);
 }
 
-/** These steps stop no node. They have an effect if they meet a running node, or a connected client. */
+/**
+ * Lists the effects of the steps that stop no node. They have one if they meet a running node or a connected client.
+ */
 function listStepEffects(history: History, { rowsOfSteps }: PerformedChaos): readonly FaultEffect[] {
   return history.steps.all.flatMap((step) => {
     const action = rowsOfSteps.get(step.number)?.action;

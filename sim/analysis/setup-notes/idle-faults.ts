@@ -99,7 +99,7 @@ function createTrafficView(
   };
 }
 
-/** Infinity if queues hold messages to the end. Dead letters that were set aside are not traffic. */
+/** Finds when traffic ended, or Infinity if queues hold messages to the end. Parked dead letters are not traffic. */
 function findEndOfTrafficUs(
   { workloads }: Scenario,
   { work, workCells, lastProgressUs, lastDeliveryUs, causes }: LedgerMetrics,

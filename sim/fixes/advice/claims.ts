@@ -167,7 +167,10 @@ function describeOutcome({ after }: PairedRuns, measure: ClaimedMeasure, hasOwnT
   }
 }
 
-/** For JSON: counts the other runs without the main damage. Empty for an outage, since some wait always remains. */
+/**
+ * Builds the JSON's claim of how many other runs are free of the main damage. Empty for an outage, since some wait
+ * always remains.
+ */
 export function claimChecked(
   context: CureContext,
   others: readonly PairedRuns[],

@@ -20,7 +20,7 @@ type MadeRun = Pick<Trial, 'scenario' | 'run'>;
 /** The measures that do not grow with the traffic, so that a run at a lower rate shows their size. */
 const UNSCALED: ReadonlySet<Measure> = new Set(['outage', 'split', 'down', 'not_recovered']);
 
-/** For each row: its effect in the user's run, and in another run if it gains something else there. */
+/** Measures each row's effect in the user's run, and in another run if it gains something else there. */
 export function* measureSteps(
   context: CureContext,
   rows: readonly CureRow[],

@@ -38,7 +38,7 @@ export function splitsEvenly(scenario: Scenario): boolean {
   return countHitNodes(scenario).some((count) => 2 * count === scenario.nodes.length);
 }
 
-/** For each step: the nodes that it takes away, or the larger side of its partition. */
+/** Counts, for each step of `chaos`, the nodes that it takes away, or the larger side of its partition. */
 function countHitNodes(scenario: Scenario): readonly number[] {
   return scenario.chaos.map(({ action }) => {
     const zone = listZones(scenario).find(({ name }) => name === findActionZone(action));

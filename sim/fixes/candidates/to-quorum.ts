@@ -121,7 +121,7 @@ function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: rea
   };
 }
 
-/** For advice that converts queues: the declarations of those that have to stay classic queues. */
+/** Lists the declarations that have to stay classic queues, if the edits convert queues to quorum queues. */
 function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
   const changes = edits.flatMap((edit) => edit.changes);
   if (!changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path))) return [];

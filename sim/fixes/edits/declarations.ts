@@ -47,7 +47,7 @@ export function listNamedQueues(scenario: Scenario): readonly NamedQueue[] {
 
 const knownGroups = new WeakMap<Scenario, ReadonlyMap<string, readonly WrittenDeclaration[]>>();
 
-/** For the path of each declaration, all that have to change together. One client may declare several queues. */
+/** Maps the path of each declaration to all that have to change with it. One client may declare several queues. */
 export function groupDeclarations(scenario: Scenario): ReadonlyMap<string, readonly WrittenDeclaration[]> {
   return getOrInsert(knownGroups, scenario, () => {
     const all = listDeclarations(scenario);

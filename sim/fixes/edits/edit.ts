@@ -155,7 +155,7 @@ export function formatInstruction(edits: Edits, formatNames?: NameFormatter): st
   return capitalise(clauses.length < 2 ? last : `${clauses.slice(0, -1).join(', ')}, and ${last}`);
 }
 
-/** In lower case. */
+/** Words the edits as clauses of an instruction, in lower case. */
 function listClauses(edits: Edits, formatNames?: NameFormatter): readonly string[] {
   const all = groupAlike(omitImplied(edits)).map((group) => {
     const names = listEntryNames(group);

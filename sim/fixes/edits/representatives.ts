@@ -26,7 +26,7 @@ export interface Representatives {
   }[];
 }
 
-/** These queues, by their names in results, followed by those that they stand for. */
+/** Returns these queues, followed by the queues that they stand for. Names are written as in results. */
 export function expandQueues({ queues }: Representatives, names: readonly string[]): readonly string[] {
   const named = queues.filter(({ vhost, name }) => names.includes(formatDisplayName(vhost, name)));
   return [

@@ -6,7 +6,7 @@ import { createReader } from '../edits/reread.ts';
 import { toRounds, Trials } from '../trials/trials.ts';
 import { planRecovery, RECOVERY_EFFORT } from './recover.ts';
 
-/** For a scenario whose traffic and queues are guesses, and whose run ends badly. Null if no plan recovers. */
+/** Plans the recovery of a scenario whose traffic and queues are guesses. Null if no plan recovers. */
 export function* planAssumedRecovery(scenario: Scenario): Rounds<RecoveryPlan | null> {
   const [run] = yield* runAll([scenario]);
   const trials = new Trials(scenario, run!, createReader(scenario), RECOVERY_EFFORT);

@@ -107,7 +107,7 @@ export function addStep(row: FieldTable, ...commands: RecoveryCommand[]): Operat
   return { toChanges: (atUs) => [{ path: 'chaos.+', value: { at: formatTime(atUs), ...row } }], commands };
 }
 
-/** For commands that change nothing in the cluster. */
+/** Builds an action that is printed but not simulated, for commands that change nothing in the cluster. */
 export function printOnly(...commands: RecoveryCommand[]): OperatorAct {
   return { toChanges: () => [], commands };
 }

@@ -22,7 +22,10 @@ export interface FaultPlacement {
 /** No more placements are tried, because further ones mostly repeat the results. */
 const PLACEMENTS_MAX = 3;
 
-/** Never more than the nodes that the fault spares. Null if it spares none, or is not a fault of a node or a zone. */
+/**
+ * Lists other nodes or zones for a fault to hit, never more than it spares. Null if it spares none, or is not a fault
+ * of a node or a zone.
+ */
 export function listPlacements(scenario: Scenario, action: ChaosAction): readonly FaultPlacement[] | null {
   if ('zone' in action) {
     const zones = listOtherZones(scenario, action);

@@ -158,7 +158,10 @@ const WAITS: ReadonlySet<WaitCause['kind']> = new Set(['not_consumed', 'not_publ
 const SPLITS: ReadonlySet<WaitCause['kind']> = new Set(['cluster_split', 'partitioned']);
 const PARTS_OF_CLUSTER: ReadonlySet<WaitCause['kind']> = new Set(['queue_down', 'node_down']);
 
-/** For a state at the end, 1 if the run has it. For a wait, the seconds of the longest one within the period. */
+/**
+ * Measures a wait cause in another run: 1 if it is a state at the end that the run has too, and for a wait, the seconds
+ * of the longest one within the period.
+ */
 function measureWait(result: RunResult, like: WaitCause, period: PeriodInSeconds): number {
   const { waits, duration } = result;
   const waitCauses = listWaitCauses(result);

@@ -78,7 +78,7 @@ export class WaitDivider {
     return node && this.join(node, { wait: node.wait!, pieces: this.divideLongest(node) });
   }
 
-  /** For each cause that the service's longest wait does not have, the longest substantial wait with it. */
+  /** Lists the longest substantial wait for each cause that the service's longest wait does not have. */
   listFurther(service: string): readonly FurtherWait[] {
     const node = this.chosen.get(service)!;
     const byCause = groupBy(this.divideFurther(node), ({ pieces }) => identifyCause(pieces));

@@ -253,7 +253,7 @@ export class JobTracer {
     return this.holdUps.findHoldUp([], queue, 'relief', this.endUs - 1, this.endUs);
   }
 
-  /** Without a prefetch limit, a consumer that never acknowledges does not wait for anything. */
+  /** Explains jobs that a consumer holds and never acknowledges. Without a prefetch limit, it records no wait. */
   private findUnacknowledged(group: JobGroup): Explanation | null {
     const holder = this.workloads.find(
       (workload) => group.consumers.includes(workload.name) && 'ack' in workload && workload.ack === 'never',

@@ -281,7 +281,7 @@ export function loopsInQueue({ isLoop, queues }: FoundWaitCause, queue: string):
   return isLoop === true && queues.includes(queue);
 }
 
-/** For duplicates that a publisher made: the chain that also says why it had no confirms. */
+/** Traces duplicates that a publisher made by republishing, with a chain that also says why it had no confirms. */
 function traceResends(
   { waitCauses, explainer }: TracingFacts,
   { cause, group }: ProblemPart,

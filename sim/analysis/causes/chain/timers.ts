@@ -28,7 +28,7 @@ function isTimer({ key, value }: ChainSetting): boolean {
   return TIMER_KEY.test(key) && /^\d/.test(value);
 }
 
-/** For a chain whose problem is a wait. */
+/** Moves the timeouts that a chain cites from `settings` to `timers`. Use it if the chain's problem is a wait. */
 export function withholdTimers(chain: TracedChain): TracedChain {
   const links = chain.links.map((link) => {
     const { kind, settings, because } = link;

@@ -14,7 +14,7 @@ export function explainMissingRoute(history: History, group: JobGroup): Explanat
   return isOfSubscriber ? explainMissedSubscriber(history, group) : explainUnroutable(history, group);
 }
 
-/** For messages that reached no queue at all. Their records name the queue that they used to reach. */
+/** Explains messages that reached no queue at all. Their records name the queue that they used to reach. */
 function explainUnroutable(history: History, group: JobGroup): Explanation {
   const { publishers, queue: own } = group;
 

@@ -122,7 +122,7 @@ function accountsFor(next: EndedPiece, piece: ResolvedPiece): boolean {
   return next.step?.line === piece.step?.line || measureSpansUs([piece]) < LONG_WAIT_US;
 }
 
-/** For a piece that no event ended. */
+/** Gives an ending to a piece of a wait that no event ended: its reason, if it has one. */
 function endWithReason(piece: ResolvedPiece): EndedPiece {
   const ending = piece.reason
     ? { ...createEnding('obstacle', []), before: piece.reason }

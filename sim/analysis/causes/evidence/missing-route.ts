@@ -40,7 +40,10 @@ function classify(history: History, { exchange, queue, loss, timeUs }: MissedRou
   return isDeleted ? 'deleted' : 'unavailable';
 }
 
-/** For records of dead letters that found no queue. It is about the first, with the keys of all that are like it. */
+/**
+ * Finds the missing route of unroutable dead letters. It describes the first record, with the routing keys of all
+ * similar ones.
+ */
 export function findMissingRouteOfLetters(history: History, records: readonly LoggedRecord[]): RouteFailure {
   const all = records.map((record) => history.records.read(record, deadLetterHeld));
   const { exchange, queue } = all[0]!;

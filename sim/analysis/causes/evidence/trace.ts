@@ -11,7 +11,7 @@ const RECORDS_MAX = 60;
 
 const REFUSAL_CODE_MIN = 400;
 
-/** These records and all their causes, each once: depth first, along the main causes first. */
+/** Lists these records and all their causes, each once. The order is depth first, with main causes first. */
 export function listAncestors(records: readonly LoggedRecord[]): readonly LoggedRecord[] {
   const found = new Set<LoggedRecord>();
   const pending = records.toReversed();

@@ -60,7 +60,7 @@ export function findDroppedInputFactor(
 /** The factors that turn a redelivery into a duplicate, which a requeue alone does not explain. */
 const OF_DUPLICATES: ReadonlySet<string> = new Set(['left_over', 'batched_acks', 'weak_dedupe']);
 
-/** For duplicates outside the chain. */
+/** Finds the contributing factor of duplicates that the headline's chain does not explain. */
 export function findDuplicateFactor(
   links: FactorCase['links'],
   { groups, queues }: Pick<FactorCase, 'groups' | 'queues'>,

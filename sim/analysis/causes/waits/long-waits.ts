@@ -52,7 +52,7 @@ export function assignToWorkloads(
 
 export type PublisherFacts = (workload: Workload) => Pick<StatedWait, 'queue' | 'unsent' | 'planned'>;
 
-/** For each workload, its longest wait for a confirm, to publish, and for a declaration. Publishers come first. */
+/** Chooses each workload's longest wait for a confirm, to publish, and for a declaration. Publishers come first. */
 export function chooseLongWaits(
   workloads: readonly Workload[],
   waits: readonly ClientWait[],

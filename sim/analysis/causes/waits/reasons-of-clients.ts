@@ -37,7 +37,7 @@ export class ReasonsOfClients {
       .map(({ name }) => name);
   }
 
-  /** Without a record of its failure, a queue that has had a leader is only known to be down at `endUs`. */
+  /** Explains why a queue is down. If it has had a leader and no record shows its failure, the time is `endUs`. */
   explainQueue(name: string, endUs: number): WaitReason {
     const queue = this.history.queue(name);
     const knownUs = queue.leaderships.size === 0 ? 0 : endUs;

@@ -86,7 +86,10 @@ function findTraits(history: History, { source }: WaitReason): SourceTraits {
   }
 }
 
-/** Without a statement, the hazard and the rule are the first that the record or its causes cite. */
+/**
+ * Finds the traits of a record. Without a statement, the hazard and the rule are the first that the record or its
+ * causes cite.
+ */
 function findRecordTraits(history: History, source: RecordSource): SourceTraits {
   const { record, statement } = source;
   const stated = statement && citeStatement(statement);

@@ -30,7 +30,7 @@ const UNBLOCKED_SECONDS_MAX = 5;
 /** These waits are measured from the last success of a client to its next. */
 const EXACT: ReadonlySet<WaitedFor> = new Set(['confirm', 'delivery', 'subscription']);
 
-/** By the name of the workload, with one client in each wait. A real client stands for itself. */
+/** Groups the waits by workload, with one client in each wait. A real client counts as a workload of its own. */
 export function groupWaitsByWorkload(
   waits: readonly ClientWait[],
   workloads: readonly Workload[],

@@ -79,7 +79,7 @@ export class WaitHistory {
     });
   }
 
-  /** In the order in which they began. */
+  /** Lists the waits of one subject, in the order in which they began. */
   list(scope: SubjectKind, subject: string): readonly RecordedWait[] {
     const all = [...(this.bySubject.get(`${scope} ${subject}`)?.values() ?? [])].flat();
     return all.toSorted((a, b) => a.record.number - b.record.number);

@@ -185,7 +185,7 @@ export class JobTally implements JobSink {
     );
   }
 
-  /** Only one job of a message counts it in its class. */
+  /** Creates the counter for a job. Only one job of each message gets a `messageClass`, so the message counts once. */
   private createCounter(
     job: TracedJob,
     origin: JobOrigin,

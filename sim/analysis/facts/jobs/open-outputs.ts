@@ -49,7 +49,7 @@ export class OpenOutputs<Book> {
     if (this.size >= this.sweepSize) this.sweep();
   }
 
-  /** For inputs whose outputs fast-forward has computed. Those always arrive. */
+  /** Marks inputs as done because fast-forward has computed their outputs, which always arrive. */
   addArrived(book: Book, { copies, sequence }: ServiceInput, { messages, stride }: StridedMessages): void {
     const { open, done } = this.getSeries(book, copies);
     done.addBits({ sequence, messages, stride }, 1);
@@ -60,7 +60,7 @@ export class OpenOutputs<Book> {
     }
   }
 
-  /** By publisher and sequence number: the last output of each input of which none has arrived. */
+  /** Lists the last output of each input for which no output has arrived, by publisher and sequence number. */
   listLastAttempts(): ReadonlyMap<PublisherAccount, ReadonlyMap<number, ServiceInput>> {
     const attempts = new Map<PublisherAccount, Map<number, ServiceInput>>();
     for (const { copies, open } of this.byBook.values())

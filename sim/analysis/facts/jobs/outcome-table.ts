@@ -68,7 +68,7 @@ export class OutcomeTable {
     return consumed.length > 0 ? consumed : [home].filter((queue) => queue !== '');
   }
 
-  /** By publisher, and mostly in the order of its messages. */
+  /** Yields the wanted rows by publisher, and mostly in the order of its messages. */
   *select(isWanted: (fate: RowFate) => boolean = () => true): Generator<SettledRange, void> {
     const collector = new RangeCollector(this.source, isWanted);
     const walk = settleJobs(this.source.context, collector);

@@ -8,7 +8,7 @@ export class ProcessingOrder {
 
   constructor(private readonly jobs: JobAccounts) {}
 
-  /** Only the first success of a job counts, because a later one is a duplicate. */
+  /** Notes that a client processed a message. Only a job's first success counts, because a later one is a duplicate. */
   add(copies: CopyAccount, book: JobBook, client: number, sequence: number, isFirst: boolean): void {
     if (this.counted.length > 0) this.counted = [];
     const { jobs } = this;

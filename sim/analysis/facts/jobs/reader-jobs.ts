@@ -97,7 +97,7 @@ function followCopies(
   };
 }
 
-/** By the name of each reader. */
+/** Returns the state that is kept for each reader of a stream, by the reader's name. */
 function listBooks({ jobs }: TraceContext, copies: CopyAccount): ReadonlyMap<string, JobBook> {
   return new Map(
     [...jobs.getCopyJobs(copies).readers].map(([id, book]) => [jobs.accounts.journal.text(id), book]),

@@ -41,7 +41,7 @@ export class RedeliveryLog {
     this.lastEntries.set(sequence, this.newestEntry);
   }
 
-  /** 0 if the message was never redelivered. */
+  /** Returns the mark of the message's last redelivery, or 0 if it was never redelivered. */
   getLastMark(sequence: number): number {
     return this.marks.get(this.lastEntries.get(sequence));
   }

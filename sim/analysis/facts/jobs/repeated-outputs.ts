@@ -33,7 +33,10 @@ export class RepeatedOutputs<Subscriber> {
     this.getRepeated(output.publisher).set(output.sequence, shared);
   }
 
-  /** For inputs that the subscriber gets for the first time, and that have no siblings. */
+  /**
+   * Notes outputs that fast-forward computed. The subscriber must get the inputs for the first time, and without
+   * siblings.
+   */
   addComputed(subscriber: Subscriber, inputs: StridedMessages, firstOutput: MessageKey): void {
     getOrInsert(this.computed, subscriber, () => new ComputedOutputs()).add(inputs, firstOutput);
   }

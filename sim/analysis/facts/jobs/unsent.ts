@@ -73,7 +73,7 @@ export class Unsent {
     });
   }
 
-  /** By client. */
+  /** Lists the batches of unsent messages, by client. */
   list(
     workloads: readonly Workload[],
     endUs: number,
@@ -127,7 +127,10 @@ function findMissedTurnTimes(
   return left === 0 ? batches : [...batches, { timeUs: idle.fromUs, messages: left }];
 }
 
-/** Without a rate, a caller has no schedule. It owes its remaining calls only if it has ceased to make any. */
+/**
+ * True if a caller without a rate is merely between two calls. It has no schedule, so its remaining calls only count as
+ * unsent if it has stopped making any.
+ */
 function isBetweenCalls(workload: Workload, { fromUs, untilUs }: Span, all: readonly Workload[]): boolean {
   if (!isCaller(workload) || workload.ratePerSecond !== null) return false;
   // A server may first have to answer all other callers.

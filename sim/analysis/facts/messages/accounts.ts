@@ -261,7 +261,7 @@ export class CopyAccount {
     else this.furtherDeliveries.add(sequence, 1);
   }
 
-  /** For a copy with more deliveries than its flags can count. */
+  /** Counts the deliveries of a copy that exceed what its flags can hold. */
   addFurtherDeliveries(sequence: number, deliveries: number): void {
     this.furtherDeliveries.add(sequence, deliveries);
   }

@@ -89,7 +89,10 @@ export function listMessagesOnOneSide(accounts: Accounts, history: History): rea
   return found;
 }
 
-/** By node. A side that only has messages which the end of the run overtook is being served, and risks nothing. */
+/**
+ * Counts, by node, the messages that only its side of a split-brain has. A side is not at risk if all of these were
+ * merely in flight when the run ended.
+ */
 export function countBySide(
   found: readonly OneSidedMessages[],
   isInFlight: (messages: OneSidedMessages) => boolean,

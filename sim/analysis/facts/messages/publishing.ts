@@ -138,7 +138,7 @@ function findRefusal(
     .find(({ kind, rule }) => kind === 'refused' || rule === QQ_15.id);
 }
 
-/** Without a nack, as over STOMP, there may be no record of the queue. */
+/** Finds the queue that refused a message. Without a nack, as over STOMP, there may be no record of it. */
 function findRefuser(
   { decisions }: Accounts,
   publisher: PublisherAccount,

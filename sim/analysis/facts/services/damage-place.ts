@@ -24,7 +24,7 @@ export function isFailedPublish({ state, reason, queue, home, isFailedOutput }: 
   return home === '' || (queue === '' && reason === 'lost');
 }
 
-/** For a job that its subscriber has not processed. */
+/** Says where a job went wrong, such as at its publish or in its queue. Its subscriber must not have processed it. */
 export function findDamagePlace(job: TracedJob): OwnDamage['place'] {
   const { reason, queue, wasAttempted = false } = job;
   if (CALL_FAILURES.has(reason) && queue !== '') return 'queue';

@@ -98,7 +98,7 @@ export class SubscriberLog {
     this.startUs = Math.min(...this.consumers.map(({ startUs }) => startUs));
   }
 
-  /** For the last `backlogUs`, the consumer that starts the message has worked at full capacity. */
+  /** Notes that a consumer starts a message. It has worked at full capacity for the last `backlogUs`. */
   start(timeUs: number, backlogUs: number): void {
     const untilUs = timeUs - backlogUs;
     if (untilUs - this.lastStartUs >= SHORT_WAIT_US) append(this.gaps, this.lastStartUs, untilUs);

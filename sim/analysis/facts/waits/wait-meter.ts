@@ -394,7 +394,9 @@ export class WaitMeter {
     return logs.length === 1 ? logs[0] : this.findOwnLog(queue, logs, client);
   }
 
-  /** For a reader of a stream, or the owner of a private queue. */
+  /**
+   * Finds the log of a client that is a subscriber by itself: a reader of a stream, or the owner of a private queue.
+   */
   private findOwnLog(
     queue: QueueAccount,
     logs: readonly SubscriberLog[],

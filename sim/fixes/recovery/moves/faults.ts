@@ -24,7 +24,7 @@ import {
 } from '../move.ts';
 import { exportDefinitions } from './precautions.ts';
 
-/** For a step after which the cluster may heal, or may stay partitioned. */
+/** Builds the "Done when" of a step after which the cluster may heal, or may stay partitioned. */
 export function awaitSteadyCluster({ result }: EndState): DoneWhen {
   return { kind: 'steady', nodes: Object.keys(result.nodes), forSeconds: 60 };
 }

@@ -170,7 +170,9 @@ function joinEmpty(state: EndState, nodes: readonly string[], peer: string): rea
   return [...down.map(empty), join];
 }
 
-/** For a node that has left its cluster, or that fails to boot. It joins the nodes with the oldest data. */
+/**
+ * Offers to rejoin a node that has left its cluster, or that fails to boot. It joins the nodes with the oldest data.
+ */
 export function rejoinNode(state: EndState): readonly RecoveryOffer[] {
   const { scenario, result } = state;
   const { members } = result;

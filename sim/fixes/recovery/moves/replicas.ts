@@ -136,7 +136,9 @@ export function addReadersReplicas(state: EndState): readonly RecoveryOffer[] {
   return moves.length === 0 ? [] : [{ moves }];
 }
 
-/** For a quorum queue whose other replicas were all erased. Deleting it would lose the messages of the last one. */
+/**
+ * Offers to shrink a quorum queue to its last replica if all others were erased. Deleting it would lose its messages.
+ */
 export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
   const { scenario, inventory } = state;
   if (compareVersions(getVersion(scenario.rabbitmq).name, FORCED_SHRINK_SINCE) < 0) return [];

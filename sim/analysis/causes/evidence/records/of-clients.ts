@@ -57,7 +57,9 @@ const SILENCE_RULES: ReadonlySet<string> = new Set(['BRK-48', 'MQ-20', 'A1-13'])
 
 const SCRIPTED_TEXTS: ReadonlySet<string> = new Set(Object.values(SCRIPTED_LOSSES));
 
-/** Only the first sentence of the broker's reply counts. A forced close has one meaning, whatever its text. */
+/**
+ * Returns a key for the broker's reply: its code and first sentence. A forced close has one meaning, whatever its text.
+ */
 function identifyReply(code: string, text: string): string {
   return code === CONNECTION_FORCED && !text.startsWith('amqp:') ? code : `${code} ${text.split('. ')[0]}`;
 }

@@ -234,7 +234,7 @@ export class AbsenceReasons {
   }
 }
 
-/** Only a peer that fell silent makes a node wait for net_ticktime. */
+/** States that a node lost a peer, and whether it had to wait for net_ticktime because the peer fell silent. */
 function stateLoss({ node, peer, reason }: LostPeer): ReasonStatement {
   return state('apart', node, peer, reason === 'net_tick_timeout');
 }
