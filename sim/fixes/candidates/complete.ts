@@ -4,7 +4,7 @@
  * An edit is one thing that a person changes in the scenario, such as a setting.
  */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
-import { assessMemoryLimit } from '../../scenario/predictions/container-limit.ts';
+import { assessMemoryLimit, formatWholeMegabytes } from '../../scenario/predictions/container-limit.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { listCandidates } from './candidates.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
@@ -197,7 +197,7 @@ export class Completer {
     if (safeguard === undefined) return edits;
     const watermarks = listSites(fixed!, ['memory'])
       .filter(({ path }) => path === `config.${safeguard.key}`)
-      .map((site) => createSettingEdit(site, `${Math.floor(safeguard.bytes / 1_000_000)}MB`));
+      .map((site) => createSettingEdit(site, formatWholeMegabytes(safeguard.bytes)));
     return mergeEdits(edits, watermarks);
   }
 }

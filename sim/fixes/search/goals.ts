@@ -43,10 +43,15 @@ export type CheckedRun = TriedRun & {
   readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
 };
 
-/** A failed expectation comes last: it only needs a step of its own if the steps for the problems leave it. */
+/**
+ * Any other problem can make messages late or fail an expectation, so these two only get a step if the steps for the
+ * others leave them. More capacity would otherwise hide a cause, such as a handler that blocks heartbeats.
+ */
+const SYMPTOMS: readonly Measure[] = ['latency', 'expectations'];
+
 export const goalMeasures: readonly Measure[] = [
-  ...measures.filter((measure) => measure !== 'expectations'),
-  'expectations',
+  ...measures.filter((measure) => !SYMPTOMS.includes(measure)),
+  ...SYMPTOMS,
 ];
 
 /**

@@ -10,6 +10,11 @@ export function computeOverrideBytes(limitBytes: number): number {
   return Math.floor(0.8 * limitBytes);
 }
 
+/** An advised size as a value of rabbitmq.conf. It is rounded down, so that it stays below its limit. */
+export function formatWholeMegabytes(bytes: number): string {
+  return `${Math.floor(bytes / 1_000_000)}MB`;
+}
+
 /** A setting that brings a watermark below the memory limit. */
 export interface MemorySafeguard {
   readonly key: 'total_memory_available_override_value' | 'vm_memory_high_watermark.absolute';

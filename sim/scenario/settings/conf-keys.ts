@@ -4,6 +4,7 @@ import type { BrokerSetting } from '../../catalog/versions/settings/row.ts';
 import { advancedRows, confRows, type CustomFixKey } from '../../catalog/versions/settings/rows.ts';
 import { type Data, toMap } from '../text/document.ts';
 import { listDeniedFeatures } from './rabbitmq-conf.ts';
+import { computeOverrideBytes, formatWholeMegabytes } from '../predictions/container-limit.ts';
 import { getWalSizeKey } from '../predictions/node-sizes.ts';
 import { fitSizeLimit, protocolLimitSettings } from './protocol-limits.ts';
 import { findLongestConsumerTimeout, isWritten, lacksDisk, listWatermarks } from './alternatives.ts';
@@ -111,7 +112,10 @@ const customFixes: Readonly<Record<CustomFixKey, Setting>> = {
   total_memory_available_override_value: {
     ...IN_CONF,
     values: ({ scenario: { nodes } }) => [
-      ...nodes.slice(0, 1).flatMap((node) => node.containerLimitBytes ?? []),
+      ...nodes
+        .slice(0, 1)
+        .flatMap((node) => node.containerLimitBytes ?? [])
+        .map((limitBytes) => formatWholeMegabytes(computeOverrideBytes(limitBytes))),
       UNSET,
     ],
   },

@@ -255,7 +255,7 @@ test('a consumer that acknowledges early is not held against the fix that lets i
   expect(findAdvice(longTasks('celery', 40, 6)).set).toEqual(['config.consumer_timeout=3600000']);
 });
 
-test('the fix of an OOM kill limits the prefetch, and brings the watermark below the container limit', () => {
+test('the fix of an OOM kill brings the watermark below the container limit, and then limits the prefetch', () => {
   const { step_table: table } = findAdvice(`rabbitmq: "3.13"
 nodes: [n1]
 memory_limit: 1000MiB
@@ -265,9 +265,9 @@ workloads:
   - { name: desk, publish: { routing_key: q, rate: 1/s, body: 20MB, stop: 70s, confirms: true } }
   - { name: depot, consume: { queue: q, processing_time: 5s } }
 `);
-  expect(table!.rows[0]!.set).toEqual([
-    'workloads.depot.consume.prefetch=10',
+  expect(table!.rows.at(-1)!.set).toEqual([
     'config.total_memory_available_override_value="838MB"',
+    'workloads.depot.consume.prefetch=10',
   ]);
 });
 
