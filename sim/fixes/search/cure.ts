@@ -56,7 +56,9 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   yield* chooser.cure(limits);
   const ofOwnRun = [...chooser.steps];
   const others = cases.others.filter(({ check }) => check !== 'longer_run');
-  yield* chooser.cover(selectForOtherRuns(limits), others);
+  // Each further step means that all runs are made again, so the runs that are most likely to need one come first.
+  const unlike = others.filter((each) => each.check !== undefined || cases.worse.includes(each));
+  for (const some of [unlike, others]) yield* chooser.cover(selectForOtherRuns(limits), some);
   yield* cureCosts(searcher, chooser, limits, others);
   yield* chooser.cure(limits);
   // Step 4: fix what only shows at full size. Splits are skipped, because one run cannot judge a race. So are

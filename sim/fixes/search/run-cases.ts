@@ -38,6 +38,8 @@ export interface RunCases {
   readonly own: FixCase;
   /** The other seeds and lengths that were run as written. */
   readonly varied: readonly FixCase[];
+  /** Those of `varied` that have a worse kind of problem than the user's run. */
+  readonly worse: readonly FixCase[];
   /** The runs that are made as written and with the fix: some of `varied`, `longer`, and the fault on other nodes. */
   readonly others: readonly FixCase[];
   readonly longer: readonly FixCase[];
@@ -64,6 +66,7 @@ export function* prepareRunCases(
   // Variations keep the full rate until one loses messages. A damaged system of services skips that, as too slow.
   const seeksLoss = !isSystem(result.services) || !limits.some(({ isPresent }) => isPresent);
   const varied: FixCase[] = [];
+  const worse: FixCase[] = [];
   const others: FixCase[] = [];
   let failsElsewhere = false;
   for (const [nth, variation] of aimed.entries()) {
@@ -79,13 +82,16 @@ export function* prepareRunCases(
     hasLoss ||= scorecard.lost > 0;
     failsElsewhere ||= fails(run);
     varied.push(each);
-    if (isCompared || findWorseKind(scorecard, result.scorecard) !== undefined) others.push(each);
+    const isWorse = findWorseKind(scorecard, result.scorecard) !== undefined;
+    if (isWorse) worse.push(each);
+    if (isCompared || isWorse) others.push(each);
   }
   const longer = affordable === 0 ? [] : listLongerCases(trials, isLight);
   const isHarmless = !failsElsewhere && !limits.some(({ isPresent }) => isPresent);
   return {
     own,
     varied,
+    worse,
     others: isHarmless
       ? []
       : [...others, ...longer, ...(aimed.length === 0 ? [] : listOtherNodes(trials, isLight))],

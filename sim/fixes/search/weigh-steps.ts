@@ -110,15 +110,19 @@ export function* omitIdle(
   others: readonly FixCase[],
 ): Steps<readonly CureStep[]> {
   const isIntact = kept.length === chosen.length && kept.every((step, nth) => step === chosen[nth]);
+  const needs = new Map<CureStep, NonNullable<CureStep['need']>>();
   let steps = kept;
   for (const step of kept) {
     if (step.need === undefined) continue;
     const isDoubtful =
       !isIntact || steps !== kept || (step !== kept.at(-1) && others.includes(step.need.each));
-    if (isDoubtful && (yield* isIdle(searcher, steps, step, limits, [searcher.own, ...others])))
-      steps = omit(steps, step);
+    if (!isDoubtful) continue;
+    const each = yield* findGainingCase(searcher, steps, step, limits, [searcher.own, ...others]);
+    if (each === undefined) steps = omit(steps, step);
+    else needs.set(step, { ...step.need, each });
   }
-  return steps;
+  // The screen quotes a step's gain from the run that it needs, which may now be another one.
+  return steps.map((step) => (needs.has(step) ? { ...step, need: needs.get(step)! } : step));
 }
 
 function findLargest(costs: readonly RunChange[]): RunChange {
@@ -129,24 +133,27 @@ function omit(steps: readonly CureStep[], step: CureStep): readonly CureStep[] {
   return steps.filter((each) => each !== step);
 }
 
-/** False if any run shows a gain of the step, or cannot be made. The run that called for it comes first. */
-function* isIdle(
+/** The first run that shows a gain of the step, from the one that called for it on. Undefined if the step can go. */
+function* findGainingCase(
   searcher: FixSearcher,
   steps: readonly CureStep[],
   step: CureStep,
   limits: readonly DamageLimit[],
   cases: readonly FixCase[],
-): Steps<boolean> {
+): Steps<FixCase | undefined> {
   const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
   const { measure, each: needy } = step.need!;
   const limit = limits.find((one) => one.measure === measure);
   // The step is kept if it is against a partitioned ending, which a race decides, or if its measure shrinks. The
   // problems compared below do not cover messages at risk or a full node.
   if (measure === 'split' || limit === undefined || (yield* searcher.gains(without, whole, limit, needy)))
-    return false;
-  for (const each of new Set([needy, ...cases]))
-    if ((yield* searcher.compare(without, whole, each))?.gains.length !== 0) return false;
-  return yield* searcher.isSafe(without);
+    return needy;
+  for (const each of new Set([needy, ...cases])) {
+    const comparison = yield* searcher.compare(without, whole, each);
+    if (comparison === null) return needy;
+    if (comparison.gains.length > 0) return each;
+  }
+  return (yield* searcher.isSafe(without)) ? undefined : needy;
 }
 
 /** True if the step causes this cost, and gains nothing that is more serious. */
