@@ -37,7 +37,10 @@ export function* describeChoice(
   const isOwn = each.check === 'same_fault' && !each.judge;
   const place = isOwn ? (context.reduced?.words ?? 'in this run') : `with ${each.subject}`;
   const intents = list([...new Set(listMoves(choices).flatMap((move) => findIntent(move) ?? []))]);
-  const instruction = `Unless you need the current ${intents}, ${toClause(instruct(context, edits))}`;
+  // The chosen values come before their companions, because the sentence opens with what they replace.
+  const chosen = new Set(listMoves(choices).flatMap((move) => move.map(({ target }) => target)));
+  const ordered = edits.toSorted((a, b) => Number(chosen.has(b.target)) - Number(chosen.has(a.target)));
+  const instruction = `Unless you need the current ${intents}, ${toClause(instruct(context, ordered))}`;
   const figures = `${place}: ${contrasts.join(', ')}`;
   const effect = each.judge ? undefined : compareRuns(context, before, after, true);
   const effects = effect?.gains.length

@@ -60,7 +60,12 @@ export function wordAdvice(
   const { rows: steps, remaining = [], open: problems = [], unhelped, replay } = table;
   const words = readVocabulary([table]);
   const explained = problems.filter(({ is_explained: isKnown }, nth) => !isKnown && nth < EXPLAINED_MAX);
-  const listed = problems.flatMap((each) => (explained.includes(each) ? [] : each.problem));
+  // An ending that the fix does not help against is not listed again, because the opening names it.
+  const listed = problems.flatMap((each) =>
+    explained.includes(each) || (isBadEnding(each.problem.kind) && each.problem.key === unhelped?.key)
+      ? []
+      : each.problem,
+  );
   const labels = [...groupBy(listed, identifyWording).values()].map((alike) => {
     const { kind } = alike[0]!;
     return (

@@ -277,6 +277,8 @@ export function formatProblemSizes(
   const isBare =
     isDuration(kind) && sorted.every(({ size, end }) => (size > 0 || kind === 'wait') && end === undefined);
   if (least === most || (kind === 'late' && isBare)) return most;
+  if (isDuration(kind) && sorted.every(({ end }) => end === 'cut_short'))
+    return `${least.slice(0, -' s'.length)} to ${formatInSeconds(sorted.at(-1)!.size)}`;
   return `${isBare ? least.slice(0, -' s'.length) : least} to ${most}`;
 }
 

@@ -79,7 +79,7 @@ export class RunPrinter {
     onSearchForFix: (set, run) => this.printHead(set, run),
     onRecovery: (plan, { result }) => {
       if (!this.isHeadPrinted) return;
-      printOut(this.terminal, describeRunRecovery(plan, result));
+      printOut(this.terminal, describeRunRecovery(plan, result), { continues: true });
       this.isRecoveryPrinted = true;
     },
     onVaryFaults: (sweep) => this.printEarly(sweep),
