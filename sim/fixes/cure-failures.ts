@@ -113,6 +113,7 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const cases = {
     own,
     varied: [],
+    worse: [],
     others: others.slice(0, failed.length - 1),
     longer: [],
     failsElsewhere: false,

@@ -16,7 +16,7 @@ export interface StepTable {
   /** The `remaining` problems that are substantial, the worst first. */
   readonly open?: readonly OpenProblem[];
   /** The problem of the headline, if no step shrinks it. */
-  readonly unhelped?: ProblemChange;
+  readonly unhelped?: ProblemChange | undefined;
   /** A sentence on moving back the messages that the run as written has parked. */
   readonly replay?: string;
   /** The name of the publishers' words for confirms and nacks. Absent for AMQP 0-9-1. */

@@ -15,9 +15,22 @@ import { listMeasureRows, type MeasureRow } from '../../output/document/measures
 import type { ReportedAnswer } from './report.ts';
 import { columnHeadings } from '../../output/scorecard/scorecard-table.ts';
 
-/** For the failed cells of `survives`. The sentence need not name the key of rabbitmq.conf that it means. */
-export function formatGridAdvice(advice: Advice | null): string {
-  if (advice === null) return '';
+/** Adds the advice for the failed cells of `survives`, with the sentence on which of them it fixes. */
+export function addGridAdvice(answer: ReportedAnswer, advice: Advice | null): ReportedAnswer {
+  if (advice === null) return { ...answer, do_this: '' };
+  // The steps quote only the worst cell, so they do not open by saying that the fix fails there.
+  const { step_table: table } = advice;
+  const steps = table && storeSteps({ ...advice, step_table: { ...table, unhelped: undefined } }).advice;
+  return {
+    ...answer,
+    do_this: formatGridAdvice(advice),
+    ...(steps && { advice: { ...steps, remarks: [advice.coverage || [], steps.remarks].flat() } }),
+    ...classifyAdvice(advice),
+  };
+}
+
+/** The sentence need not name the key of rabbitmq.conf that it means. */
+function formatGridAdvice(advice: Advice): string {
   const { lines, coverage = '', price } = advice;
   const settings = lines.filter(({ place }) => place === 'rabbitmq.conf').map(({ text }) => text);
   const ofConf = settings.length === 0 ? '' : `In rabbitmq.conf: ${settings.join(', ')}.`;

@@ -25,7 +25,7 @@ import {
   type ReportedAnswer,
   type VariedRunReport,
 } from './report.ts';
-import { addAdviceRemark, formatGridAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
+import { addAdviceRemark, addGridAdvice } from './advice-text.ts';
 import { CaseFindings } from './case-findings.ts';
 import { toRunMetrics } from './run-metrics.ts';
 import { computeFingerprint } from './fingerprint.ts';
@@ -342,12 +342,7 @@ export class CaseTally {
     const { survival, planned } = this;
     if (survival !== null && ofCell !== null) {
       const advice = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
-      return {
-        ...ofCell.answer,
-        do_this: formatGridAdvice(advice),
-        ...storeSteps(advice),
-        ...classifyAdvice(advice),
-      };
+      return addGridAdvice(ofCell.answer, advice);
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
@@ -360,7 +355,7 @@ export class CaseTally {
         : '';
     if (typeof ofGrid === 'string') return addAdviceRemark(reported, ofGrid);
     const ofRun = toReportedAnswer({ ...answer, do_this: null }, run.judgement);
-    return { ...ofRun, do_this: formatGridAdvice(ofGrid), ...storeSteps(ofGrid), ...classifyAdvice(ofGrid) };
+    return addGridAdvice(ofRun, ofGrid);
   }
 
   /** Returns the report of a case that was not run, or not to its end. */

@@ -37,6 +37,14 @@ test('services share a line only if their figures are near each other', () => {
   ]);
 });
 
+test('a range of lower bounds says so once', () => {
+  const changes = [createChange('wait', 'a', 80, 11), createChange('wait', 'b', 78, 11)].map((change) => ({
+    ...change,
+    before: { ...change.before, end: 'cut_short' as const },
+  }));
+  expect(list(createEffect(changes))).toEqual(['+ "a" and "b" wait at least 78 to 80 s → 11 s']);
+});
+
 test('four lines keep every loss and cost', () => {
   const gains = (['stuck', 'parked', 'wait', 'nacked'] as const).map((kind) =>
     createChange(kind, 'a', 90, 0),

@@ -133,6 +133,13 @@ describe('the split-brain of Mnesia', () => {
     ]);
   });
 
+  test('is left by a fix, which only gets credit for the cells that pass without accepting it', async () => {
+    const { out } = await perform(['test', writeDepot(onMnesia('ignore')), '--jobs', '1']);
+    expect(out.replaceAll(/\s+/g, ' ')).toMatch(
+      /Do this 1\. .* This fixes \d of the 6 failed cells, but not .* No setting prevents mnesia_split_brain/,
+    );
+  });
+
   test('shows its share of seeds, is offered by name, and is then counted apart', async () => {
     const { accept, survival } = await testOne(writeDepot(onMnesia('pause_minority')));
     expect(survival!.cells.find(({ fault }) => fault === 'freeze')).toMatchObject({

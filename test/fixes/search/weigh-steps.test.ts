@@ -1,0 +1,33 @@
+// A step that later steps have made useless in its own run stays only if another run shows its gain.
+import { expect, test } from 'vitest';
+import type { CureStep } from '../../../sim/fixes/search/choose-steps.ts';
+import type { FixCase } from '../../../sim/fixes/search/fix-case.ts';
+import type { FixSearcher } from '../../../sim/fixes/search/searcher.ts';
+import { omitIdle } from '../../../sim/fixes/search/weigh-steps.ts';
+import type { Steps } from '../../../sim/fixes/trials/trials.ts';
+import { createChange } from '../../output/document/create-steps.ts';
+
+const [own, shorter, longer] = ['own', 'shorter', 'longer'].map((subject) => ({ subject }) as FixCase);
+const step: CureStep = { moves: [], need: { measure: 'duplicates', each: own! } };
+const limit = { measure: 'duplicates', isPresent: true, isTolerated: () => false } as const;
+
+function* answer<Result>(result: Result): Steps<Result> {
+  yield* [];
+  return result;
+}
+
+test.each([
+  ['another run', longer, [longer]],
+  ['no run', undefined, []],
+])('a step that gains in %s', (_, gaining, quoted) => {
+  const gains = [createChange('duplicates', 'till', 6, 0)];
+  const searcher = {
+    own,
+    gains: () => answer(false),
+    isSafe: () => answer(true),
+    compare: (_from: unknown, _to: unknown, each: FixCase) =>
+      answer({ gains: each === gaining ? gains : [], costs: [] }),
+  } as unknown as FixSearcher;
+  const { value } = omitIdle(searcher, [step], [], [limit], [shorter!, longer!]).next();
+  expect((value as readonly CureStep[]).map(({ need }) => need!.each)).toEqual(quoted);
+});
