@@ -66,3 +66,14 @@ chaos: [{ at: 2s, kill_client: till }]`)!;
   expect(advice.set).toEqual(['workloads.till.consume.prefetch=10']);
   expect(advice.step_table!.rows[0]!.run!.other_metric).toMatchObject({ name: 'redeliveries', value: 10 });
 });
+
+test('a mistake behind both lateness and duplicates is corrected, rather than hidden by deduplication', () => {
+  const { set } = advise(`nodes: [n1]
+queues: [{ name: q }]
+workloads:
+  - { name: shop, publish: { routing_key: q, rate: 1/s, stop: 30s, confirms: true } }
+  - { name: till, consume: { queue: q, prefetch: 1, processing_time: 4s, acks_on_new_channel: true } }
+chaos: [{ at: 6s, kill_client: till }]
+expect: { queues: { q: { end_to_end_latency_max: "< 100s" } } }`)!;
+  expect(set).toEqual(['workloads.till.consume.acks_on_new_channel=false']);
+});

@@ -118,6 +118,9 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   // A backlog that is redelivered causes the duplicates and the waits beside it.
   if (kind === 'late' && evidence.groups.some(({ queue }) => facts.slowQueues?.has(queue)))
     return placeBefore('wait');
+  // A backlog that no fault has added to only sets the scene for the duplicates that a fault causes.
+  if (kind === 'late' && facts.faults.length > 0 && !problem.fails && !isDelayedByFault(problem, facts))
+    return placeBefore('queued_twice');
   const isFew = problem.size <= FEW_SHARE * (problem.of ?? 0);
   // If many messages were refused, the client's wait consists of these refusals, so they come before it.
   if (ANSWERED_REFUSALS.has(kind) && !isFew) return placeBefore('wait');
@@ -136,6 +139,10 @@ function findRank(problem: FoundProblem, facts: ProblemFacts): number {
   return kind === 'unconfirmed' && evidence.clients.every(hasStalled)
     ? placeBefore('timed out')
     : rankProblem(problem);
+}
+
+function isDelayedByFault({ service }: FoundProblem, { services }: ProblemFacts): boolean {
+  return services.nodes.some(({ name, lateness }) => name === service && lateness?.substantial === true);
 }
 
 /** Lists what is still wrong with the cluster at the end, such as a partition or an unavailable queue. */

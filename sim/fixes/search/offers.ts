@@ -164,12 +164,19 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
     failureMeasures.includes(measure) && measure !== 'split'
       ? Object.values({ ...listCandidates(scenario, run) }).flat()
       : [];
+  // Lateness gets its steps last, but a mistake that its chain cites may have caused this damage too.
+  const ofLateness =
+    measure !== 'latency' &&
+    run.result.answer.problems?.some(({ kind, in_chain: inChain }) => kind === 'late' && inChain)
+      ? listCandidates(scenario, run).cited.filter(([edit]) => isCorrection(edit!) && !edit!.isScaled)
+      : [];
   const all = [
     [staggerMaintenance(scenario) ?? []].flat(),
     ...own.preventions.filter(([edit]) => edit!.isCited === true || isCorrection(edit!)),
     ...own.cited.filter(([edit]) => edit!.isWritten),
     ...own.preventions,
     ...own.cited,
+    ...ofLateness,
     ...others.filter(([edit]) => edit!.key !== STRATEGY_KEY),
   ].filter((move) => move.length > 0 && isAdvisable(move[0]!));
   const called = [...groupBy(all, identifyEdits).values()].map(([first]) => first!);
