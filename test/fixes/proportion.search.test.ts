@@ -80,5 +80,7 @@ test('a candidate that got no run is named with its mildest value', () => {
   );
   const untested = offerSettings(scenario, /concurrency$/);
   expect(untested[0]!.changes[0]!.value).toBe(200);
-  expect(describeUntested({ untested } as FixSearcher)).toMatch(/handle 3 messages at once\.$/);
+  expect(describeUntested({ untested, trials: { scenario } } as FixSearcher)).toMatch(
+    /handle 3 messages at once\.$/,
+  );
 });

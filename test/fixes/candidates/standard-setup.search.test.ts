@@ -239,14 +239,14 @@ settle: 1s
   expect(set.join()).not.toContain('max_in_flight');
 });
 
-test('a matrix without a winner prefers the safer configuration, and explains the other', async () => {
+test('a matrix that tries no other lengths explains its configurations, and prefers none', async () => {
   const text = cluster(
     `cluster_partition_handling: autoheal\n${MIRRORED}`,
     '{ at: 5s, partition: [n3], for: 20s }',
     '[n1, n2]',
   ).replace('net_ticktime: 8s', 'matrix: { net_ticktime: [10s, 60s] }');
   const { out } = await perform(['run', fileWith('ticks.yaml', text), '--no-remedies']);
-  expect(out).toMatch(/^(?:Note)? +Prefer net_ticktime 60s/m);
+  expect(out).not.toMatch(/(?:Prefer|Use) net_ticktime/);
   expect(out).toMatch(/^(?:Why)? +With net_ticktime 10s: /m);
 });
 

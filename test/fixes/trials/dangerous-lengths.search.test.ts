@@ -43,7 +43,9 @@ test('a matrix says where its winner loses, on a map that fits a terminal', asyn
   expect(messages.confirmed_lost).toBeGreaterThan(0);
   expect(out).toMatch(/^> pause_minority +·.* lost[^]*^LEAST BAD /m);
   expect(/^ {2}with the fix.*/m.exec(out)![0]).not.toContain('lost');
-  expect(out.split('\n').filter((line) => line.length > 80 && !line.includes('npx'))).toEqual([]);
+  // Commands, failed checks and the accepting line are never wrapped, so that they can be copied or clicked.
+  const isUnwrapped = (line: string): boolean => /^(?:FAILED|Accept) |npx/.test(line);
+  expect(out.split('\n').filter((line) => line.length > 80 && !isUnwrapped(line))).toEqual([]);
 });
 
 test('run --seeds adds a losing length to its answer, and keeps its exit code', async () => {
