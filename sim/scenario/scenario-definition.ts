@@ -27,10 +27,7 @@ interface DefinedNodes {
   readonly cluster?: string;
   /** the availability zone, data centre or rack of this node */
   readonly zone?: string;
-  /**
-   * if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation`
-   * is configured, it performs peer discovery on first boot (default: true)
-   */
+  /** if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation` is configured, it performs peer discovery on first boot (default: true) */
   readonly clustered?: boolean;
   /** if `false`, the node stays down until a `start` step (default: true) */
   readonly running?: boolean;
@@ -58,10 +55,7 @@ interface DefinedNodes2 {
   readonly cluster?: string;
   /** the availability zone, data centre or rack of this node */
   readonly zone?: string;
-  /**
-   * if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation`
-   * is configured, it performs peer discovery on first boot (default: true)
-   */
+  /** if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation` is configured, it performs peer discovery on first boot (default: true) */
   readonly clustered?: boolean;
   /** if `false`, the node stays down until a `start` step (default: true) */
   readonly running?: boolean;
@@ -141,10 +135,7 @@ interface DefinedNodesPodDisruptionBudget {
 }
 
 interface DefinedNodesResourcesLimits {
-  /**
-   * the container's memory limit, which RabbitMQ only knows from `total_memory_available_override_value`. The cluster
-   * operator sets that value, and defaults to a limit of 2Gi
-   */
+  /** the container's memory limit, which RabbitMQ only knows from `total_memory_available_override_value`. The cluster operator sets that value, and defaults to a limit of 2Gi */
   readonly memory?: string;
   /** accepted, but has no effect */
   readonly cpu?: string | number;
@@ -211,18 +202,13 @@ interface DefinedNodes3 {
   readonly preStop?: string | ReadonlyArray<string> | DefinedNodesStartupProbeExec | DefinedNodesPreStop | null;
   /** a hook that runs after the container starts; the pod is neither probed nor ready until it finishes */
   readonly postStart?: string | ReadonlyArray<string> | DefinedNodesStartupProbeExec | DefinedNodesPreStop | null;
-  /**
-   * how long a new pod waits before starting RabbitMQ; defaults to 30 with the cluster operator from 2.1, otherwise 0
-   */
+  /** how long a new pod waits before starting RabbitMQ; defaults to 30 with the cluster operator from 2.1, otherwise 0 */
   readonly delayStartSeconds?: number;
   /** the chart's `clustering.forceBoot`: runs `force_boot` before every start with existing data */
   readonly forceBoot?: boolean;
   /** the PodDisruptionBudget, which limits evictions */
   readonly podDisruptionBudget?: DefinedNodesPodDisruptionBudget | null;
-  /**
-   * the kind of storage: volumes follow the pod, stay on its worker node, or are deleted with the pod (default:
-   * network)
-   */
+  /** the kind of storage: volumes follow the pod, stay on its worker node, or are deleted with the pod (default: network) */
   readonly volumes?: 'network' | 'local' | 'emptyDir';
   /** the compute resources of the container, as in a manifest */
   readonly resources?: DefinedNodesResources;
@@ -245,10 +231,7 @@ interface DefinedOtherClusters {
   readonly cookie?: string;
   /** the availability zone, data centre or rack of this node */
   readonly zone?: string;
-  /**
-   * if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation`
-   * is configured, it performs peer discovery on first boot (default: true)
-   */
+  /** if `false`, the node runs standalone until `join_cluster`. If it also has `running: false` and `cluster_formation` is configured, it performs peer discovery on first boot (default: true) */
   readonly clustered?: boolean;
   /** if `false`, the node stays down until a `start` step (default: true) */
   readonly running?: boolean;
@@ -287,18 +270,12 @@ interface DefinedLinksClients {
   readonly bandwidth?: string;
   /** the packet loss rate; TCP retransmits lost packets */
   readonly loss?: string;
-  /**
-   * after this long without a packet, a firewall or load balancer drops all packets of a connection, and tells neither
-   * end
-   */
+  /** after this long without a packet, a firewall or load balancer drops all packets of a connection, and tells neither end */
   readonly idle_timeout?: string;
 }
 
 interface DefinedLinks {
-  /**
-   * two nodes or proxies, or groups such as `[[a, b], [c, d]]` for every link from one group to another. A group can be
-   * `{ zone: a }`, with its nodes, proxies and clients (default: all)
-   */
+  /** two nodes or proxies, or groups such as `[[a, b], [c, d]]` for every link from one group to another. A group can be `{ zone: a }`, with its nodes, proxies and clients (default: all) */
   readonly between?: 'all' | ReadonlyArray<string | ReadonlyArray<string> | DefinedLinksBetween>;
   /** the sender, to affect one direction only; an alternative to `between` */
   readonly from?: string;
@@ -312,15 +289,9 @@ interface DefinedLinks {
   readonly bandwidth?: string;
   /** the packet loss rate; TCP retransmits lost packets */
   readonly loss?: string;
-  /**
-   * after this long without a packet, a firewall or load balancer drops all packets of a connection, and tells neither
-   * end
-   */
+  /** after this long without a packet, a firewall or load balancer drops all packets of a connection, and tells neither end */
   readonly idle_timeout?: string;
-  /**
-   * the same settings for the links between clients and these nodes. With `from`, they apply to what that node sends to
-   * clients, and with `to`, to what it receives from them
-   */
+  /** the same settings for the links between clients and these nodes. With `from`, they apply to what that node sends to clients, and with `to`, to what it receives from them */
   readonly clients?: DefinedLinksClients;
 }
 
@@ -336,22 +307,13 @@ interface DefinedLimits {
 interface DefinedTimings {
   /** the time from starting the Erlang VM until RabbitMQ is running; median 1.7s to 5.19s, by version */
   readonly vm_boot?: string | DefinedNodesDiskFsync;
-  /**
-   * the time from `start_app` until RabbitMQ is running; median 680ms to 1.55s, by version, and 4.6 times that after a
-   * pause or autoheal on a busy host
-   */
+  /** the time from `start_app` until RabbitMQ is running; median 680ms to 1.55s, by version, and 4.6 times that after a pause or autoheal on a busy host */
   readonly app_boot?: string | DefinedNodesDiskFsync;
-  /**
-   * how long RabbitMQ takes to stop; median 73ms, and 400ms for a pause or autoheal on a busy host. Half of all hosts
-   * are busy, unless this or `app_boot` is set
-   */
+  /** how long RabbitMQ takes to stop; median 73ms, and 400ms for a pause or autoheal on a busy host. Half of all hosts are busy, unless this or `app_boot` is set */
   readonly app_stop?: string | DefinedNodesDiskFsync;
   /** the startup time of a CLI tool; median 337ms to 1.08s, by version */
   readonly cli?: string | DefinedNodesDiskFsync;
-  /**
-   * the maximum time for nodes to reconnect after a partition heals; by default they reconnect on the next attempt,
-   * usually within 2s
-   */
+  /** the maximum time for nodes to reconnect after a partition heals; by default they reconnect on the next attempt, usually within 2s */
   readonly reconnect?: string | DefinedNodesDiskFsync;
   /** how long the client of an `amqp` step waits for a reply; 5m (15s on RabbitMQ 3.10) */
   readonly answer?: string;
@@ -369,10 +331,7 @@ interface DefinedVhosts {
   readonly name: string;
   /** the connection and queue limits of the virtual host; -1 means unlimited */
   readonly limits?: DefinedVhostsLimits;
-  /**
-   * the type of queues declared without one, if they are compatible with it; defaults to `default_queue_type` in
-   * `config` (RabbitMQ 3.12 and later)
-   */
+  /** the type of queues declared without one, if they are compatible with it; defaults to `default_queue_type` in `config` (RabbitMQ 3.12 and later) */
   readonly default_queue_type?: 'classic' | 'quorum' | 'stream';
 }
 
@@ -427,10 +386,7 @@ interface DefinedExchanges {
   readonly name: string;
   /** the virtual host (default: /) */
   readonly vhost?: string;
-  /**
-   * the exchange type; with `x-consistent-hash`, binding keys are weights, and `x-delayed-message` routes by its
-   * argument `x-delayed-type`
-   */
+  /** the exchange type; with `x-consistent-hash`, binding keys are weights, and `x-delayed-message` routes by its argument `x-delayed-type` */
   readonly type: 'direct' | 'fanout' | 'topic' | 'headers' | 'x-consistent-hash' | 'x-delayed-message';
   /** whether it survives a restart (default: true) */
   readonly durable?: boolean;
@@ -445,16 +401,11 @@ interface DefinedExchanges {
 }
 
 interface DefinedQueuesBacklog {
-  /**
-   * the number of messages; at most 100,000,000 in a quorum queue, 5,000,000 in a classic queue, and 1,000,000 in a
-   * stream or with a message TTL or priorities
-   */
+  /** the number of messages; at most 100,000,000 in a quorum queue, 5,000,000 in a classic queue, and 1,000,000 in a stream or with a message TTL or priorities */
   readonly messages: number | string;
   /** the message size (default: 100B) */
   readonly body?: string;
-  /**
-   * whether the mirrors of a classic queue have the messages; if not, they are added after the backlog (default: true)
-   */
+  /** whether the mirrors of a classic queue have the messages; if not, they are added after the backlog (default: true) */
   readonly synchronised?: boolean;
 }
 
@@ -571,10 +522,7 @@ interface DefinedProxies {
   readonly servers?: ReadonlyArray<string>;
   /** the health check: the options that follow `check` in HAProxy, a map, or `none` */
   readonly check?: string | DefinedProxiesCheck;
-  /**
-   * lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option
-   * redispatch`
-   */
+  /** lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch` */
   readonly options?: ReadonlyArray<string>;
 }
 
@@ -620,53 +568,25 @@ interface DefinedWorkloadsPublish {
   readonly routing_key?: string | ReadonlyArray<string>;
   /** redeclares the queue named by the routing key before every publish; requires the default exchange */
   readonly declare?: DefinedWorkloadsPublishDeclare;
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
-  /**
-   * when the client stops publishing; at the end of the run by default. Without `rate`, confirms or transactions, it
-   * also closes its connection at that time
-   */
+  /** when the client stops publishing; at the end of the run by default. Without `rate`, confirms or transactions, it also closes its connection at that time */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -678,10 +598,7 @@ interface DefinedWorkloadsPublish {
   readonly rate?: string;
   /** the number of messages to publish; at least one of `rate` and `messages` is required */
   readonly messages?: number | string;
-  /**
-   * ends the process after the last of its `messages`, as a script does. It waits for its confirms or its commit, if it
-   * uses any, but does not close its connection (default: false)
-   */
+  /** ends the process after the last of its `messages`, as a script does. It waits for its confirms or its commit, if it uses any, but does not close its connection (default: false) */
   readonly exit?: boolean;
   /** whether to use publisher confirms (default: false) */
   readonly confirms?: boolean;
@@ -695,38 +612,23 @@ interface DefinedWorkloadsPublish {
   readonly headers?: { readonly [key: string]: DefinedValue } | ReadonlyArray<{ readonly [key: string]: DefinedValue }>;
   /** the per-message TTL */
   readonly expiration?: string;
-  /**
-   * delays each message by this time, like Celery's `countdown`: a consumer holds it unacknowledged until it is due,
-   * unless the publisher's framework uses a delay queue. It is added to the default of `settle`
-   */
+  /** delays each message by this time, like Celery's `countdown`: a consumer holds it unacknowledged until it is due, unless the publisher's framework uses a delay queue. It is added to the default of `settle` */
   readonly countdown?: string;
   /** the message priority, from 0 to 255, or a list of priorities to use in rotation */
   readonly priority?: number | ReadonlyArray<number>;
   /** how long the client waits for a confirm (default: never) */
   readonly confirm_timeout?: 'never' | string;
-  /**
-   * whether the application republishes unconfirmed messages, which includes nacked ones unless `republish_nacked` says
-   * otherwise (default: false)
-   */
+  /** whether the application republishes unconfirmed messages, which includes nacked ones unless `republish_nacked` says otherwise (default: false) */
   readonly republish_unconfirmed?: boolean;
-  /**
-   * whether the application republishes the messages that the broker nacks; by default, only with
-   * `republish_unconfirmed: true` or an outbox
-   */
+  /** whether the application republishes the messages that the broker nacks; by default, only with `republish_unconfirmed: true` or an outbox */
   readonly republish_nacked?: boolean;
-  /**
-   * keeps the messages that the client cannot send yet: at most this many in memory, or all in a durable `outbox`,
-   * which also republishes each message until it is confirmed
-   */
+  /** keeps the messages that the client cannot send yet: at most this many in memory, or all in a durable `outbox`, which also republishes each message until it is confirmed */
   readonly buffer?: number | string | 'outbox';
   /** the maximum number of outstanding confirms; unlimited by default */
   readonly max_in_flight?: number | string;
   /** publishes in transactions of this many messages; `{ messages: 10, rollback: 5% }` rolls some of them back */
   readonly transaction?: number | string | DefinedWorkloadsPublishTransaction;
-  /**
-   * reconnects to the next address of `via` after waiting this long for a confirm; by default, the client waits
-   * indefinitely. With Spring Boot, `address-shuffle-mode` chooses the address
-   */
+  /** reconnects to the next address of `via` after waiting this long for a confirm; by default, the client waits indefinitely. With Spring Boot, `address-shuffle-mode` chooses the address */
   readonly watchdog?: string;
   /** starts a new trace in the headers of each message, as Spring Cloud Sleuth does (default: false) */
   readonly trace?: boolean;
@@ -748,9 +650,7 @@ interface DefinedWorkloadsPublish {
   readonly will?: DefinedWorkloadsPublishWill;
   /** STOMP: `/queue/NAME`, `/amq/queue/NAME`, `/topic/KEY` or `/exchange/NAME/KEY` */
   readonly destination?: string;
-  /**
-   * AMQP 1.0: `/queues/NAME` or `/exchanges/NAME/KEY`; before RabbitMQ 4.0, `/amq/queue/NAME` or `/exchange/NAME/KEY`
-   */
+  /** AMQP 1.0: `/queues/NAME` or `/exchanges/NAME/KEY`; before RabbitMQ 4.0, `/amq/queue/NAME` or `/exchange/NAME/KEY` */
   readonly address?: string;
   /** MQTT: the topic, or a list of topics to use in rotation */
   readonly topic?: string | ReadonlyArray<string>;
@@ -789,70 +689,36 @@ interface DefinedWorkloadsConsumeRetry {
   readonly max_delay?: string;
   /** the percentage by which a delay varies either way, or `full` for anything from zero to the delay */
   readonly jitter?: 'full' | string;
-  /**
-   * where a message waits: in its handler, which does nothing else meanwhile; as a copy in a TTL queue that the client
-   * declares for each delay; or as a copy with a due time, which a consumer holds unacknowledged (default: in_process)
-   */
+  /** where a message waits: in its handler, which does nothing else meanwhile; as a copy in a TTL queue that the client declares for each delay; or as a copy with a due time, which a consumer holds unacknowledged (default: in_process) */
   readonly mode?: 'in_process' | 'delay_queue' | 'countdown';
   /** an existing queue to send copies to, whose TTL and dead-letter exchange bring them back */
   readonly queue?: string;
-  /**
-   * how attempts are counted with a delay queue: in a header of the application's own, or by the broker's `x-death`
-   * count (default: header)
-   */
+  /** how attempts are counted with a delay queue: in a header of the application's own, or by the broker's `x-death` count (default: header) */
   readonly counter?: 'header' | 'x-death';
 }
 
 interface DefinedWorkloadsConsume {
-  /**
-   * the queue to consume from; a list creates one consumer per queue, all on the same channel. Required unless there is
-   * a `protocol`
-   */
+  /** the queue to consume from; a list creates one consumer per queue, all on the same channel. Required unless there is a `protocol` */
   readonly queue?: string | ReadonlyArray<string>;
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -860,40 +726,23 @@ interface DefinedWorkloadsConsume {
   readonly user?: string;
   /** with a framework as `client`: the framework's own settings, nested or with dotted keys */
   readonly settings?: { readonly [key: string]: DefinedValue };
-  /**
-   * the maximum number of unacknowledged deliveries; 0 means unlimited (2,000 for a quorum queue). Defaults to 250 for
-   * spring (default: 0)
-   */
+  /** the maximum number of unacknowledged deliveries; 0 means unlimited (2,000 for a quorum queue). Defaults to 250 for spring (default: 0) */
   readonly prefetch?: number | string;
   /** a prefetch limit shared by all consumers on the channel (`basic.qos` with `global`) */
   readonly global_prefetch?: number | string;
-  /**
-   * the acknowledgement mode: manual after processing, manual when processing starts (`early`), automatic on delivery
-   * (`auto`), or never. STOMP has `auto`, which is its default, `client` (cumulative) and `client-individual` (default:
-   * manual)
-   */
+  /** the acknowledgement mode: manual after processing, manual when processing starts (`early`), automatic on delivery (`auto`), or never. STOMP has `auto`, which is its default, `client` (cumulative) and `client-individual` (default: manual) */
   readonly ack?: 'manual' | 'early' | 'auto' | 'never' | 'client' | 'client-individual';
   /** how long the consumer takes to process a message (default: 0s) */
   readonly processing_time?: string | DefinedNodesDiskFsync;
-  /**
-   * the percentage of deliveries that fail. It is drawn for each delivery, so a redelivered message may succeed, except
-   * with `refuse_with: crash` (default: 0%)
-   */
+  /** the percentage of deliveries that fail. It is drawn for each delivery, so a redelivered message may succeed, except with `refuse_with: crash` (default: 0%) */
   readonly fail?: string;
-  /**
-   * the percentage of messages that always fail: on every delivery, at every client of the workload, and after
-   * dead-lettering or republishing
-   */
+  /** the percentage of messages that always fail: on every delivery, at every client of the workload, and after dead-lettering or republishing */
   readonly poison?: string;
   /** how many times the consumer rejects each message before processing it successfully, in addition to `fail` */
   readonly fail_first?: number | string;
   /** whether rejected messages are requeued; defaults to `true` for spring, pika and STOMP (default: false) */
   readonly requeue?: boolean;
-  /**
-   * how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the
-   * consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as
-   * a failed delivery. With `ack: auto`, a failed message is lost (default: reject)
-   */
+  /** how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as a failed delivery. With `ack: auto`, a failed message is lost (default: reject) */
   readonly refuse_with?: 'reject' | 'nack' | 'ack' | 'nothing' | 'crash';
   /** consumer arguments, such as `x-priority` */
   readonly arguments?: { readonly [key: string]: DefinedValue };
@@ -903,36 +752,17 @@ interface DefinedWorkloadsConsume {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /**
-   * `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect.
-   * That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already
-   * finished; `by_flag` discards every redelivered message, processed or not (default: false)
-   */
+  /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
-  /**
-   * whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny
-   * (default: true)
-   */
+  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
-  /**
-   * whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed
-   * (default: true)
-   */
+  /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
-  /**
-   * for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from
-   * `x-stream-offset` (default: false)
-   */
+  /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */
   readonly track_offset?: boolean;
-  /**
-   * models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker
-   * either closes that channel (406) or applies the acknowledgement to a different message (default: false)
-   */
+  /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
-  /**
-   * reconnects to the next address of `via` after this long without a delivery; by default, the client waits
-   * indefinitely
-   */
+  /** reconnects to the next address of `via` after this long without a delivery; by default, the client waits indefinitely */
   readonly watchdog?: string;
   /** a TypeScript or JavaScript module beside the scenario, whose default export handles each message */
   readonly handler?: string;
@@ -950,32 +780,17 @@ interface DefinedWorkloadsConsume {
   readonly retry?: DefinedWorkloadsConsumeRetry;
   /** republishes a message to this queue after its last attempt, and declares the queue if the scenario does not */
   readonly error_queue?: string;
-  /**
-   * whether the error queue stands for a table in the handler's own database, such as a Doctrine failure transport.
-   * During `dependency_down`, storing a message there fails and ends the process (default: false)
-   */
+  /** whether the error queue stands for a table in the handler's own database, such as a Doctrine failure transport. During `dependency_down`, storing a message there fails and ends the process (default: false) */
   readonly error_queue_needs_dependency?: boolean;
-  /**
-   * whether a delivery is settled only once the copy for a retry or the error queue, or what `handler` publishes, is
-   * confirmed (default: false)
-   */
+  /** whether a delivery is settled only once the copy for a retry or the error queue, or what `handler` publishes, is confirmed (default: false) */
   readonly confirm_copies?: boolean;
-  /**
-   * whether the client sends no heartbeats while a handler runs; defaults to `true` for pika and symfony (default:
-   * false)
-   */
+  /** whether the client sends no heartbeats while a handler runs; defaults to `true` for pika and symfony (default: false) */
   readonly blocks_heartbeats?: boolean;
-  /**
-   * what running handlers do when their channel is lost. `true`: they finish before others start; `false`: they are
-   * cancelled. By default they finish beside the handlers of the next channel, without publishing
-   */
+  /** what running handlers do when their channel is lost. `true`: they finish before others start; `false`: they are cancelled. By default they finish beside the handlers of the next channel, without publishing */
   readonly finish_after_disconnect?: boolean;
   /** polls with `basic.get` instead of subscribing, and sleeps this long when the queues are empty */
   readonly poll?: string;
-  /**
-   * what the process finishes on `stop` and SIGTERM; defaults to `finish_prefetched` within 5 s for spring (default:
-   * immediate)
-   */
+  /** what the process finishes on `stop` and SIGTERM; defaults to `finish_prefetched` within 5 s for spring (default: immediate) */
   readonly shutdown?: 'immediate' | 'finish_running' | 'finish_prefetched';
   /** how long the process waits for that work; by default, until it is killed */
   readonly shutdown_timeout?: string;
@@ -997,9 +812,7 @@ interface DefinedWorkloadsConsume {
   readonly will?: DefinedWorkloadsPublishWill;
   /** STOMP: `/queue/NAME`, `/amq/queue/NAME`, `/topic/KEY` or `/exchange/NAME/KEY` */
   readonly destination?: string;
-  /**
-   * AMQP 1.0: `/queues/NAME` or `/exchanges/NAME/KEY`; before RabbitMQ 4.0, `/amq/queue/NAME` or `/exchange/NAME/KEY`
-   */
+  /** AMQP 1.0: `/queues/NAME` or `/exchanges/NAME/KEY`; before RabbitMQ 4.0, `/amq/queue/NAME` or `/exchange/NAME/KEY` */
   readonly address?: string;
   /** MQTT: the topic filter, or a list of filters; `+` and `#` are wildcards */
   readonly topic?: string | ReadonlyArray<string>;
@@ -1007,10 +820,7 @@ interface DefinedWorkloadsConsume {
   readonly clean_session?: boolean;
   /** MQTT 5: the maximum number of unacknowledged deliveries, up to `mqtt.prefetch` */
   readonly receive_maximum?: number | string;
-  /**
-   * STOMP: whether a subscription to a topic or an exchange keeps its queue between connections; stands for the headers
-   * `durable:true, auto-delete:false, exclusive:false` (default: false)
-   */
+  /** STOMP: whether a subscription to a topic or an exchange keeps its queue between connections; stands for the headers `durable:true, auto-delete:false, exclusive:false` (default: false) */
   readonly durable?: boolean;
   /** AMQP 1.0: whether messages are sent settled, so that they get no outcome (default: false) */
   readonly settled?: boolean;
@@ -1023,50 +833,25 @@ interface DefinedWorkloadsConsume {
 interface DefinedWorkloadsGet {
   /** the queue to poll */
   readonly queue: string;
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -1083,29 +868,17 @@ interface DefinedWorkloadsServicePublish {
   readonly exchange?: string;
   /** the routing key, or a list of keys to use in rotation (default: ) */
   readonly routing_key?: string | ReadonlyArray<string>;
-  /**
-   * declares the queue named by the routing key before every publish, on the channel that publishes; requires the
-   * default exchange
-   */
+  /** declares the queue named by the routing key before every publish, on the channel that publishes; requires the default exchange */
   readonly declare?: DefinedWorkloadsPublishDeclare;
-  /**
-   * whether the service waits for its outgoing message to be confirmed before acknowledging the incoming one (default:
-   * false)
-   */
+  /** whether the service waits for its outgoing message to be confirmed before acknowledging the incoming one (default: false) */
   readonly confirms?: boolean;
   /** whether messages are published as persistent (default: true) */
   readonly persistent?: boolean;
   /** whether unroutable messages are returned to the publisher (default: false) */
   readonly mandatory?: boolean;
-  /**
-   * gives each outgoing message the ID of the incoming one, like an order number, so that `dedupe` further down
-   * recognises repeated outputs. It also discards different messages with one ID, as after fan-in (default: false)
-   */
+  /** gives each outgoing message the ID of the incoming one, like an order number, so that `dedupe` further down recognises repeated outputs. It also discards different messages with one ID, as after fan-in (default: false) */
   readonly keep_id?: boolean;
-  /**
-   * whether the service publishes on a second connection, so that an alarm does not block its acknowledgements. Some
-   * frameworks always do (default: false)
-   */
+  /** whether the service publishes on a second connection, so that an alarm does not block its acknowledgements. Some frameworks always do (default: false) */
   readonly own_connection?: boolean;
   /** the message size (default: 100B) */
   readonly body?: string;
@@ -1118,50 +891,25 @@ interface DefinedWorkloadsServicePublish {
 interface DefinedWorkloadsService {
   /** the queue to consume from; a list creates one consumer per queue, all on the same channel */
   readonly queue: string | ReadonlyArray<string>;
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -1169,39 +917,23 @@ interface DefinedWorkloadsService {
   readonly user?: string;
   /** with a framework as `client`: the framework's own settings, nested or with dotted keys */
   readonly settings?: { readonly [key: string]: DefinedValue };
-  /**
-   * the maximum number of unacknowledged deliveries; 0 means unlimited (2,000 for a quorum queue). Defaults to 250 for
-   * spring (default: 0)
-   */
+  /** the maximum number of unacknowledged deliveries; 0 means unlimited (2,000 for a quorum queue). Defaults to 250 for spring (default: 0) */
   readonly prefetch?: number | string;
   /** a prefetch limit shared by all consumers on the channel (`basic.qos` with `global`) */
   readonly global_prefetch?: number | string;
-  /**
-   * the acknowledgement mode: manual after processing, manual when processing starts (`early`), automatic on delivery
-   * (`auto`), or never (default: manual)
-   */
+  /** the acknowledgement mode: manual after processing, manual when processing starts (`early`), automatic on delivery (`auto`), or never (default: manual) */
   readonly ack?: 'manual' | 'early' | 'auto' | 'never';
   /** how long the consumer takes to process a message (default: 0s) */
   readonly processing_time?: string | DefinedNodesDiskFsync;
-  /**
-   * the percentage of deliveries that fail. It is drawn for each delivery, so a redelivered message may succeed, except
-   * with `refuse_with: crash` (default: 0%)
-   */
+  /** the percentage of deliveries that fail. It is drawn for each delivery, so a redelivered message may succeed, except with `refuse_with: crash` (default: 0%) */
   readonly fail?: string;
-  /**
-   * the percentage of messages that always fail: on every delivery, at every client of the workload, and after
-   * dead-lettering or republishing
-   */
+  /** the percentage of messages that always fail: on every delivery, at every client of the workload, and after dead-lettering or republishing */
   readonly poison?: string;
   /** how many times the consumer rejects each message before processing it successfully, in addition to `fail` */
   readonly fail_first?: number | string;
   /** whether rejected messages are requeued; defaults to `true` for spring, pika and STOMP (default: false) */
   readonly requeue?: boolean;
-  /**
-   * how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the
-   * consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as
-   * a failed delivery. With `ack: auto`, a failed message is lost (default: reject)
-   */
+  /** how the consumer fails a message. `ack` drops it, `nothing` leaves it unacknowledged, and `crash` restarts the consumer after `reconnect`. The default for spring is `nack`. On RabbitMQ 4.3, quorum queues count only `reject` as a failed delivery. With `ack: auto`, a failed message is lost (default: reject) */
   readonly refuse_with?: 'reject' | 'nack' | 'ack' | 'nothing' | 'crash';
   /** consumer arguments, such as `x-priority` */
   readonly arguments?: { readonly [key: string]: DefinedValue };
@@ -1211,36 +943,17 @@ interface DefinedWorkloadsService {
   readonly declare?: DefinedWorkloadsPublishDeclare;
   /** bindings for the declared queue, each with `exchange`, `routing_key` and `arguments` */
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
-  /**
-   * `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect.
-   * That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already
-   * finished; `by_flag` discards every redelivered message, processed or not (default: false)
-   */
+  /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
-  /**
-   * whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny
-   * (default: true)
-   */
+  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly resubscribe?: boolean;
-  /**
-   * whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed
-   * (default: true)
-   */
+  /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
-  /**
-   * for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from
-   * `x-stream-offset` (default: false)
-   */
+  /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */
   readonly track_offset?: boolean;
-  /**
-   * models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker
-   * either closes that channel (406) or applies the acknowledgement to a different message (default: false)
-   */
+  /** models a bug in some libraries: deliveries from a closed channel are acknowledged on its replacement. The broker either closes that channel (406) or applies the acknowledgement to a different message (default: false) */
   readonly acks_on_new_channel?: boolean;
-  /**
-   * reconnects to the next address of `via` after this long without a delivery; by default, the client waits
-   * indefinitely
-   */
+  /** reconnects to the next address of `via` after this long without a delivery; by default, the client waits indefinitely */
   readonly watchdog?: string;
   /** a TypeScript or JavaScript module beside the scenario, whose default export handles each message */
   readonly handler?: string;
@@ -1258,32 +971,17 @@ interface DefinedWorkloadsService {
   readonly retry?: DefinedWorkloadsConsumeRetry;
   /** republishes a message to this queue after its last attempt, and declares the queue if the scenario does not */
   readonly error_queue?: string;
-  /**
-   * whether the error queue stands for a table in the handler's own database, such as a Doctrine failure transport.
-   * During `dependency_down`, storing a message there fails and ends the process (default: false)
-   */
+  /** whether the error queue stands for a table in the handler's own database, such as a Doctrine failure transport. During `dependency_down`, storing a message there fails and ends the process (default: false) */
   readonly error_queue_needs_dependency?: boolean;
-  /**
-   * whether a delivery is settled only once the copy for a retry or the error queue, or what `handler` publishes, is
-   * confirmed (default: false)
-   */
+  /** whether a delivery is settled only once the copy for a retry or the error queue, or what `handler` publishes, is confirmed (default: false) */
   readonly confirm_copies?: boolean;
-  /**
-   * whether the client sends no heartbeats while a handler runs; defaults to `true` for pika and symfony (default:
-   * false)
-   */
+  /** whether the client sends no heartbeats while a handler runs; defaults to `true` for pika and symfony (default: false) */
   readonly blocks_heartbeats?: boolean;
-  /**
-   * what running handlers do when their channel is lost. `true`: they finish before others start; `false`: they are
-   * cancelled. By default they finish beside the handlers of the next channel, without publishing
-   */
+  /** what running handlers do when their channel is lost. `true`: they finish before others start; `false`: they are cancelled. By default they finish beside the handlers of the next channel, without publishing */
   readonly finish_after_disconnect?: boolean;
   /** polls with `basic.get` instead of subscribing, and sleeps this long when the queues are empty */
   readonly poll?: string;
-  /**
-   * what the process finishes on `stop` and SIGTERM; defaults to `finish_prefetched` within 5 s for spring (default:
-   * immediate)
-   */
+  /** what the process finishes on `stop` and SIGTERM; defaults to `finish_prefetched` within 5 s for spring (default: immediate) */
   readonly shutdown?: 'immediate' | 'finish_running' | 'finish_prefetched';
   /** how long the process waits for that work; by default, until it is killed */
   readonly shutdown_timeout?: string;
@@ -1296,50 +994,25 @@ interface DefinedWorkloadsRpc {
   readonly role?: 'client' | 'server';
   /** the request queue */
   readonly queue: string;
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -1351,10 +1024,7 @@ interface DefinedWorkloadsRpc {
   readonly messages?: number | string;
   /** how long the client waits for a reply; indefinitely by default */
   readonly timeout?: 'never' | string;
-  /**
-   * client only: uses direct reply-to (`amq.rabbitmq.reply-to`) instead of a reply queue; modelled for RabbitMQ 4.2 and
-   * later, with Khepri (default: false)
-   */
+  /** client only: uses direct reply-to (`amq.rabbitmq.reply-to`) instead of a reply queue; modelled for RabbitMQ 4.2 and later, with Khepri (default: false) */
   readonly direct_reply_to?: boolean;
   /** the message size (default: 100B) */
   readonly body?: string;
@@ -1371,50 +1041,25 @@ interface DefinedWorkloadsRpc {
 }
 
 interface DefinedWorkloadsDeclare {
-  /**
-   * the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service
-   * of a StatefulSet
-   */
+  /** the node or proxy to connect to, or a list of nodes to fail over between; the first node by default, or the Service of a StatefulSet */
   readonly via?: string | ReadonlyArray<string>;
   /** when the client connects (default: 0s) */
   readonly start?: string;
   /** when the client stops; at the end of the run by default */
   readonly stop?: string;
-  /**
-   * the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its
-   * first attempt at once, and then waits 5s (default: 1s)
-   */
+  /** the delay before reconnecting, or `never`; defaults to 5s for java, spring, dotnet and bunny. aio-pika makes its first attempt at once, and then waits 5s (default: 1s) */
   readonly reconnect?: 'never' | string;
-  /**
-   * whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for
-   * java, dotnet and bunny (default: true)
-   */
+  /** whether the client opens a new channel, after `reconnect`, when the broker has closed one; defaults to `false` for java, dotnet and bunny (default: true) */
   readonly reopen_channels?: boolean;
-  /**
-   * how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and
-   * amqplib has none (default: 4s)
-   */
+  /** how long an attempt to connect may take, handshake included, or `never`; a named library has its own limits, and amqplib has none (default: 4s) */
   readonly connection_timeout?: 'never' | string;
-  /**
-   * the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to
-   * `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring,
-   * dotnet and go, which then accept the broker's value (default: 1m)
-   */
+  /** the requested heartbeat timeout; defaults to 10s for go, and to the broker's for amqplib, pika and bunny, and to `0s` for STOMP and AMQP 1.0, where it is the idle timeout. `0s` disables heartbeats, except with java, spring, dotnet and go, which then accept the broker's value (default: 1m) */
   readonly heartbeat?: string;
-  /**
-   * the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ
-   * 4.1 and later reject anything below `8192B`
-   */
+  /** the requested maximum frame size; defaults to the broker's. Old versions of amqplib request `4096B`, and RabbitMQ 4.1 and later reject anything below `8192B` */
   readonly frame_max?: string;
-  /**
-   * the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful
-   * application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is
-   * amqp091-go. Frameworks can publish and consume (default: default)
-   */
+  /** the client library or framework to model, which determines recovery behaviour and defaults; `default` is a careful application, `spring-3` is `spring` with shuffled addresses, `dotnet-7.0` stands for 7.0.0 to 7.2.1, and `go` is amqp091-go. Frameworks can publish and consume (default: default) */
   readonly client?: 'default' | 'amqplib' | 'java' | 'spring' | 'spring-3' | 'dotnet' | 'dotnet-7.0' | 'pika' | 'aio-pika' | 'bunny' | 'go' | 'spring-boot' | 'spring-cloud-stream' | 'celery' | 'masstransit' | 'nestjs' | 'golevelup' | 'symfony';
-  /**
-   * restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process
-   */
+  /** restarts the process whenever it crashes or exits. With `reconnect: never`, losing the connection ends the process */
   readonly supervisor?: DefinedWorkloadsPublishSupervisor;
   /** the virtual host to connect to (default: /) */
   readonly vhost?: string;
@@ -1429,10 +1074,7 @@ interface DefinedWorkloads {
   readonly name: string;
   /** the zone with which these clients fail; none by default */
   readonly zone?: string;
-  /**
-   * the number of clients, named NAME.1, NAME.2 and so on; `{n}` in a name is replaced by the client number (default:
-   * 1)
-   */
+  /** the number of clients, named NAME.1, NAME.2 and so on; `{n}` in a name is replaced by the client number (default: 1) */
   readonly count?: number | string;
   /** a publisher */
   readonly publish?: DefinedWorkloadsPublish;
@@ -1719,9 +1361,7 @@ interface DefinedChaosApply {
   readonly preStop?: string | ReadonlyArray<string> | DefinedNodesStartupProbeExec | DefinedNodesPreStop | null;
   /** a hook that runs after the container starts; the pod is neither probed nor ready until it finishes */
   readonly postStart?: string | ReadonlyArray<string> | DefinedNodesStartupProbeExec | DefinedNodesPreStop | null;
-  /**
-   * how long a new pod waits before starting RabbitMQ; defaults to 30 with the cluster operator from 2.1, otherwise 0
-   */
+  /** how long a new pod waits before starting RabbitMQ; defaults to 30 with the cluster operator from 2.1, otherwise 0 */
   readonly delayStartSeconds?: number;
   /** the chart's `clustering.forceBoot`: runs `force_boot` before every start with existing data */
   readonly forceBoot?: boolean;
@@ -1754,9 +1394,7 @@ interface DefinedChaos {
   readonly pause?: string;
   /** with `upgrade` and `start`: the version to start the node with */
   readonly to?: string | number;
-  /**
-   * with `upgrade`: before stopping each node, waits until it is not quorum-critical and puts it into maintenance mode
-   */
+  /** with `upgrade`: before stopping each node, waits until it is not quorum-critical and puts it into maintenance mode */
   readonly drain?: boolean;
   /** with `upgrade`: a `rabbitmqctl` command to run on the first node once all nodes are upgraded */
   readonly then?: string;
@@ -1764,10 +1402,7 @@ interface DefinedChaos {
   readonly in?: string;
   /** with `rolling_restart` and `upgrade`: how long to wait for a node to start (default: 2m) */
   readonly give_up?: string;
-  /**
-   * with `freeze_client`, `at` and `for`: the freeze only lets messages pile up for another fault, so it counts as
-   * neither an outage nor a fault
-   */
+  /** with `freeze_client`, `at` and `for`: the freeze only lets messages pile up for another fault, so it counts as neither an outage nor a fault */
   readonly staging?: boolean;
   /** with `rabbitmqctl`: runs the command with another CLI tool instead */
   readonly tool?: string;
@@ -1839,10 +1474,7 @@ interface DefinedExpectWorkByConsumer {
   readonly unfinished?: number | string | DefinedExpectLost;
   /** the part of `parked` that is not poison. It is 0 in a scenario without any consumer */
   readonly parked_healthy?: number | string | DefinedExpectLost;
-  /**
-   * messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are
-   * not part of `total`
-   */
+  /** messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are not part of `total` */
   readonly intended?: number | string | DefinedExpectLost;
 }
 
@@ -1865,10 +1497,7 @@ interface DefinedExpectWork {
   readonly unfinished?: number | string | DefinedExpectLost;
   /** the part of `parked` that is not poison. It is 0 in a scenario without any consumer */
   readonly parked_healthy?: number | string | DefinedExpectLost;
-  /**
-   * messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are
-   * not part of `total`
-   */
+  /** messages that ended as `intended_loss` allows, or that a subscriber left behind in its temporary queue. They are not part of `total` */
   readonly intended?: number | string | DefinedExpectLost;
   /** the same counts per consuming workload */
   readonly by_consumer?: { readonly [key: string]: DefinedExpectWorkByConsumer };
@@ -1907,34 +1536,19 @@ interface DefinedExpectMessages {
   readonly drained?: number | string | DefinedExpectLost;
   /** all deliveries during the final drain */
   readonly drained_deliveries?: number | string | DefinedExpectLost;
-  /**
-   * republished messages that still had several copies in a queue at the final drain, so the next consumer would have
-   * received duplicates
-   */
+  /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /**
-   * confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer
-   * acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are
-   * `dropped`
-   */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
-  /**
-   * the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run
-   */
+  /** the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run */
   readonly unreachable?: number | string | DefinedExpectLost;
   /** messages that no queue was meant to receive, because there was no subscriber or the only one had left */
   readonly unroutable?: number | string | DefinedExpectLost;
-  /**
-   * messages that could not be delivered although their queue was running, because a dead consumer still holds them or
-   * the queue stopped serving consumers
-   */
+  /** messages that could not be delivered although their queue was running, because a dead consumer still holds them or the queue stopped serving consumers */
   readonly held_back?: number | string | DefinedExpectLost;
-  /**
-   * messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as
-   * `purged`
-   */
+  /** messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as `purged` */
   readonly lost_from_queue?: number | string | DefinedExpectLost;
   /** messages whose TTL expired */
   readonly expired?: number | string | DefinedExpectLost;
@@ -1950,23 +1564,15 @@ interface DefinedExpectMessages {
   readonly dropped_after_return?: number | string | DefinedExpectLost;
   /** messages rejected by a consumer without requeueing */
   readonly rejected?: number | string | DefinedExpectLost;
-  /**
-   * messages that were purged or deleted with their queue, including those left in an exclusive queue when its client
-   * closed the connection
-   */
+  /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
   readonly delivered_out_of_order?: number | string | DefinedExpectLost;
-  /**
-   * messages first processed after a later message from the same publisher and queue, also because of a retry, a
-   * requeue, concurrent handlers or competing consumers
-   */
+  /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
   readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
   readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
-  /**
-   * messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer
-   */
+  /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
   readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
@@ -1983,10 +1589,7 @@ interface DefinedExpectAvailability {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /**
-   * the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`,
-   * it ends at the acknowledgement
-   */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
@@ -2027,34 +1630,19 @@ interface DefinedExpectWorkloads {
   readonly drained?: number | string | DefinedExpectLost;
   /** all deliveries during the final drain */
   readonly drained_deliveries?: number | string | DefinedExpectLost;
-  /**
-   * republished messages that still had several copies in a queue at the final drain, so the next consumer would have
-   * received duplicates
-   */
+  /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /**
-   * confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer
-   * acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are
-   * `dropped`
-   */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
-  /**
-   * the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run
-   */
+  /** the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run */
   readonly unreachable?: number | string | DefinedExpectLost;
   /** messages that no queue was meant to receive, because there was no subscriber or the only one had left */
   readonly unroutable?: number | string | DefinedExpectLost;
-  /**
-   * messages that could not be delivered although their queue was running, because a dead consumer still holds them or
-   * the queue stopped serving consumers
-   */
+  /** messages that could not be delivered although their queue was running, because a dead consumer still holds them or the queue stopped serving consumers */
   readonly held_back?: number | string | DefinedExpectLost;
-  /**
-   * messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as
-   * `purged`
-   */
+  /** messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as `purged` */
   readonly lost_from_queue?: number | string | DefinedExpectLost;
   /** messages whose TTL expired */
   readonly expired?: number | string | DefinedExpectLost;
@@ -2070,23 +1658,15 @@ interface DefinedExpectWorkloads {
   readonly dropped_after_return?: number | string | DefinedExpectLost;
   /** messages rejected by a consumer without requeueing */
   readonly rejected?: number | string | DefinedExpectLost;
-  /**
-   * messages that were purged or deleted with their queue, including those left in an exclusive queue when its client
-   * closed the connection
-   */
+  /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
   readonly delivered_out_of_order?: number | string | DefinedExpectLost;
-  /**
-   * messages first processed after a later message from the same publisher and queue, also because of a retry, a
-   * requeue, concurrent handlers or competing consumers
-   */
+  /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
   readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
   readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
-  /**
-   * messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer
-   */
+  /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
   readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
@@ -2098,10 +1678,7 @@ interface DefinedExpectWorkloads {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /**
-   * the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`,
-   * it ends at the acknowledgement
-   */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
@@ -2190,34 +1767,19 @@ interface DefinedExpectQueues {
   readonly drained?: number | string | DefinedExpectLost;
   /** all deliveries during the final drain */
   readonly drained_deliveries?: number | string | DefinedExpectLost;
-  /**
-   * republished messages that still had several copies in a queue at the final drain, so the next consumer would have
-   * received duplicates
-   */
+  /** republished messages that still had several copies in a queue at the final drain, so the next consumer would have received duplicates */
   readonly waiting_twice?: number | string | DefinedExpectLost;
-  /**
-   * confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer
-   * acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are
-   * `dropped`
-   */
+  /** confirmed messages that a failure destroyed or made unreachable before any delivery, or that a consumer acknowledged early and then lost. Messages that a limit, a TTL or a consumer discarded are not included: they are `dropped` */
   readonly confirmed_lost?: number | string | DefinedExpectLost;
   /** the same for messages without a confirm, including nacked ones */
   readonly unconfirmed_lost?: number | string | DefinedExpectLost;
-  /**
-   * the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run
-   */
+  /** the part of `confirmed_lost` and `unconfirmed_lost` that is in a queue that was unavailable at the end of the run */
   readonly unreachable?: number | string | DefinedExpectLost;
   /** messages that no queue was meant to receive, because there was no subscriber or the only one had left */
   readonly unroutable?: number | string | DefinedExpectLost;
-  /**
-   * messages that could not be delivered although their queue was running, because a dead consumer still holds them or
-   * the queue stopped serving consumers
-   */
+  /** messages that could not be delivered although their queue was running, because a dead consumer still holds them or the queue stopped serving consumers */
   readonly held_back?: number | string | DefinedExpectLost;
-  /**
-   * messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as
-   * `purged`
-   */
+  /** messages lost from one queue that were also routed to another. Messages in a deliberately deleted queue count as `purged` */
   readonly lost_from_queue?: number | string | DefinedExpectLost;
   /** messages whose TTL expired */
   readonly expired?: number | string | DefinedExpectLost;
@@ -2233,23 +1795,15 @@ interface DefinedExpectQueues {
   readonly dropped_after_return?: number | string | DefinedExpectLost;
   /** messages rejected by a consumer without requeueing */
   readonly rejected?: number | string | DefinedExpectLost;
-  /**
-   * messages that were purged or deleted with their queue, including those left in an exclusive queue when its client
-   * closed the connection
-   */
+  /** messages that were purged or deleted with their queue, including those left in an exclusive queue when its client closed the connection */
   readonly purged?: number | string | DefinedExpectLost;
   /** messages first delivered after a later message from the same publisher */
   readonly delivered_out_of_order?: number | string | DefinedExpectLost;
-  /**
-   * messages first processed after a later message from the same publisher and queue, also because of a retry, a
-   * requeue, concurrent handlers or competing consumers
-   */
+  /** messages first processed after a later message from the same publisher and queue, also because of a retry, a requeue, concurrent handlers or competing consumers */
   readonly out_of_order?: number | string | DefinedExpectLost;
   /** messages delivered while a higher-priority message was waiting */
   readonly delivered_ahead_of_urgent?: number | string | DefinedExpectLost;
-  /**
-   * messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer
-   */
+  /** messages whose handler started while a higher-priority message was waiting, in the queue or in a prefetch buffer */
   readonly ahead_of_urgent?: number | string | DefinedExpectLost;
   /** stream messages that a consumer skipped: it received later messages from the same publisher */
   readonly missed?: number | string | DefinedExpectLost;
@@ -2261,10 +1815,7 @@ interface DefinedExpectQueues {
   readonly confirm_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to confirm, in seconds */
   readonly confirm_latency_p99?: number | string | DefinedExpectLost;
-  /**
-   * the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`,
-   * it ends at the acknowledgement
-   */
+  /** the median time from publish to the end of processing, in seconds, over all processed messages. With `ack: early`, it ends at the acknowledgement */
   readonly end_to_end_latency_p50?: number | string | DefinedExpectLost;
   /** the 99th percentile of the time from publish to the end of processing, in seconds */
   readonly end_to_end_latency_p99?: number | string | DefinedExpectLost;
@@ -2331,10 +1882,7 @@ interface DefinedExpectAtQueues {
 }
 
 interface DefinedExpectAt {
-  /**
-   * a time, `before_drain` (the scenario has finished and clients are still connected) or `end` (the final drain has
-   * emptied the queues)
-   */
+  /** a time, `before_drain` (the scenario has finished and clients are still connected) or `end` (the final drain has emptied the queues) */
   readonly time: 'end' | 'before_drain' | string;
   /** the node to query for queue state */
   readonly seen_by?: string;
@@ -2560,10 +2108,7 @@ interface DefinedExpectAnyOf {
   readonly total?: number | string | DefinedExpectLost;
   /** those of them that were processed, once or more often */
   readonly processed?: number | string | DefinedExpectLost;
-  /**
-   * `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are
-   * parked. `exactly_once`: no duplicates either
-   */
+  /** `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
   readonly work?: DefinedExpectWork;
   /** the broker's counters for the whole run */
@@ -2632,10 +2177,7 @@ interface DefinedExpect {
   readonly total?: number | string | DefinedExpectLost;
   /** those of them that were processed, once or more often */
   readonly processed?: number | string | DefinedExpectLost;
-  /**
-   * `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are
-   * parked. `exactly_once`: no duplicates either
-   */
+  /** `at_least_once`: no message is lost, dropped, stuck or left blocked by an alarm, and only poison messages are parked. `exactly_once`: no duplicates either */
   readonly guarantee?: 'at_least_once' | 'exactly_once';
   readonly work?: DefinedExpectWork;
   /** the broker's counters for the whole run */
@@ -2663,17 +2205,11 @@ interface DefinedExpect {
   /** the gaps, risks and hazards that do not fail the check */
   readonly accept?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept>;
   readonly allow?: 'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept | ReadonlyArray<'nothing_published' | 'nothing_consumed' | 'idle_consumer' | 'idle_fault' | 'idle_policy' | 'refused_definition' | 'idle_expectation' | 'no_version' | 'idle_binding' | 'ineffective_setting' | 'shared_queue' | 'risk' | 'mnesia_split_brain' | 'stalled_quorum_consumer' | 'stalled_stream_client' | 'too_few_nodes' | 'duplicate_federation_link' | 'mirror_confirms_before_pause' | DefinedExpectAccept>;
-  /**
-   * also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and
-   * isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off.
-   * `any_proxy`: each proxy is killed and loses power
-   */
+  /** also runs the scenario with added faults. `any_node`: each node in turn is killed, powered off, frozen and isolated, all restart in turn, and the consumers crash. `any_zone`: each zone loses power and is cut off. `any_proxy`: each proxy is killed and loses power */
   readonly survives?: 'any_node' | 'any_zone' | 'any_proxy' | ReadonlyArray<'any_node' | 'any_zone' | 'any_proxy'>;
   /** the limits for the faults that `survives` adds, in place of the upper limits in `expect` */
   readonly under_faults?: DefinedExpectUnderFaults;
-  /**
-   * by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange
-   */
+  /** by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange */
   readonly receives?: { readonly [key: string]: string | ReadonlyArray<string> | { readonly [key: string]: string | ReadonlyArray<string> } };
   /** like `receives`, and the consumer must get no other key */
   readonly receives_only?: { readonly [key: string]: string | ReadonlyArray<string> | { readonly [key: string]: string | ReadonlyArray<string> } };
@@ -2692,15 +2228,9 @@ export interface ScenarioDefinition {
   readonly name: string;
   /** what the scenario is about, in a sentence or two (default: ) */
   readonly description?: string | null;
-  /**
-   * what the scenario guesses about your system, in a few words each. Every verdict repeats the list, which does not
-   * affect the run
-   */
+  /** what the scenario guesses about your system, in a few words each. Every verdict repeats the list, which does not affect the run */
   readonly assumed?: ReadonlyArray<string>;
-  /**
-   * the RabbitMQ version: 3.10, 3.11, 3.12, 3.13, 4.0, 4.1, 4.2, 4.3 or 4.4. A patch release runs as its series, with
-   * the rules that changed within it, and 3.5 to 3.9 run as 3.10 with their own defaults and features (default: 3.10)
-   */
+  /** the RabbitMQ version: 3.10, 3.11, 3.12, 3.13, 4.0, 4.1, 4.2, 4.3 or 4.4. A patch release runs as its series, with the rules that changed within it, and 3.5 to 3.9 run as 3.10 with their own defaults and features (default: 3.10) */
   readonly rabbitmq?: string | number;
   /** the seed of the first run; the same file and seed always produce the same run (default: 1) */
   readonly seed?: number;
@@ -2708,17 +2238,11 @@ export interface ScenarioDefinition {
   readonly seeds?: number | string;
   /** the nodes, as a list of names, a map of names to settings, or a StatefulSet */
   readonly nodes: ReadonlyArray<string> | ReadonlyArray<string | DefinedNodes> | { readonly [key: string]: DefinedNodes2 | null } | DefinedNodes3;
-  /**
-   * with a StatefulSet: clusters that run outside Kubernetes, with nodes written as in `nodes`. The pods form a cluster
-   * named after the StatefulSet
-   */
+  /** with a StatefulSet: clusters that run outside Kubernetes, with nodes written as in `nodes`. The pods form a cluster named after the StatefulSet */
   readonly other_clusters?: { readonly [key: string]: ReadonlyArray<string> | { readonly [key: string]: DefinedOtherClusters | null } };
   /** how long an unresponsive peer is still considered up (the Erlang kernel's `net_ticktime`) (default: 1m) */
   readonly net_ticktime?: string;
-  /**
-   * the network partition handling strategy. Pods default to `pause_minority` with the cluster operator and to
-   * `autoheal` with the Helm chart (default: ignore)
-   */
+  /** the network partition handling strategy. Pods default to `pause_minority` with the cluster operator and to `autoheal` with the Helm chart (default: ignore) */
   readonly cluster_partition_handling?: 'ignore' | 'pause_minority' | 'autoheal' | DefinedClusterPartitionHandling;
   /** the initial metadata store; a cluster that was upgraded to 4.2 may still use `mnesia` */
   readonly metadata_store?: 'mnesia' | 'khepri';
@@ -2732,29 +2256,19 @@ export interface ScenarioDefinition {
   readonly advanced_config?: { readonly [key: string]: string | number | boolean };
   /** network link properties; later entries override earlier ones */
   readonly links?: ReadonlyArray<DefinedLinks>;
-  /**
-   * the memory of the machine of every node, or of each named node; never the limit of a pod. A relative
-   * `vm_memory_high_watermark` is a share of it, except under the operator (default: 8GiB)
-   */
+  /** the memory of the machine of every node, or of each named node; never the limit of a pod. A relative `vm_memory_high_watermark` is a share of it, except under the operator (default: 8GiB) */
   readonly memory?: string | { readonly [key: string]: string };
-  /**
-   * the memory limit of every node's container, which RabbitMQ only knows from `total_memory_available_override_value`
-   */
+  /** the memory limit of every node's container, which RabbitMQ only knows from `total_memory_available_override_value` */
   readonly memory_limit?: string;
   /** the disk of every node: its size, or the same keys as an entry of `disks` */
   readonly disk?: string | DefinedNodesDisk;
   /** disk properties, by node name; they override `disk` */
   readonly disks?: { readonly [key: string]: string | DefinedNodesDisk };
-  /**
-   * whether a node is killed when it exceeds its memory or its container limit; otherwise the risk is only reported
-   * (default: false)
-   */
+  /** whether a node is killed when it exceeds its memory or its container limit; otherwise the risk is only reported (default: false) */
   readonly oom_kill?: boolean;
   /** limits that abort the run, with the verdict `unknown` */
   readonly limits?: DefinedLimits;
-  /**
-   * durations that depend on the hardware rather than on RabbitMQ's logic; the defaults were measured on a real cluster
-   */
+  /** durations that depend on the hardware rather than on RabbitMQ's logic; the defaults were measured on a real cluster */
   readonly timings?: DefinedTimings;
   /** a definitions file exported from a real cluster, loaded before the rest of the scenario */
   readonly definitions?: string;
@@ -2786,23 +2300,13 @@ export interface ScenarioDefinition {
   readonly workloads?: ReadonlyArray<DefinedWorkloads>;
   /** the faults and operator actions, and when they occur */
   readonly chaos?: ReadonlyArray<DefinedChaos>;
-  /**
-   * by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an
-   * exchange to which nobody has to listen. They count as `intended`
-   */
+  /** by queue, the ways in which its messages may end unprocessed, such as `{ prices: expired }`; or `unroutable` for an exchange to which nobody has to listen. They count as `intended` */
   readonly intended_loss?: { readonly [key: string]: 'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted' | ReadonlyArray<'expired' | 'dropped_by_limit' | 'dropped_by_delivery_limit' | 'rejected' | 'purged' | 'parked' | 'unroutable' | 'misrouted'> };
-  /**
-   * how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until
-   * the cluster and the clients are quiet: at least 20s and at most 15m, or longer for long tasks and retries with
-   * limited attempts. With pods it continues for at least 15m
-   */
+  /** how long the run continues after the last step and the last `stop` of a client. Without it, the run continues until the cluster and the clients are quiet: at least 20s and at most 15m, or longer for long tasks and retries with limited attempts. With pods it continues for at least 15m */
   readonly settle?: string;
   /** whether to drain the queues at the end, to find out which messages survived (default: true) */
   readonly drain?: boolean;
-  /**
-   * whether to compute steady traffic in bulk; messages around faults, alarms and limits are still simulated one by one
-   * (default: false)
-   */
+  /** whether to compute steady traffic in bulk; messages around faults, alarms and limits are still simulated one by one (default: false) */
   readonly fast_forward?: boolean;
   /** checks of the result, and the damage that `test` accepts */
   readonly expect?: DefinedExpect;
