@@ -23,7 +23,14 @@ type WithoutRow = Exclude<keyof SettingFields, RowField | NoKey | SharedByRows |
 expectTypeOf<never>().toEqualTypeOf<WithoutRow>();
 
 test('a run reads the field of every row', () => {
-  const code = ['sim/world', 'sim/engine', 'sim/scenario/predictions']
+  const code = [
+    'sim/world',
+    'sim/rabbitmq',
+    'sim/clients',
+    'sim/kubernetes',
+    'sim/engine',
+    'sim/scenario/predictions',
+  ]
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`),
     )

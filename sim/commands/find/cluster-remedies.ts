@@ -12,7 +12,7 @@ import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { Weaknesses, type Weakness, describeFaults } from './weaknesses.ts';
-import { ProblemJudge, type JudgedProblem, type JudgeOptions } from './problem-judge.ts';
+import { ProblemJudge, type WeaknessProblem, type JudgeOptions } from './problem-judge.ts';
 import type { Racks } from '../../faults/racks.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import { planSingleFaults } from './space.ts';
@@ -68,7 +68,10 @@ function* runWithoutChange(
   findings: readonly Weakness[],
   seeds: readonly number[],
   options: JudgeOptions,
-): Rounds<{ readonly beside: readonly (readonly JudgedProblem[])[]; readonly before: readonly RunResult[] }> {
+): Rounds<{
+  readonly beside: readonly (readonly WeaknessProblem[])[];
+  readonly before: readonly RunResult[];
+}> {
   const { scenario } = stage;
   const judge = new ProblemJudge(scenario, options);
   const problems = findings.map(({ beside }) => [...beside]);
@@ -118,7 +121,7 @@ const RUNS_MAX = 14;
 /** True if the problem is gone and no new one has appeared. */
 function isPrevented(
   { impact: problem, placed }: Weakness,
-  beside: readonly JudgedProblem[],
+  beside: readonly WeaknessProblem[],
   judge: ProblemJudge,
   run: TriedRun,
 ): boolean {
@@ -130,7 +133,7 @@ function isPrevented(
 }
 
 /** True for the same kind of problem on the same queue. Queue classes and hazards can change with the settings. */
-function isLike(a: JudgedProblem, b: JudgedProblem): boolean {
+function isLike(a: WeaknessProblem, b: WeaknessProblem): boolean {
   if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
   const isSameQueue =
     a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));

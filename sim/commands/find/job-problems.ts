@@ -7,7 +7,7 @@ import { rateGroup } from '../../analysis/result/ordering.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { ExpectedCount } from '../../scenario/results.ts';
-import type { JudgedProblem, WeaknessKind } from './problem-judge.ts';
+import type { WeaknessProblem, WeaknessKind } from './problem-judge.ts';
 
 /** Refused jobs are no weakness, because their publishers know of them. */
 const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, ExpectedCount]>> = {
@@ -23,7 +23,7 @@ export function listJobProblems(
   groups: readonly JobGroup[],
   result: RunResult,
   classify: (queues: readonly string[]) => readonly string[],
-): readonly JudgedProblem[] {
+): readonly WeaknessProblem[] {
   const { work, messages, by_workload: byWorkload } = result;
   const facts = {
     work,

@@ -1,10 +1,10 @@
 /** Results of experiments as plain data, which can be stored in a file. */
-import type { JudgedProblem } from './problem-judge.ts';
+import type { WeaknessProblem } from './problem-judge.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 
 export interface RememberedProblem {
   /** Worst first. Kept searches store them under this name. */
-  readonly harms: readonly JudgedProblem[];
+  readonly harms: readonly WeaknessProblem[];
 }
 
 export interface ExperimentResult extends RememberedProblem {

@@ -58,18 +58,18 @@ const COLUMNS = {
 } as const satisfies Record<string, ScorecardColumn>;
 export type WeaknessKind = keyof typeof COLUMNS;
 
-function findWeaknessColumn({ kind, isStranded }: JudgedProblem): ScorecardColumn {
+function findWeaknessColumn({ kind, isStranded }: WeaknessProblem): ScorecardColumn {
   return isStranded ? 'stuck' : COLUMNS[kind];
 }
 
-export function rankWeakness(problem: JudgedProblem): number {
+export function rankWeakness(problem: WeaknessProblem): number {
   return findColumnTier(findWeaknessColumn(problem));
 }
 
 /** Negative if `a` is worse. */
-export function compareWeaknesses(a: JudgedProblem, b: JudgedProblem): number {
+export function compareWeaknesses(a: WeaknessProblem, b: WeaknessProblem): number {
   const kinds = Object.keys(COLUMNS);
-  const rank = (problem: JudgedProblem): number => rankedColumns.indexOf(findWeaknessColumn(problem));
+  const rank = (problem: WeaknessProblem): number => rankedColumns.indexOf(findWeaknessColumn(problem));
   return rank(a) - rank(b) || kinds.indexOf(a.kind) - kinds.indexOf(b.kind);
 }
 
@@ -82,7 +82,7 @@ export const losses: ReadonlySet<WeaknessKind> = new Set([
 ]);
 
 /** A problem that counts as a weakness. Kept searches store these fields under these names. */
-export interface JudgedProblem {
+export interface WeaknessProblem {
   readonly kind: WeaknessKind;
   /** Present if the messages of a loss still exist, in a queue that stays unavailable. */
   readonly isStranded?: true;
@@ -107,17 +107,17 @@ export interface JudgedProblem {
 const NONE = { hazard: '', messages: 0, queues: [], publishers: [] } as const;
 
 /** A key that is equal for the same weakness. */
-export function toWeaknessKey(problem: JudgedProblem): string {
+export function toWeaknessKey(problem: WeaknessProblem): string {
   return [problem.kind, getWeaknessHazard(problem), ...problem.subjects].join(' ');
 }
 
 /** The hazard, if it distinguishes weaknesses. A wait is the same weakness whatever its cause. */
-function getWeaknessHazard({ kind, hazard }: JudgedProblem): string {
+function getWeaknessHazard({ kind, hazard }: WeaknessProblem): string {
   return Object.values(kindsOfWaitCauses).includes(kind) ? '' : hazard;
 }
 
 /** True if `impact` is `whole`, or what remains of it in a smaller cluster. */
-export function isContainedIn(problem: JudgedProblem, whole: JudgedProblem): boolean {
+export function isContainedIn(problem: WeaknessProblem, whole: WeaknessProblem): boolean {
   return (
     problem.kind === whole.kind &&
     getWeaknessHazard(problem) === getWeaknessHazard(whole) &&
@@ -155,7 +155,7 @@ export class ProblemJudge {
   }
 
   /** Worst first, one for each weakness. */
-  listProblems(run: TriedRun, placed: readonly TimedFault[]): readonly JudgedProblem[] {
+  listProblems(run: TriedRun, placed: readonly TimedFault[]): readonly WeaknessProblem[] {
     const { result } = run;
     if (result.verdict === 'unknown') return [];
     const { maxOutage, duplicates } = this.options;
@@ -206,7 +206,7 @@ export class ProblemJudge {
     all: readonly RecordedProblem[],
     result: RunResult,
     mustRecover: boolean,
-  ): readonly JudgedProblem[] {
+  ): readonly WeaknessProblem[] {
     const judge = (column: ScorecardColumn, outcome: DescribedCause['outcome']) =>
       this.separated(listCauses(selectColumn(all, column)))
         .filter((cause) => cause.outcome === outcome)
@@ -227,7 +227,7 @@ export class ProblemJudge {
     return listPublishers(cause).some((name) => this.unaware.has(name)) ? 'lost_unnoticed' : null;
   }
 
-  private judgeFate(kind: WeaknessKind, cause: DescribedCause, result: RunResult): JudgedProblem {
+  private judgeFate(kind: WeaknessKind, cause: DescribedCause, result: RunResult): WeaknessProblem {
     const { sentence, plainSentence, hazard, messages, outcome } = cause;
     const publishers = listPublishers(cause);
     // A message that never reached a queue has an empty queue name.
@@ -241,7 +241,7 @@ export class ProblemJudge {
   }
 
   /** Finds lost dead letters. A refused message counts as delivered, but is still needed as a dead letter. */
-  private judgeDeadLetters({ result, causes }: TriedRun): readonly JudgedProblem[] {
+  private judgeDeadLetters({ result, causes }: TriedRun): readonly WeaknessProblem[] {
     if (result.work.gone === 0 || causes.some(({ hazard }) => hazard === 'HAZ-27')) return [];
     const targets = this.deadLetterQueues.filter((queue) => queue in result.by_queue);
     const arrived = countArrived(result, targets);
@@ -288,7 +288,7 @@ export class ProblemJudge {
     all: readonly RecordedProblem[],
     result: RunResult,
     placed: readonly TimedFault[],
-  ): readonly JudgedProblem[] {
+  ): readonly WeaknessProblem[] {
     const gone = new Set(placed.flatMap(({ fault }) => fault.gone));
     const stuck = listCauses(all).filter(({ outcome }) => outcome === 'stuck');
     const reported = new Set(stuck.flatMap(({ queues }) => queues));
@@ -337,7 +337,7 @@ export class ProblemJudge {
     );
   }
 
-  private judgeWaitCause(waitCause: WaitCause, result: RunResult): JudgedProblem {
+  private judgeWaitCause(waitCause: WaitCause, result: RunResult): WeaknessProblem {
     const { sentence, cause, hazard, queues, messages } = waitCause;
     const clients = listWaitingWorkloads(waitCause);
     const isConsumer = this.scenario.workloads.some((each) => each.name === clients[0] && isSubscriber(each));
@@ -357,7 +357,7 @@ export class ProblemJudge {
     };
   }
 
-  judgeExpectations({ failures }: RunResult): readonly JudgedProblem[] {
+  judgeExpectations({ failures }: RunResult): readonly WeaknessProblem[] {
     return failures
       .filter((failure) => failure.gap === undefined && failure.by_default === undefined)
       .filter(
@@ -376,8 +376,8 @@ export class ProblemJudge {
 }
 
 /** An outage without end is a weakness of its own. */
-function describeOutages(result: RunResult, maxOutage: number): readonly JudgedProblem[] {
-  const describe = (subject: string, wait: string): JudgedProblem => ({
+function describeOutages(result: RunResult, maxOutage: number): readonly WeaknessProblem[] {
+  const describe = (subject: string, wait: string): WeaknessProblem => ({
     kind: 'outage',
     subjects: [subject],
     sentence: `${wait}. The limit is ${formatSeconds(maxOutage)}.`,
@@ -401,7 +401,7 @@ function describeOutages(result: RunResult, maxOutage: number): readonly JudgedP
 /** True if one of the problems already reports the loss of these jobs, with its cause. */
 function isExplainedLoss(
   group: JobGroup,
-  problems: readonly JudgedProblem[],
+  problems: readonly WeaknessProblem[],
   { messages }: RunResult,
 ): boolean {
   if (group.state !== 'gone') return false;
@@ -420,7 +420,7 @@ function isExplainedLoss(
 }
 
 /** The first of several problems with the same weakness, with the queues and publishers of all. */
-function joinProblems(alike: readonly JudgedProblem[]): JudgedProblem {
+function joinProblems(alike: readonly WeaknessProblem[]): WeaknessProblem {
   const first = alike[0]!;
   const [queues, publishers] = [
     alike.flatMap((each) => each.queues),
@@ -430,7 +430,11 @@ function joinProblems(alike: readonly JudgedProblem[]): JudgedProblem {
 }
 
 /** `queues` begins with those of the problem. Its sentence counts the rest, calling each `noun`. */
-export function addQueues(problem: JudgedProblem, queues: readonly string[], noun: string): JudgedProblem {
+export function addQueues(
+  problem: WeaknessProblem,
+  queues: readonly string[],
+  noun: string,
+): WeaknessProblem {
   const more = queues.length - problem.queues.length;
   if (more <= 0) return problem;
   const likewise = ` The same applies to ${formatCounted(more, noun)}.`;

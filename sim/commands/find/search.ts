@@ -18,7 +18,7 @@ import { type Draft, formatDraft, setKeys } from '../../fixes/edits/draft.ts';
 import { buildFaultMap, type FaultMapReport } from './fault-map.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { EXAMINED_MAX, type Weakness, Weaknesses } from './weaknesses.ts';
-import { type JudgedProblem, ProblemJudge, type JudgeOptions, isContainedIn } from './problem-judge.ts';
+import { type WeaknessProblem, ProblemJudge, type JudgeOptions, isContainedIn } from './problem-judge.ts';
 import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
 import { createQueueClassifier } from './queue-classes.ts';
@@ -321,7 +321,7 @@ function* buildReproductionFile(
 }
 
 /** The expectations that detect the problem. For a failed expectation, the draft already has them. */
-function draftExpectations({ kind, expect }: JudgedProblem, shown: number): Draft {
+function draftExpectations({ kind, expect }: WeaknessProblem, shown: number): Draft {
   if (kind === 'expectation') return shown === SEEDS ? {} : { seeds: SEEDS };
   // The scenario demonstrates this weakness, whatever else goes wrong in it.
   const rest = { other_damage: 'any' };

@@ -21,7 +21,7 @@ import {
 import {
   ProblemJudge,
   isContainedIn,
-  type JudgedProblem,
+  type WeaknessProblem,
   type JudgeOptions,
   losses,
 } from './problem-judge.ts';
@@ -51,7 +51,7 @@ const settings = ['config', 'advanced_config', 'disks', 'timings', 'net_ticktime
 
 export interface Reproduction {
   readonly draft: Draft;
-  readonly impact: JudgedProblem;
+  readonly impact: WeaknessProblem;
 }
 
 /**
@@ -83,11 +83,11 @@ type ShrinkStep = (draft: Draft) => Draft;
 
 class Shrinker {
   /** By the text of the draft; null if it does not reproduce the problem. Many cuts lead to the same draft. */
-  private readonly outcomes = new Map<string, JudgedProblem | null>();
+  private readonly outcomes = new Map<string, WeaknessProblem | null>();
 
   constructor(
-    private readonly problem: JudgedProblem,
-    private readonly beside: readonly JudgedProblem[],
+    private readonly problem: WeaknessProblem,
+    private readonly beside: readonly WeaknessProblem[],
     private readonly placed: readonly TimedFault[],
     private readonly options: JudgeOptions,
   ) {}
@@ -131,14 +131,14 @@ class Shrinker {
     });
   }
 
-  private shownBy(scenario: Scenario, run: TriedRun): JudgedProblem | null {
+  private shownBy(scenario: Scenario, run: TriedRun): WeaknessProblem | null {
     const problems = new ProblemJudge(scenario, this.options).listProblems(run, this.placed);
     if (problems.some((each) => this.isNewLoss(each))) return null;
     return problems.find((each) => isContainedIn(each, this.problem)) ?? null;
   }
 
   /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the weakness prevents that. */
-  private isNewLoss({ kind, hazard }: JudgedProblem): boolean {
+  private isNewLoss({ kind, hazard }: WeaknessProblem): boolean {
     return losses.has(kind) && !this.beside.some((each) => each.kind === kind && each.hazard === hazard);
   }
 }

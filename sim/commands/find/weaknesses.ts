@@ -1,7 +1,12 @@
 /** Groups the problems of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
-import { compareWeaknesses, toWeaknessKey, type JudgedProblem, type ProblemJudge } from './problem-judge.ts';
+import {
+  compareWeaknesses,
+  toWeaknessKey,
+  type WeaknessProblem,
+  type ProblemJudge,
+} from './problem-judge.ts';
 import type { RememberedProblem } from './memory.ts';
 import type { TimedFault } from './stage.ts';
 
@@ -9,11 +14,11 @@ import type { TimedFault } from './stage.ts';
 export const EXAMINED_MAX = 10;
 
 export interface Weakness {
-  readonly impact: JudgedProblem;
+  readonly impact: WeaknessProblem;
   /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */
   readonly placed: readonly TimedFault[];
   /** All problems of that experiment. */
-  readonly beside: readonly JudgedProblem[];
+  readonly beside: readonly WeaknessProblem[];
   /** The number of experiments that reproduced it. */
   readonly shown: number;
   /** The faults of these experiments, in words. */

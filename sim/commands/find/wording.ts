@@ -9,7 +9,7 @@ import {
 } from '../../output/words/phrases.ts';
 import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
-import type { JudgedProblem, WeaknessKind } from './problem-judge.ts';
+import type { WeaknessProblem, WeaknessKind } from './problem-judge.ts';
 import { type Severity } from '../../analysis/result/finding.ts';
 import { EXAMINED_MAX, type Weakness } from './weaknesses.ts';
 import { type TimedFault } from './stage.ts';
@@ -102,7 +102,7 @@ export function formatWeakness({ impact: problem, placed }: Pick<Weakness, 'impa
 }
 
 /** One fault can fail several expectations, each of which is a weakness. */
-export function nameProblem({ kind, subjects: [expected] }: JudgedProblem): {
+export function nameProblem({ kind, subjects: [expected] }: WeaknessProblem): {
   readonly label: string;
   readonly clause: string;
 } {

@@ -146,8 +146,8 @@ export class Outcomes {
   // --- messages --------------------------------------------------------------------------------------------------
 
   /**
-   * Decides whether the messages are safe, unreachable or lost. `copyOutcomes` has the outcome of each copy. Lost messages get
-   * their cause from `LossCauses`.
+   * Decides whether the messages are safe, unreachable or lost. `copyOutcomes` has the outcome of each copy. Lost
+   * messages get their cause from `LossCauses`.
    */
   private settleMessages(stretch: MessageRange, copyOutcomes: readonly CopyFate[]): void {
     const { publisher, flags, count, isConfirmed, copies } = stretch;

@@ -74,7 +74,8 @@ queues: [{ name: orders }]
 workloads:
   - { name: till, publish: { routing_key: orders, rate: 2/s, stop: 20s } }
   - { name: packer, consume: { queue: orders, client: java, prefetch: 10, processing_time: 2s } }
-chaos: [{ at: 8200ms, reset_client: packer }]`);
+chaos: [{ at: 8200ms, reset_client: packer }]
+expect: { availability: { end_to_end_latency_max: "< 5s" } }`);
   expect(result.answer.lead?.problem).toBe('late:packer');
   const [cause] = findProblem(result, 'duplicates:packer').causes;
   expect(cause!.settings.map(({ key }) => key)).toContain('client');
