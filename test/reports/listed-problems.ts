@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { follow } from '../../bench/shared/opened.ts';
 import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
-import { needsAttention, type RunProblem } from '../../sim/analysis/result/problems.ts';
+import { needsCause, type RunProblem } from '../../sim/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { flatten } from '../../sim/output/document/blocks.ts';
 import { describeReasons } from '../../sim/output/document/run-answer.ts';
@@ -30,7 +30,7 @@ export async function comparePageProblems(page: Page, result: RunResult): Promis
   const terminal = normalise(renderTerminal(flatten(describeReasons(result)), { details: true }));
   // Redeliveries need no attention, but get a cause if they are all that happened.
   const wanted = problems.filter(
-    (each) => needsAttention(each) || (each.kind === 'redelivered' && shown.includes(each.key)),
+    (each) => needsCause(each) || (each.kind === 'redelivered' && shown.includes(each.key)),
   );
   const differences = statements.flatMap(({ title }) =>
     terminal.includes(normalise(title)) ? [] : `the terminal lacks: ${title}`,

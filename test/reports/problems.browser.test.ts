@@ -83,7 +83,7 @@ describe.skipIf(browser === null)('the problems of a page', () => {
       fragment: 'client=web',
     });
     const panel = page.getByRole('region', { name: 'The selected problem' });
-    const control = page.getByRole('button', { name: /^Show: "clerk" / });
+    const control = page.getByRole('button', { name: /^Show: "clerk" .*"books"/ });
     await control.press('Enter');
     expect(await readFragment(page)).toBe('#problem=wait:clerk');
     expect(await control.getAttribute('aria-pressed')).toBe('true');
