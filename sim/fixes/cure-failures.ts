@@ -1,8 +1,4 @@
-/**
- * Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure. */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
 import { measures } from '../analysis/result/problem-order.ts';

@@ -1,8 +1,4 @@
-/**
- * Tests a fix that a command already knows, in the same way as the search tests its own candidates.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Tests a fix that a command already knows, in the same way as the search for a fix tests its own candidates. */
 import type { Scenario } from '../scenario/model.ts';
 import type { Change } from './edits/change.ts';
 import { createEdit } from './edits/edit.ts';

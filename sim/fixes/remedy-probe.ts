@@ -1,8 +1,4 @@
-/**
- * Runs the search for a fix on behalf of a command, optionally within a time limit.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Runs the search for a fix on behalf of a command, optionally within a time limit. */
 import { defineProbe } from '../runs/probe.ts';
 import { measureAll, type Rounds } from '../runs/rounds.ts';
 import type { Answer } from '../analysis/result/answer.ts';

@@ -1,8 +1,4 @@
-/**
- * Declares the options of the search for a fix.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Declares the options of the search for a fix. */
 import type { RecoveryPlan } from '../analysis/result/recovery.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceOptions } from './advice/advice-options.ts';

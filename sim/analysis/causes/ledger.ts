@@ -1,13 +1,10 @@
 /**
  * The ledger finds the outcome of each message. It listens to the journal during the run, and keeps accounts: compact
- * state for every message. `close` then settles them, using what the queues hold at the end. The size of the accounts
- * depends on the number of different histories, not on the number of messages.
+ * state for every message. `close` then settles them: it decides each final outcome, using what the queues hold at the
+ * end. The size of the accounts depends on the number of different histories, not on the number of messages.
  *
  * The ledger does not keep the path of each single message, because the interesting ones (`interestingIds`) are only
  * known at the end. `sim/output/report-data/steps/lives.ts` traces those.
- *
- * To settle means to decide the final outcome after the run, not to acknowledge. A job is one message that one
- * subscriber has to process.
  */
 import type { MessagesAtStake } from '../result/measured-run.ts';
 import { watchStakes } from '../facts/messages/at-stake.ts';

@@ -1,8 +1,6 @@
 /**
- * Makes a check undecided if it only holds because some outcomes are uncertain. The service graph lists these doubts:
+ * Makes a check undecided if it only holds because some outcomes are uncertain. `result.services` lists these doubts:
  * for example, a backlog that might expire before it is processed.
- *
- * The service graph shows which workloads send messages to which.
  */
 import {
   listDoubts,

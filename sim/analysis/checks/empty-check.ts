@@ -1,8 +1,4 @@
-/**
- * Finds the checks that hold only because they had nothing to check.
- *
- * A gap is something that the run did not test, such as a fault that met no traffic.
- */
+/** Finds the checks that hold only because they had nothing to check. */
 import type { Expectations } from '../../scenario/expect-model.ts';
 import { messageMetrics, scopedOutcomes, workMetrics } from '../../scenario/results.ts';
 import { type FoundGap, stateGap } from '../notes/found-gap.ts';

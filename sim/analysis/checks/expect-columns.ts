@@ -1,8 +1,4 @@
-/**
- * Checks the columns of the scorecard: `lost: 0`, `outage: "< 30s"`, `ends: healthy`.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Checks the columns of the scorecard: `lost: 0`, `outage: "< 30s"`, `ends: healthy`. */
 import type { Bound, ColumnExpectation } from '../../scenario/expect-model.ts';
 import type { ClusterEnding } from '../../scenario/results.ts';
 import type { ServiceNode } from '../result/services.ts';

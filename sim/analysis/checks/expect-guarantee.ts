@@ -1,8 +1,4 @@
-/**
- * Checks `expect.guarantee` against the jobs of a run.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Checks `expect.guarantee` against how often each subscriber processed each message. */
 import type { ExpectBlock } from '../../scenario/model.ts';
 import { guarantees } from '../../scenario/results.ts';
 import type { CountColumn } from '../scorecard/scorecard.ts';

@@ -1,8 +1,4 @@
-/**
- * Checks a workload's `unprocessed`, `duplicates` and `outage` against the service graph.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Checks a workload's `unprocessed`, `duplicates` and `outage` against the service graph. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { ServiceExpectation } from '../../scenario/expect-model.ts';
 import type { LaneWait } from '../result/lanes.ts';

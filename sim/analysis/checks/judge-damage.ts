@@ -1,7 +1,4 @@
-/**
- * Decides which damage of a run exceeds what is allowed. All commands that inject faults use it, each with its own
- * limits.
- */
+/** Decides which damage of a run exceeds what is allowed. Each caller passes its own limits. */
 import type { ColumnExpectation } from '../../scenario/expect-model.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';

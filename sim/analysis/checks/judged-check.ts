@@ -1,7 +1,5 @@
 /**
  * Declares the result of one check as data: what it demands, what it observed, and why. sim/output has the sentences.
- *
- * A gap is something that the run did not test, such as a fault that met no traffic.
  */
 import type { Path } from '../../scenario/text/document.ts';
 import type {

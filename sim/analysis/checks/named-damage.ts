@@ -1,9 +1,4 @@
-/**
- * Finds the damaged messages that no expectation mentions. These fail a run by default (see `passing-rule.ts`).
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Finds the damaged messages that no expectation mentions. These fail a run by default (see `passing-rule.ts`). */
 import type { ExpectBlock, OutcomeLimit } from '../../scenario/expect-model.ts';
 import type { MessageOutcome } from '../../scenario/results.ts';
 import { DEAD_LETTER_PROBE } from '../../scenario/workload-roles.ts';

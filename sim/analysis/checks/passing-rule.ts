@@ -6,7 +6,7 @@
  * - a client that has not recovered, or that waits forever
  * - a cluster that ends with a lasting failure, such as a partition or an unavailable queue
  * - a node that reaches its memory limit
- * - a gap, which is something that the run did not test, such as a fault that met no traffic
+ * - a gap: something that the run did not test, such as a fault that met no traffic (except `STRICT_ONLY_GAPS`)
  *
  * Duplicates, waits that end, and refusals that the publisher knows of pass by default, and fail under `strict`. Damage
  * that an expectation names is judged by that expectation instead. `other_damage: any` turns this rule off, unless the

@@ -1,9 +1,6 @@
 /**
  * Computes latencies for the checks. The metrics of a result only cover what finished. Here, a message or a call that
  * never finished, or that timed out, takes infinitely long, so it can break a limit.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
  */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../time.ts';

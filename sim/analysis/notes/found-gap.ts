@@ -1,7 +1,5 @@
 /**
- * Declares the gaps that the analysis can find, as data. sim/output has the sentences.
- *
- * A gap is something that the run did not test, such as a fault that met no traffic.
+ * Declares gaps, as data: what a run did not test, such as a fault that met no traffic. sim/output has the sentences.
  */
 import type { Note } from './note.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,8 +1,4 @@
-/**
- * Adds the evidence to each problem: the wait causes that hold up its messages, and the records behind both.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
- */
+/** Adds the evidence to each problem: the wait causes that hold up its messages, and the records behind both. */
 import type { HazardId } from '../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';

@@ -1,4 +1,4 @@
-/** Who got what in a run, and what the run left untested in the setup. Types only. */
+/** Who got what in a run, and what the run left untested in the setup. */
 import type { OutageKind } from '../../world/records/cluster.ts';
 import type { CoverageGapKind } from '../../scenario/results.ts';
 

@@ -1,8 +1,6 @@
 /**
  * Defines the outcomes of a job, which is one message for one of its subscribers. Headlines, scorecards, lanes, time
  * windows and exports all count by these definitions.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
  */
 import type { JobGroup, JobReasons } from './work.ts';
 import { sortByProblem } from './problem-order.ts';

@@ -1,8 +1,4 @@
-/**
- * Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them. */
 import type { CountColumn } from './scorecard-columns.ts';
 
 /** The longest time in which a client could not work. */

@@ -1,9 +1,4 @@
-/**
- * Rates how severe the outcomes of jobs and the causes of waits are, so that they can be sorted.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Rates how severe the outcomes of messages and the causes of waits are, so that they can be sorted. */
 import { compareLevels, type DamageLevel } from './damage-levels.ts';
 import type { WaitCauseKind } from './result.ts';
 import { type MeasuredWaitCause, lastsToEnd } from './wait-cause.ts';

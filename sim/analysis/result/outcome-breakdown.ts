@@ -1,8 +1,4 @@
-/**
- * The scorecard's outcomes by queue, by workload and over time. Types only.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** The scorecard's outcomes by queue, by workload and over time. Types only. */
 import type { CountColumn } from './scorecard-columns.ts';
 import type { SeriesPoint } from './series.ts';
 

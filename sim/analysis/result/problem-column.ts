@@ -1,8 +1,4 @@
-/**
- * Relates problems to the columns of the scorecard.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Relates problems to the columns of the scorecard. */
 import { type ProblemMetrics, isBadEnding } from './problems.ts';
 import { type ScorecardColumn, getColumn } from './scorecard-columns.ts';
 import { jobOutcomes } from './job-outcomes.ts';

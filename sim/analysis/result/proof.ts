@@ -1,8 +1,6 @@
 /**
  * Types for `result.proof`, which says how much a run really tested. A run without damage means little if no message
  * was processed, or if its fault met no traffic.
- *
- * A gap is something that the run did not test, such as a fault that met no traffic.
  */
 import type { ProofGapKind } from '../../scenario/results.ts';
 

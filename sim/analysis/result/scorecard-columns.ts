@@ -1,8 +1,4 @@
-/**
- * The names of the columns of a scorecard.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** The names of the columns of a scorecard. */
 import type { JobOutcome } from './job-outcomes.ts';
 import { findMeasureTier, type Measure, measures, sortByProblem } from './problem-order.ts';
 

@@ -1,7 +1,5 @@
 /**
  * The service graph as a tree, which the terminal and the page draw. Each node appears once, under its nearest source.
- *
- * The service graph shows which workloads send messages to which.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import {

@@ -1,8 +1,4 @@
-/**
- * Measures how much work a run did, so that a comparison does not reward a run for simply handling fewer messages.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Measures how much work a run did, so that a comparison does not reward a run for simply handling fewer messages. */
 import { isUnfinished, rateWaitCause } from './ordering.ts';
 import type { RunResult } from './result.ts';
 import { type RunWaitCauses, listWaitCauses } from './wait-cause.ts';

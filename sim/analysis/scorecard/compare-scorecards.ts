@@ -1,8 +1,4 @@
-/**
- * Compares two sets of runs by the columns of their scorecards.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Compares two sets of runs by the columns of their scorecards. */
 import { getTimingNoise } from '../result/compare-sizes.ts';
 import { toScorecardColumn } from '../result/scorecard-columns.ts';
 import { compareTotals, sumScorecard } from '../result/totals.ts';

@@ -1,8 +1,4 @@
-/**
- * Sorts runs from worst to best by their scorecards, in the order of `../result/problem-order.ts`.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Sorts runs from worst to best by their scorecards, in the order of `../result/problem-order.ts`. */
 import { measures } from '../result/problem-order.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { isSubstantial } from '../result/substantial.ts';

@@ -1,8 +1,6 @@
 /**
  * Blind spots: what a scenario asks for and its run did not test. They are notes like any other, but the answer shows
  * them as caveats, because a reader would otherwise trust a result for a setup that was never in force.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
  */
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';

@@ -1,8 +1,6 @@
 /**
  * Matches notes to the outcomes that they explain. A matching note is shown before the recorded cause, because it names
  * what somebody has to fix.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
  */
 import type { HeadlineKind } from '../result/result.ts';
 import type { JobReason } from '../result/work.ts';

@@ -1,8 +1,4 @@
-/**
- * Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import {
   EVERY_LINK,

@@ -1,8 +1,6 @@
 /**
- * Collects the facts about single messages and requests that notes need. Everything about nodes, queues and clients
- * comes from the history instead.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
+ * Collects the facts about single messages and requests that the notes on a run need. Everything about nodes, queues
+ * and clients comes from the history instead.
  */
 import type { Journal } from '../../kernel/journal.ts';
 import { consumerDied, subscribedLate } from '../../world/records/applications.ts';

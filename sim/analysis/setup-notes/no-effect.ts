@@ -1,8 +1,4 @@
-/**
- * Notes on settings and times of a scenario file that have no effect, or another one than their author expects.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on settings and times of a scenario file that have no effect, or another one than their author expects. */
 import { DEFAULT_VHOST, toResourceName, formatDisplayName } from '../../world/records/resource-name.ts';
 import { computePlannedDuration } from '../../scenario/build/order.ts';
 import type { Declarations } from '../../scenario/declared.ts';

@@ -1,8 +1,4 @@
-/**
- * Notes on messages that kill consumers or come back, and on declarations that are no use.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on messages that kill consumers or come back, and on declarations that are no use. */
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';

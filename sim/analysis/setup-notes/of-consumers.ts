@@ -1,8 +1,4 @@
-/**
- * Notes on consumers that never get their turn, and on messages that wait with a consumer.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on consumers that never get their turn, and on messages that wait with a consumer. */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';

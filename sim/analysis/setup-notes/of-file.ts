@@ -1,8 +1,4 @@
-/**
- * Notes that need no run. The command `check` shows them as warnings.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes that need no run. The command `check` shows them as warnings. */
 import { createHostClusterLookup, type Declarations, collectDeclarations } from '../../scenario/declared.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';

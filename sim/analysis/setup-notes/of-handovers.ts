@@ -1,8 +1,4 @@
-/**
- * Notes on a consumer that replaces another but binds a different key, which may be a mistake that hides a loss.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on a consumer that replaces another but binds a different key, which may be a mistake that hides a loss. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,8 +1,4 @@
-/**
- * Notes on limits, times to live and ages that had another effect than their names promise.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** Notes on limits, times to live and ages that had another effect than their names promise. */
 import { parseAgeUs } from '../../catalog/versions/max-age.ts';
 import { toPlainName } from '../../world/records/resource-name.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';

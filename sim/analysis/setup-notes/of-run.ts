@@ -1,8 +1,4 @@
-/**
- * The notes on a finished run. Notes that explain a problem come first.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
- */
+/** The notes on a finished run. Notes that explain a problem come first. */
 import type { Observation } from '../../world/records/observation.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { isLink } from '../../scenario/chaos/verb.ts';

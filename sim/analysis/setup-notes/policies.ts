@@ -1,8 +1,6 @@
 /**
  * Notes on policies that are not in force although the scenario seems to want them, and on operator policies that set
  * other values than the policies of users.
- *
- * A note is a remark in the report that points out a likely mistake or surprise.
  */
 import { matches } from '../../rabbitmq/broker/amqp/pattern.ts';
 import { decidesPolicyKey } from '../../scenario/checks/arguments.ts';

@@ -1,8 +1,4 @@
-/**
- * Compares configurations by their scorecards, and detects a lead that is only apparent.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Compares configurations by their scorecards, and detects a lead that is only apparent. */
 import { SHORT_TICK } from '../../catalog/rules/liabilities.ts';
 import { compareRanges, getTimingNoise, NO_NOISE } from '../result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../result/ordering.ts';

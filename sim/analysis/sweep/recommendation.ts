@@ -1,8 +1,6 @@
 /**
- * Recommends a configuration of a matrix: one that no other beats by its scorecards. A tie goes to the one with
- * the lesser risks. The order of the matrix never decides.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
+ * Recommends a configuration of a matrix: one that no other beats by its scorecards. A tie goes to the one with the
+ * lesser risks. The order of the matrix never decides.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Scalar } from '../result/result.ts';

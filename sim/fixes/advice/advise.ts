@@ -1,8 +1,6 @@
 /**
  * Turns the steps of a fix into the advice of an answer. It may make further runs to get figures, but finds no new
  * steps.
- *
- * A step is one part of a fix, not an entry of `chaos`.
  */
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';

@@ -1,8 +1,4 @@
-/**
- * Defines the context from which the advice is written, and the helpers that format its edits and runs.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';

@@ -1,9 +1,4 @@
-/**
- * Arranges the found steps as the rows of "Do this". It is safe to stop after any row.
- *
- * A step is one part of a fix, not an entry of `chaos`. The search for a fix reruns the scenario with candidate
- * changes, and keeps the ones that help.
- */
+/** Arranges the steps of a fix as the rows of "Do this". It is safe to stop after any row. */
 import type { AdviceStep } from '../../analysis/result/advice-steps.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Edits, identifyEdit } from '../edits/edit.ts';

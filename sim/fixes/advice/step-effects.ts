@@ -1,8 +1,4 @@
-/**
- * Measures what each step gains and costs, by comparing the problems of the runs before and after it.
- *
- * A step is one part of a fix, not an entry of `chaos`.
- */
+/** Measures what each step of a fix gains and costs, by comparing the problems of the runs before and after it. */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { ProblemChange, ProblemMetrics } from '../../analysis/result/problems.ts';

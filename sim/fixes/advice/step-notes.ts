@@ -1,8 +1,6 @@
 /**
  * Writes the note beside each step of a fix: any cost that the runs do not show, and which run needs the step if its
  * gains do not say.
- *
- * A step is one part of a fix, not an entry of `chaos`.
  */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
 import { capitalise, quoteFew } from '../../output/words/phrases.ts';

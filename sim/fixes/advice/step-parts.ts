@@ -1,9 +1,9 @@
 /**
  * Splits one step of a fix into the changes that a person makes, and words an instruction for each.
  *
- * A step consists of edits, each for one queue or client. Edits that say the same become one instruction, such as `let
- * "shop" and "billing" use publisher confirms`. A framework key is a setting of a client framework, such as Spring or
- * Celery, that stands for one of the scenario's general keys.
+ * A step consists of edits, each for one queue or client. Edits with the same wording become one instruction, such as
+ * `let "shop" and "billing" use publisher confirms`. A framework key is a setting of a client framework, such as Spring
+ * or Celery, that stands for one of the scenario's general keys.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { list, quote } from '../../output/words/phrases.ts';

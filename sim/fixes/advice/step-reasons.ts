@@ -1,8 +1,4 @@
-/**
- * Looks up in the catalog why the steps of a fix are made, and what they give up.
- *
- * A step is one part of a fix, not an entry of `chaos`.
- */
+/** Looks up in the catalog why the steps of a fix are made, and what they give up. */
 import { type ChangeReason, findChangeReason } from '../../catalog/rules/change-reasons.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 import { type Edit, type Edits } from '../edits/edit.ts';

@@ -1,9 +1,4 @@
-/**
- * Builds the table of a fix's steps, and the sentence on what the whole fix gains.
- *
- * A step is one part of a fix, not an entry of `chaos`. An edit is one thing that a person changes in the scenario,
- * such as a setting.
- */
+/** Builds the table of a fix's steps, and the sentence on what the whole fix gains. */
 import type {
   AdviceStep,
   StepEffect,

@@ -1,7 +1,6 @@
 /**
- * Writes advice that no run has tested: an instruction of the catalog, or the search's next candidate.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
+ * Writes advice that no run has tested: an instruction of the catalog, or the candidate that the search for a fix would
+ * have tried next.
  */
 import { isHazardId } from '../../catalog/rules/hazard-id.ts';
 import {

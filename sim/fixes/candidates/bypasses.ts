@@ -1,8 +1,4 @@
-/**
- * Detects edits that would work around a defect, such as a broken route, instead of repairing it.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Detects edits that would work around a defect, such as a broken route, instead of repairing it. */
 import { bypasses } from '../../catalog/rules/cause-traits.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';

@@ -1,8 +1,6 @@
 /**
  * Lists the candidates for a fix: changes of the settings that a recorded cause cites, and the preventions that the
  * catalog names for its hazard. Later runs only confirm these, and discover no others.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
  */
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';

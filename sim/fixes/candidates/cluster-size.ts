@@ -1,8 +1,4 @@
-/**
- * Builds the edits that add nodes to a cluster, and replicas to its quorum queues.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Builds the edits that add nodes to a cluster, and replicas to its quorum queues. */
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';

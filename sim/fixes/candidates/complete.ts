@@ -1,8 +1,4 @@
-/**
- * Adds to a change the companion edits that the catalog says it needs, before the change is tested.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Adds to a change the companion edits that the catalog says it needs, before the change is tested. */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { assessMemoryLimit, formatWholeMegabytes } from '../../scenario/predictions/container-limit.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -1,8 +1,4 @@
-/**
- * Counts the handlers of a workload, and detects edits that would add more than is plausible.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Counts the handlers of a workload, and detects edits that would add more than is plausible. */
 import { SECOND_US } from '../../time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';

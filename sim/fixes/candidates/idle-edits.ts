@@ -1,8 +1,4 @@
-/**
- * Drops edits that give a client the value that it has by default, so that advice does not name that client.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Drops edits that give a client the value that it has by default, so that advice does not name that client. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Edit, type Edits, listChanges } from '../edits/edit.ts';

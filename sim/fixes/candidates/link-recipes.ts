@@ -1,8 +1,4 @@
-/**
- * Builds the edits for the queues from which shovels and federation links consume.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Builds the edits for the queues from which shovels and federation links consume. */
 import { toQueueKey } from '../../world/records/queue-key.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,4 @@
-/**
- * Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import type { RecipeName } from '../../catalog/rules/practice-row.ts';
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';

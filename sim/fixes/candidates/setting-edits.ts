@@ -1,8 +1,4 @@
-/**
- * Derives the possible edits of a setting from its declaration, its type and its present value.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Derives the possible edits of a setting from its declaration, its type and its present value. */
 import {
   findPurpose,
   HEADROOM,

@@ -1,9 +1,4 @@
-/**
- * Lists the edits that a scenario needs for each practice of the standard setup, such as quorum queues.
- *
- * A practice is a general recommendation in the catalog, such as publisher confirms. An edit is one thing that a person
- * changes in the scenario, such as a setting.
- */
+/** Lists the edits that a scenario needs for each recommended practice of the standard setup, such as quorum queues. */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { listFaults, measureFault, shutsDown } from '../../runs/fault-lengths.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';

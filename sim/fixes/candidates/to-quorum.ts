@@ -1,8 +1,4 @@
-/**
- * Converts a queue of a scenario to a quorum queue: every declaration of it, and its policy.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Converts a queue of a scenario to a quorum queue: every declaration of it, and its policy. */
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';

@@ -1,8 +1,4 @@
-/**
- * Builds the edits that upgrade RabbitMQ, to a later series or to a patch release.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Builds the edits that upgrade RabbitMQ, to a later series or to a patch release. */
 import { walKeys } from '../../catalog/versions/defaults.ts';
 import { ADVISED_SERIES } from '../../catalog/versions/releases.ts';
 import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';

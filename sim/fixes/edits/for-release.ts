@@ -1,8 +1,4 @@
-/**
- * Adapts edits to the RabbitMQ release of a scenario, which may be older than any simulated one.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Adapts edits to the RabbitMQ release of a scenario, which may be older than any simulated one. */
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { isOldRelease } from '../../catalog/versions/old-releases/releases.ts';
 import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';

@@ -1,8 +1,4 @@
-/**
- * Reads a scenario again from its file, as the search does with each change.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Reads a scenario again from its file, as the search for a fix does with each change. */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { inspectText, loadText, type TextOptions } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,8 +1,6 @@
 /**
  * Reduces a large scenario to one flow of each kind, so that the search for a fix runs on a small cluster. A flow is a
  * set of connected queues with their clients (see `flows.ts`).
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
  */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';

@@ -1,8 +1,4 @@
-/**
- * Reduces a large scenario to one queue of each class, so that a search needs few runs at full size.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Reduces a large scenario to one queue of each class, so that the search for a fix needs few runs at full size. */
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { keepOneOfEachClass } from './groups.ts';

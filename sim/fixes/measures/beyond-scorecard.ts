@@ -1,8 +1,4 @@
-/**
- * Finds a metric outside the scorecard that a change affects: memory, disk, split-brain, latency or expectations.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Finds a metric outside the scorecard that a change affects: memory, disk, split-brain, latency or expectations. */
 import { compareSizes, getTimingNoise } from '../../analysis/result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,4 @@
-/**
- * Decides which runs are worth a search for a fix.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Decides which runs are worth a search for a fix. */
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { SECOND_US } from '../../time.ts';

@@ -1,10 +1,6 @@
 /**
  * Measures a run for the search for a fix, which compares runs with and without a change. These metrics expose a change
  * that only looks like an improvement, for example because fewer messages were published.
- *
- * A job is one message that one subscriber has to process.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
  */
 import { QUICK_FAILOVER_SECONDS } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,7 +1,6 @@
 /**
- * Lists the moves that an operator can make in an end state, in the order in which they are tried.
- *
- * A move is one action of an operator in a plan to recover the cluster.
+ * Lists the moves that an operator can make to recover the cluster at the end of a run, in the order in which they are
+ * tried.
  */
 import { type EndState, listNodesApart, listOtherSides } from './end-state.ts';
 import { identifyMoves, type RecoveryOffer } from './move.ts';

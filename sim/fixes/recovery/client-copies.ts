@@ -1,8 +1,6 @@
 /**
  * Adds copies of the user's clients to a scenario. A stopped client cannot be resumed without changing the run so far,
- * so a copy of it, a probe, shows whether it would work after a plan.
- *
- * A plan is the sequence of actions with which an operator recovers the cluster.
+ * so a copy of it, a probe, shows whether it would work after the recovery.
  */
 import { SECOND_US } from '../../time.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

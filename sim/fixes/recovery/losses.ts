@@ -1,8 +1,4 @@
-/**
- * Measures what a plan gives up, by comparing what the cluster holds before it and after it.
- *
- * A plan is the sequence of actions with which an operator recovers the cluster.
- */
+/** Measures what a recovery plan gives up, by comparing what the cluster holds before it and after it. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import type { DiscardedDefinition } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,4 @@
-/**
- * Words what the runs of a recovery plan, and of a tempting mistake, have shown.
- *
- * A plan is the sequence of actions with which an operator recovers the cluster.
- */
+/** Words what the runs of a recovery plan, and of a tempting mistake, have shown. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatDefinitions } from '../../output/words/definitions.ts';

@@ -1,8 +1,4 @@
-/**
- * Plans the recovery of a run that ends badly, and adds the plan to its advice.
- *
- * A plan is the sequence of actions with which an operator recovers the cluster.
- */
+/** Plans the recovery of a run that ends badly, and adds the plan to its advice. */
 import { translateCommands } from '../../catalog/versions/old-releases/translate-lines.ts';
 import { redactSetOptions } from '../../scenario/redaction/scenario-text.ts';
 import type { Advice } from '../../analysis/result/answer.ts';

@@ -1,8 +1,4 @@
-/**
- * Runs a plan after the end of the user's run, and measures what it leaves.
- *
- * A plan is the sequence of actions with which an operator recovers the cluster.
- */
+/** Runs a recovery plan after the end of the user's run, and measures what it leaves. */
 import { SECOND_US } from '../../time.ts';
 import { LONG_WAIT_US } from '../../analysis/facts/messages/accounts.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,7 @@
 /**
- * Chooses a plan by running it. Each run shows what is still wrong, and the catalog offers the next moves for that.
- * Of the plans that recover with every timing, the one that keeps the most wins, and then the simplest.
- *
- * A move is one action of an operator in a plan to recover the cluster.
+ * Chooses a recovery plan, which is a sequence of an operator's moves, by running it. Each run shows what is still
+ * wrong, and the catalog offers the next moves for that. Of the plans that recover with every timing, the one that
+ * keeps the most wins, and then the simplest.
  */
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Steps } from '../trials/trials.ts';

@@ -1,8 +1,4 @@
-/**
- * Refuses changes that make the cluster less safe.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Refuses changes that make the cluster less safe. */
 import type { RunResult } from '../../analysis/result/result.ts';
 import { list } from '../../output/words/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,8 +1,6 @@
 /**
  * Chooses the steps of a fix. For each kind of damage, it runs the candidate changes that `offers.ts` lists, and keeps
  * the first that helps. docs/internals/fix-search.md describes the procedure.
- *
- * A step is one part of a fix, not an entry of `chaos`.
  */
 import { practices } from '../../catalog/rules/practices.ts';
 import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';

@@ -1,8 +1,4 @@
-/**
- * Decides whether a step changes a total by enough to matter.
- *
- * A step is one part of a fix, not an entry of `chaos`.
- */
+/** Decides whether a step of a fix changes a total by enough to matter. */
 import { compareSizes, getTimingNoise, type Noise } from '../../analysis/result/compare-sizes.ts';
 import { failureMeasures, listGraver, type Measure, measures } from '../../analysis/result/problem-order.ts';
 import { compareTotals, type RunTotals } from '../../analysis/result/totals.ts';

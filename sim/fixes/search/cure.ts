@@ -1,9 +1,6 @@
 /**
  * Finds the fix for one run: the required steps, the choices that are left to the user, and optional hardening against
  * other faults. `choose-steps.ts` finds each step.
- *
- * A step is one part of a fix, not an entry of `chaos`. The search for a fix reruns the scenario with candidate
- * changes, and keeps the ones that help.
  */
 import { practices, standardPractices } from '../../catalog/rules/practices.ts';
 import { failureMeasures } from '../../analysis/result/problem-order.ts';

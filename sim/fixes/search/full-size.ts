@@ -1,9 +1,4 @@
-/**
- * Creates the case that runs a fix at full size, with a small budget, for a search on a reduced scenario.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help. A case is one
- * combination of fault, seed and traffic.
- */
+/** Creates the case that tests a fix at full size, with a small budget, if the search runs on a reduced scenario. */
 import { type Edits, identifyEdits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';

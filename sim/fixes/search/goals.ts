@@ -1,8 +1,4 @@
-/**
- * Decides which damages the search has to remove from a run, and how much of each it may leave.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Decides which kinds of damage a fix has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';

@@ -1,8 +1,6 @@
 /**
  * Lists the offers, which are the candidate changes to try against one kind of damage, in order. Nothing else can be
  * advised.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
  */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { endsInSetting, isDeadline } from '../../catalog/rules/setting-purposes.ts';

@@ -1,8 +1,4 @@
-/**
- * Reads from the service graph at which service some damage began, and how large it is there.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Reads from the service graph at which service some damage began, and how large it is there. */
 import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

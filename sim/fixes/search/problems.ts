@@ -1,8 +1,4 @@
-/**
- * Reads the problems of a run by service, in the measures of the search.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Reads the problems of a run by service, in the measures of the search. */
 import { type Measure, findProblemMeasure } from '../../analysis/result/problem-order.ts';
 import { needsAttention, type RunProblem } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,6 @@
 /**
- * Makes a run smaller for the search: fewer queues, only the time around the faults, and lower rates. A
+ * Makes a run smaller for the search for a fix: fewer queues, only the time around the faults, and lower rates. A
  * reduced scenario stands for the whole while it shows the same kinds of damage, with the same causes.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
  */
 import { SECOND_US } from '../../time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';

@@ -1,7 +1,6 @@
 /**
- * Runs candidate fixes in cases, and measures and compares those runs for `choose-steps.ts`.
- *
- * A step is one part of a fix, not an entry of `chaos`. A case is one combination of fault, seed and traffic.
+ * Runs candidate fixes in cases (combinations of fault, seed and traffic), and measures and compares those runs for
+ * `choose-steps.ts`.
  */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';

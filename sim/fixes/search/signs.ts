@@ -1,7 +1,6 @@
 /**
- * Finds the symptoms in a run that call for a standard practice, and the clients that show each.
- *
- * A practice is a general recommendation in the catalog, such as publisher confirms.
+ * Finds the symptoms in a run that call for a standard practice, such as publisher confirms, and the clients that show
+ * each.
  */
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';

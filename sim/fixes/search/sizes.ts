@@ -1,8 +1,4 @@
-/**
- * Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out.
- *
- * A scorecard is a run's row of totals: lost, duplicates, outage and so on.
- */
+/** Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out. */
 import { type Measure, measures } from '../../analysis/result/problem-order.ts';
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

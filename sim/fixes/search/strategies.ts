@@ -1,7 +1,5 @@
 /**
  * Chooses the partition strategy of a fix. A race decides each run, so all runs are ranked together, as in a matrix.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
  */
 import { compareByRisks } from '../../analysis/sweep/risk-order.ts';
 import { compareCells } from '../../analysis/sweep/measures.ts';

@@ -1,8 +1,4 @@
-/**
- * Lists the vetoes, which refuse changes that improve a number without fixing the problem.
- *
- * An edit is one thing that a person changes in the scenario, such as a setting.
- */
+/** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,8 +1,4 @@
-/**
- * Weighs what a fix costs each service against what it gains, over the user's run and the other runs.
- *
- * The search for a fix reruns the scenario with candidate changes, and keeps the ones that help.
- */
+/** Weighs what a fix costs each service against what it gains, over the user's run and the other runs. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { listGraver, failureMeasures, findProblemMeasure } from '../../analysis/result/problem-order.ts';
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';

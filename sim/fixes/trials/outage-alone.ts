@@ -1,7 +1,5 @@
 /**
- * Cuts a long run down to the time around its faults, so that trials need not repeat the quiet time.
- *
- * A trial is one run with a candidate change.
+ * Cuts a long run down to the time around its faults, so that the runs that test a fix need not repeat the quiet time.
  */
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';

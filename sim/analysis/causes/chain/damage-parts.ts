@@ -1,9 +1,4 @@
-/**
- * Splits the messages of each outcome by their recorded cause.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Splits the messages with one outcome, such as the lost ones, by their recorded cause. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
 import { sumCounts, type DamageOutcome, type DamagedService } from '../../result/damage-shares.ts';

@@ -1,8 +1,6 @@
 /**
  * Divides the damage that began at each service among its causes, so that "Why" and the service graph give the same
  * counts.
- *
- * The service graph shows which workloads send messages to which.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { DamagedWork, ServiceMetrics } from '../../facts/services/close-graph.ts';

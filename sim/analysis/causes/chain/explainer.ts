@@ -1,9 +1,4 @@
-/**
- * Explains the problems of a finished run, each with its causal chain.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Explains the problems of a finished run, each with its causal chain. */
 import { listWaitingWorkloads, getPeriod } from '../../result/wait-cause.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { findBufferDrop } from './buffers.ts';

@@ -1,9 +1,4 @@
-/**
- * Follows the records of the messages in a group of jobs: how they failed, and how they left their queue.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Follows the records of the messages in a group of jobs: how they failed, and how they left their queue. */
 import type { RecordType } from '../../../kernel/journal.ts';
 import { failureHandled, type FailureOutcome, handlerFailed } from '../../../world/records/applications.ts';
 import { deadLetterCycle } from '../../../world/records/cluster.ts';

@@ -1,8 +1,6 @@
 /**
- * Finds the last event in the causal chain of jobs that were not processed exactly once.
- *
- * A job is one message that one subscriber has to process. A chain is the sequence of events (links) from a fault to a
- * problem.
+ * Finds the last event in the causal chain of jobs (one per message and subscriber) that were not processed exactly
+ * once.
  */
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { Workload } from '../../../scenario/model.ts';

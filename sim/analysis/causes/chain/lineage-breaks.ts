@@ -1,8 +1,6 @@
 /**
- * Explains jobs whose outcome shows in no single record, but only in the lineage of the message: the way from one copy
- * to the next through dead-lettering, shovels and retries.
- *
- * A job is one message that one subscriber has to process.
+ * Explains jobs whose outcome shows in no single record, but only in the lineage of the message: its path from queue to
+ * queue through dead-lettering, shovels and retries.
  */
 import { SECOND_US } from '../../../time.ts';
 import { type Explanation, listEntryRecords } from '../evidence/explanation.ts';

@@ -1,8 +1,6 @@
 /**
- * Adds the course of a partition to a chain: who declared whom down, which replica took over, and what the partition
- * handling strategy did. The record of a problem often names the fault directly, and skips these acts.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
+ * Adds the course of a partition to a causal chain: who declared whom down, which replica took over, and what the
+ * partition handling strategy did. The record of a problem often names the fault directly, and skips these acts.
  */
 import type { Scenario } from '../../../scenario/model.ts';
 import {

@@ -1,9 +1,6 @@
 /**
  * Finds the cause of one problem, and its causal chain. If there are several causes, the one that affected the most
  * messages is chosen.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
  */
 import { handlerFailed } from '../../../world/records/applications.ts';
 import { deadLetterRouted } from '../../../world/records/messages.ts';

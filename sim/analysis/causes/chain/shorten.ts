@@ -1,8 +1,4 @@
-/**
- * Chooses the links of a causal chain that the "Why" section shows.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
- */
+/** Chooses the links of a causal chain that the "Why" section shows. */
 import type { LinkRole, LinkFacts, Chain } from '../../result/chain.ts';
 
 const KEY_LINKS_MAX = 5;

@@ -1,9 +1,7 @@
 /**
  * Decides which timeout settings "Why" cites for a wait. A record of a wait names all timers that were running, but the
- * wait may have ended for another reason. So a link of the chain holds them in `timers`, and they only move to its
- * `settings` if they ended a part of the wait.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
+ * wait may have ended for another reason. So a link of the causal chain holds them in `timers`, and they only move to
+ * its `settings` if they ended a part of the wait.
  */
 import type { WaitPart } from '../../result/wait-parts.ts';
 import type { Chain, ChainSetting, LinkFacts } from '../../result/chain.ts';

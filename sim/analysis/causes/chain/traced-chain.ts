@@ -1,7 +1,6 @@
 /**
- * A causal chain as the analysis traces it. Each link has a statement, which the output words.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
+ * Declares the causal chain as the analysis traces it: the events (links) from a fault to a problem. Each link has a
+ * statement, which the output turns into a sentence.
  */
 import type { StatedStep } from './steps.ts';
 import type { RecordReading } from '../evidence/records/record-traits.ts';

@@ -1,9 +1,4 @@
-/**
- * Supplies a causal chain with the obstacles of a wait, each with its reason.
- *
- * A chain is the sequence of events (links) from a fault to a problem. An obstacle is something that a client had to
- * wait for, such as an alarm or an election.
- */
+/** Supplies a causal chain with the obstacles that a client had to wait for, each with its reason. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { type Reason, listRecords } from '../evidence/explanation.ts';

@@ -1,8 +1,4 @@
-/**
- * Merges the pieces of a wait, one for each recorded obstacle, into the few parts that an answer shows.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Merges the pieces of a wait, one for each recorded obstacle, into the few parts that an answer shows. */
 import { SECOND_US } from '../../../time.ts';
 import type { LocateSetting } from '../../../scenario/queries/setting-places.ts';
 import { measureOverlapUs } from '../../facts/cluster/spans.ts';

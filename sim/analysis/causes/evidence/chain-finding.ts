@@ -1,8 +1,4 @@
-/**
- * Declares the conclusions that a causal chain draws from several records, or from the scenario.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
- */
+/** Declares the conclusions that a causal chain draws from several records, or from the scenario. */
 import type { BufferDropReason } from '../../../world/records/messages.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { LineageBreak } from '../../facts/jobs/lineage.ts';

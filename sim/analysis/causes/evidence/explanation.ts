@@ -1,7 +1,6 @@
 /**
- * Declares `Explanation`, the common type for the cause of an outcome, the reason for a wait, and the end of a chain.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
+ * Declares `Explanation`, the common type for the cause of an outcome, the reason for a wait, and the end of a causal
+ * chain.
  */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import type { LinkRole } from '../../result/chain.ts';

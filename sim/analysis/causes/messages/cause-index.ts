@@ -1,9 +1,6 @@
 /**
  * Looks up the cause of any affected message. The ledger counts deliveries and copies, but the scorecard counts the
- * messages whose jobs went wrong. This index gives the causes of exactly those messages.
- *
- * A job is one message that one subscriber has to process. A scorecard is a run's row of totals: lost, duplicates,
- * outage and so on.
+ * messages that a subscriber did not process exactly once. This index gives the causes of exactly those messages.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../../facts/messages/accounts.ts';

@@ -2,8 +2,6 @@
  * Causes of lost messages: no client received them, and no policy ended them. `LossCauses` finds the decision that took
  * the messages away. `findLossCause` adds the records behind the decision: the end of the replica, the outage, the
  * leader that went on without the copy. The first row of `table` that holds for this case is the cause.
- *
- * A copy is one message in one queue.
  */
 import type { Fact, Leadership, ReplicaEnded } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -2,8 +2,8 @@
  * Adds a cause to each row of the table of outcomes, which has one row for each message and subscriber: for example,
  * "shop-17 was lost for billing, because an unsynchronised mirror was promoted".
  *
- * Rows are handled in ranges of consecutive messages from one publisher. A job is one message that one subscriber has
- * to process. The root of a message is the original message from which a chain of services derived it.
+ * Rows are handled in ranges of consecutive messages from one publisher. The root of a message is the original message
+ * from which a chain of services derived it.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';

@@ -1,8 +1,6 @@
 /**
  * Causes of losses between two queues: of dead letters, and over a shovel or federation link. Also direct replies.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * `cause.ts` explains the table.
  */
 import { DIRECT_REPLY_TO } from '../../../rabbitmq/broker/amqp/methods.ts';
 import { IdFlag } from '../../facts/messages/message-flags.ts';

@@ -1,8 +1,6 @@
 /**
  * Causes of losses in queues of all types: lost disks, and commands with which operators delete what a node had.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * `cause.ts` explains the table.
  */
 import type { Leadership, QueueGone } from '../../facts/cluster/fact.ts';
 import {

@@ -1,9 +1,4 @@
-/**
- * Causes of losses in classic queues, mirrored or not.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
- */
+/** Causes of losses in classic queues, mirrored or not. `cause.ts` explains the table. */
 import { syncCrashed } from '../../../world/records/cluster.ts';
 import type { LeaderLost, Leadership, DecisionMoment, QueueGone } from '../../facts/cluster/fact.ts';
 import { type CauseRow, indexByKind } from './cause.ts';

@@ -1,8 +1,6 @@
 /**
- * Causes of losses that follow from MQTT: from its QoS, its sessions and wills, and from MQTT.js.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of losses that follow from MQTT: from its QoS, its sessions and wills, and from MQTT.js. `cause.ts` explains
+ * the table.
  */
 import { IdFlag } from '../../facts/messages/message-flags.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';

@@ -1,8 +1,6 @@
 /**
- * Causes of losses in classic queues during a partition, or through the strategy that handles it.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of losses in classic queues during a partition, or through the strategy that handles it. `cause.ts` explains
+ * the table.
  */
 import type { OutageKind } from '../../../world/records/cluster.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';

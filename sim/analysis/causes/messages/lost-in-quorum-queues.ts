@@ -1,8 +1,6 @@
 /**
- * Causes of losses in quorum queues. Most lost messages were never on a majority of members.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of losses in quorum queues. Most lost messages were never on a majority of members. `cause.ts` explains the
+ * table.
  */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import { indexByKind } from './cause.ts';

@@ -1,8 +1,6 @@
 /**
- * Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients are those of AMQP 0-9-1.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of losses that follow from STOMP or AMQP 1.0. Other losses of their clients have the same causes as with AMQP
+ * 0-9-1. `cause.ts` explains the table.
  */
 import { CopyFlag } from '../../facts/messages/message-flags.ts';
 import type { ClientProtocol } from '../../facts/cluster/protocol-history.ts';

@@ -1,8 +1,6 @@
 /**
  * Causes of losses in streams. Lost messages were in the memory of too few replicas, or were sent to a former writer.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * `cause.ts` explains the table.
  */
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import { indexByKind } from './cause.ts';

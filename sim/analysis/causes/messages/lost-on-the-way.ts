@@ -1,8 +1,6 @@
 /**
- * Causes of losses on the way from a publisher to a queue, or from a queue to a consumer.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of losses on the way from a publisher to a queue, or from a queue to a consumer. `cause.ts` explains the
+ * table.
  */
 import { closeMissed } from '../../../world/records/messages.ts';
 import { CopyFlag, IdFlag } from '../../facts/messages/message-flags.ts';

@@ -1,9 +1,4 @@
-/**
- * Causes of the loss of messages for which routing found no queue.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
- */
+/** Causes of the loss of messages for which routing found no queue. `cause.ts` explains the table. */
 import {
   all,
   citedOr,

@@ -1,8 +1,6 @@
 /**
- * Causes of messages that the delayed message plugin took, and that never reached their queue.
- *
- * The first row whose `when` matches a lost message is its cause. `cause.ts` describes the rows, and `lost-case.ts`
- * what they can test.
+ * Causes of messages that the delayed message plugin took, and that never reached their queue. `cause.ts` explains the
+ * table.
  */
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';

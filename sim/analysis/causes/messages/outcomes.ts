@@ -1,8 +1,6 @@
 /**
- * Closes the accounts: each message and each copy gets its outcome, each affected message gets its cause, and the sums
- * are checked. Messages are settled in ranges with equal histories.
- *
- * To settle means to decide the final outcome after the run, not to acknowledge. A copy is one message in one queue.
+ * Settles the accounts after the run: each message and each of its copies in a queue gets its outcome, each affected
+ * message gets its cause, and the sums are checked. Messages are settled in ranges with equal histories.
  */
 import type { QueueGone } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,8 +1,4 @@
-/**
- * Declares the inputs and the results of the search for wait causes.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
- */
+/** Declares the inputs and the results of the search for the causes of waits. */
 import type { Observation } from '../../../world/records/observation.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import type { UnansweredCalls } from '../../facts/messages/applications.ts';

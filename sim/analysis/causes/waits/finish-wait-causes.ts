@@ -1,8 +1,4 @@
-/**
- * Completes the wait causes of a run with their resolved reasons and the steps behind them.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
- */
+/** Completes the wait causes of a run with their resolved reasons and the steps behind them. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,8 +1,4 @@
-/**
- * Adds the waits of consumers for deliveries to the other wait causes of a run.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
- */
+/** Adds the waits of consumers for deliveries to the causes of the run's other waits. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { History } from '../../facts/cluster/history.ts';

@@ -1,8 +1,4 @@
-/**
- * Finds the reason behind each wait cause, from `reasons-of-nodes.ts` and `reasons-of-clients.ts`.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
- */
+/** Finds the reason behind each wait cause, from `reasons-of-nodes.ts` and `reasons-of-clients.ts`. */
 import { Identity, type QueueUsers } from './obstacles/identity.ts';
 import { BacklogExplainer } from './obstacles/backlog.ts';
 import { Obstacles } from './obstacles/obstacles.ts';

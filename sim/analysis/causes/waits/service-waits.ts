@@ -1,8 +1,4 @@
-/**
- * Gives each node of the service graph its longest wait and its lateness.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Gives each node of the service graph its longest wait and its lateness. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { Workload } from '../../../scenario/model.ts';

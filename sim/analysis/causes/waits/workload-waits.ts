@@ -1,8 +1,4 @@
-/**
- * Assigns the waits of a run to its workloads. The service graph and the timelines select from these.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Assigns the waits of a run to its workloads. The service graph and the timelines select from these. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { Workload } from '../../../scenario/model.ts';

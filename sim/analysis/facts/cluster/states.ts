@@ -1,8 +1,6 @@
 /**
  * The states of nodes, queues and clients over time. Lanes, key events, wait causes and causes select from these, and
  * derive none of their own. Each list is in order of time, without overlaps or equal neighbours.
- *
- * A wait cause is a disruption of the cluster, or another reason that several waits share.
  */
 import type { ObservedNodeState, ObservedQueue } from '../../../world/records/observation.ts';
 import type { ClientPeriod } from './client-history.ts';

@@ -1,8 +1,4 @@
-/**
- * Decides whether the jobs that wait at the end of a run would be processed if it went on.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Decides whether the messages that still wait at the end of a run would be processed if it went on. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { longestTaskBegan } from '../../../world/records/announcements.ts';

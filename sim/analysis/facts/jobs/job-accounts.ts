@@ -1,8 +1,6 @@
 /**
- * What the ledger keeps about jobs, in addition to its accounts of messages and copies. A message that is processed at
- * its first delivery costs two bits.
- *
- * A job is one message that one subscriber has to process.
+ * What the ledger keeps about jobs (one per message and subscriber), in addition to its accounts of messages and
+ * copies. A message that is processed at its first delivery costs two bits.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../messages/accounts.ts';

@@ -1,9 +1,6 @@
 /**
  * The part of the ledger that follows jobs: whether each message was processed by each of its subscribers, and how
  * often. `watch-jobs.ts` keeps the accounts during the run, and `settle-jobs.ts` reads them at its end.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { fail } from '../../../kernel/invariant.ts';

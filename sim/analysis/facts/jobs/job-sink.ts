@@ -1,9 +1,6 @@
 /**
- * Declares the interface that receives jobs as they are settled. The tally of totals and the table of outcomes
- * implement it.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
+ * Declares the interface that receives jobs as their final states are decided. The tally of totals and the table of
+ * outcomes implement it.
  */
 import type { PublisherAccount } from '../messages/accounts.ts';
 import type { Decision } from '../messages/decisions.ts';

@@ -1,9 +1,4 @@
-/**
- * Keeps what is needed to find the causes of a group of jobs: their messages, and the records that ended them.
- *
- * A job is one message that one subscriber has to process. A group holds the jobs that ended in the same way, in the
- * same queue.
- */
+/** Keeps what is needed to find the causes of a group of jobs: their messages, and the records that ended them. */
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { MessageSet } from '../cluster/message-set.ts';
 import type { LoggedRecord } from '../cluster/record-log.ts';

@@ -1,8 +1,4 @@
-/**
- * Decides the final state of one job from the copies of its message.
- *
- * A job is one message that one subscriber has to process. A copy is one message in one queue.
- */
+/** Decides the final state of a job, which is one message for one subscriber, from the message's copies in queues. */
 import type { JobState } from '../../../scenario/results.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobMark, MessageKey, Subscription } from './job-accounts.ts';

@@ -1,9 +1,4 @@
-/**
- * Adds up settled jobs: by group, by consumer and over time.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
- */
+/** Adds up the jobs of a finished run: by consumer, over time, and in groups that ended alike in the same queue. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { classifyGroup, type RoutingCounts } from '../../result/job-outcomes.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';

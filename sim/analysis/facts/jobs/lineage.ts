@@ -1,8 +1,6 @@
 /**
  * The lineage of a message: all its copies, as a graph of queues. Dead-lettering, shovels, federation and the
  * republishing of a consumer lead from one queue to the next.
- *
- * A copy is one message in one queue. A job is one message that one subscriber has to process.
  */
 import type { History } from '../cluster/history.ts';
 import type { CopyAccount } from '../messages/accounts.ts';

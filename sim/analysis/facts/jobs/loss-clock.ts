@@ -2,8 +2,6 @@
  * Finds when messages were lost, as the time series reports it. The last copy may vanish at another time: a former
  * leader erases its queue long after an unsynchronised mirror took over, and the disk of a removed node is never
  * erased.
- *
- * A copy is one message in one queue.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount, CopyAccount } from '../messages/accounts.ts';

@@ -1,8 +1,6 @@
 /**
  * Infers the jobs of subscribers behind a delay queue, shovel or federation link, whose own queue was missing when the
  * message moved on.
- *
- * A job is one message that one subscriber has to process.
  */
 import { SECOND_US } from '../../../time.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';

@@ -1,8 +1,6 @@
 /**
- * Tracks the messages that a service publishes (its outputs) for each job. It may publish several times for one job,
- * after a redelivery or a retry. A failed output only becomes a job itself if it was the last attempt.
- *
- * A job is one message that one subscriber has to process.
+ * Tracks the messages that a service publishes (its outputs) for each of its jobs. It may publish several times for one
+ * job, after a redelivery or a retry. A failed output only becomes a job itself if it was the last attempt.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { CopyAccount, PublisherAccount } from '../messages/accounts.ts';

@@ -1,8 +1,4 @@
-/**
- * Finds the time at which a job reached its outcome. Tables, timelines and time windows all use this time.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Finds the time at which a job reached its outcome. Tables, timelines and time windows all use this time. */
 import type { JobAccounts, MessageKey } from './job-accounts.ts';
 import type { JobOrigin } from './job-sink.ts';
 import type { TracedJob } from './job-state.ts';

@@ -1,9 +1,6 @@
 /**
- * Provides the table of outcomes, with a row for each message and subscriber. It stores no rows: each read settles the
- * accounts of jobs again. `result.work` has the totals of the same walk.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
+ * Provides the table of outcomes, with a row for each message and subscriber. It stores no rows: each read derives them
+ * from the accounts of jobs again. `result.work` has the totals of the same walk.
  */
 import { classifyGroup, type JobOutcome, type RoutingCounts } from '../../result/job-outcomes.ts';
 import type { JobGroup } from '../../result/work.ts';

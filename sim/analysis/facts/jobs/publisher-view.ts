@@ -1,8 +1,4 @@
-/**
- * Corrects the state of a traced job by what only its publisher knows: confirms, returns, calls and failed outputs.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Corrects the state of a traced job by what only its publisher knows: confirms, returns, calls and failed outputs. */
 import type { Decision } from '../messages/decisions.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { IdFlag } from '../messages/message-flags.ts';

@@ -1,8 +1,4 @@
-/**
- * How often a subscriber received and processed a message, and which delivery made it a duplicate.
- *
- * A job is one message that one subscriber has to process.
- */
+/** How often a subscriber received and processed a message, and which delivery made it a duplicate. */
 import type { CopyAccount } from '../messages/accounts.ts';
 import {
   isFinished,

@@ -1,7 +1,6 @@
 /**
- * Reads from the scenario how each client behaves, as far as jobs depend on it. Real clients are not in the scenario.
- *
- * A job is one message that one subscriber has to process.
+ * Reads from the scenario how each client behaves, as far as that decides which messages count as processed. Real
+ * clients are not in the scenario.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';

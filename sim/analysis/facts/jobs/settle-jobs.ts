@@ -1,8 +1,7 @@
 /**
- * Gives every job its state when the run is over. `trace-message.ts` follows the copies of a message. This file adds
- * the messages that reached no queue or were never sent, and `publisher-view.ts` what only their publisher knows.
- *
- * A job is one message that one subscriber has to process. A copy is one message in one queue.
+ * Gives every job (one per message and subscriber) its final state when the run is over. `trace-message.ts` follows the
+ * copies of a message. This file adds the messages that reached no queue or were never sent, and `publisher-view.ts`
+ * what only their publisher knows.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { fail } from '../../../kernel/invariant.ts';

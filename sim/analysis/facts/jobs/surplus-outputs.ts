@@ -1,8 +1,6 @@
 /**
  * Keeps the repeated outputs of a service from counting as losses. A discarded output is not a loss if its subscriber
  * has processed another one for the same input. If all are discarded in the same way, they count as one loss.
- *
- * A job is one message that one subscriber has to process.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Inbox, Inboxes } from './inboxes.ts';

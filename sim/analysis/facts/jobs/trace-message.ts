@@ -1,8 +1,6 @@
 /**
  * Finds the jobs of one message, and the state of each. Each consumed queue that its lineage reaches first is the home
  * of one job. The job owns every copy that follows from there, up to a queue that serves other consumers.
- *
- * A job is one message that one subscriber has to process.
  */
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import { IdFlag } from '../messages/message-flags.ts';

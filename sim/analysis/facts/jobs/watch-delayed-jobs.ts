@@ -1,8 +1,4 @@
-/**
- * Notes the delays of messages, and marks the jobs of those that the plugin has lost, or still holds at the end.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Notes the delays of messages, and marks the jobs of those that the plugin has lost, or still holds at the end. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { delayLost, delayPending, delayStranded, delayBegan } from '../../../world/records/delays.ts';
 import type { HeardRecord } from '../../../world/records/record.ts';

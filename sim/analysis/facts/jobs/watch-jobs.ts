@@ -1,8 +1,6 @@
 /**
  * Keeps the accounts of jobs from the journal. An acknowledgement counts as a success unless the client has said
  * otherwise, which real clients never do.
- *
- * A job is one message that one subscriber has to process.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';

@@ -1,8 +1,6 @@
 /**
  * Counts messages that are lost, or in danger, at a moment of a run. The accounts do not change; `Outcomes` settles
  * them at the end.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`).
  */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { History } from '../cluster/history.ts';

@@ -1,8 +1,6 @@
 /**
  * Updates the accounts from fast-forward's bulk records, each of which stands for many messages. They leave the same
  * state as single records would.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`).
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import {

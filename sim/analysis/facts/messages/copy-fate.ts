@@ -1,7 +1,6 @@
 /**
- * Decides the one outcome of each copy, from the accounts and from the state of its queue at the end of the run.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`). A copy is one message in one queue.
+ * Decides the one outcome of each copy (a message in one queue), from the accounts and from the state of its queue at
+ * the end of the run.
  */
 import { fail } from '../../../kernel/invariant.ts';
 import type { CopyAccount } from './accounts.ts';

@@ -2,8 +2,6 @@
  * Accounts of the messages that the delayed message plugin holds. Such a message becomes a copy when it is due. One
  * that never is gets a copy for each queue that it was meant for, so that every subscriber counts it. The copy's last
  * decision says what became of it.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`). A copy is one message in one queue.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import * as records from '../../../world/records/delays.ts';

@@ -1,8 +1,4 @@
-/**
- * Accounts of deliveries to consumers and to the drain: repeats, acknowledgements, order.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`).
- */
+/** Accounts of deliveries to consumers and to the drain: repeats, acknowledgements, order. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { bulkRedelivered } from '../../../world/records/bulk.ts';
 import { phase } from '../../../world/records/cluster.ts';

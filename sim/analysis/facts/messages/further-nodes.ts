@@ -1,8 +1,6 @@
 /**
- * Tracks which nodes hold each copy, for the nodes beyond those that the 32 bits of `CopyFlag` have room for. The
- * entries of a copy are forgotten when its leader has finished it.
- *
- * A copy is one message in one queue.
+ * Tracks which nodes hold each copy of a message, for the nodes beyond those that the 32 bits of `CopyFlag` have room
+ * for. The entries of a copy are forgotten when its leader has finished it.
  */
 import { NODE_SLOTS } from './message-flags.ts';
 

@@ -1,8 +1,4 @@
-/**
- * Tracks which consumer has a copy, from when the queue delivers it until the leader removes it.
- *
- * A copy is one message in one queue.
- */
+/** Tracks which consumer has a message, from when the queue delivers it until the leader removes it. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { handlerInterrupted } from '../../../world/records/applications.ts';

@@ -2,8 +2,6 @@
  * Dead letters that a queue keeps until the target queues have them (QQ-25), and how often each was sent to each
  * target. If no answer comes, the queue sends a dead letter again, and the target may then have it twice. The second
  * sending is noted as the decision that requeued the copy. So is a dead letter that a crash repeats (QQ-47).
- *
- * A copy is one message in one queue.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import type { RecordType } from '../../../kernel/record-type.ts';

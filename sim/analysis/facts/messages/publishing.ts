@@ -1,8 +1,4 @@
-/**
- * Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`).
- */
+/** Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import {

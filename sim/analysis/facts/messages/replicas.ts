@@ -2,8 +2,6 @@
  * Accounts of replicas: the nodes that hold a copy, and the decisions that took the copy away. A mirror writes no
  * record when it drops a copy that its leader finished, so the mark of this mirror stays set. The mark is harmless,
  * because holders matter only for copies that no client received.
- *
- * The accounts are the state that is kept for each message (see `accounts.ts`). A copy is one message in one queue.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import { queueDeclared } from '../../../world/records/cluster.ts';

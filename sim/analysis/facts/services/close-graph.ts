@@ -1,8 +1,4 @@
-/**
- * Turns the finished service graph into the plain data of `result.services`.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Turns the finished service graph into the plain data of `result.services`. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import { SECOND_US } from '../../../time.ts';

@@ -1,8 +1,4 @@
-/**
- * Finds the service at which the damage of a job began.
- *
- * A job is one message that one subscriber has to process.
- */
+/** Finds the service at which the damage of a job began. */
 import type { OwnDamage } from '../../result/services.ts';
 import type { JobReason } from '../../result/work.ts';
 import type { JobAccounts } from '../jobs/job-accounts.ts';

@@ -1,8 +1,6 @@
 /**
  * Passes damage down the service graph. If a service never produced an output, the subscribers of that output inherit
  * the damage of its input. If the run does not show who they are, they are marked as doubtful, and nothing is counted.
- *
- * The service graph shows which workloads send messages to which.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Audience, Audiences } from './audiences.ts';

@@ -1,8 +1,4 @@
-/**
- * Holds the service graph while its counts are still being added up.
- *
- * The service graph shows which workloads send messages to which.
- */
+/** Holds the service graph while its counts are still being added up. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { OwnDamage } from '../../result/services.ts';
 import type { Inbox } from '../jobs/inboxes.ts';

@@ -1,9 +1,4 @@
-/**
- * Settles the jobs of a run, and builds its service graph from the same walk.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
- */
+/** Decides the final state of each job of a run, and builds the service graph in the same pass. */
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { describeRole, isForwarder, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import { classifyGroup } from '../../result/job-outcomes.ts';

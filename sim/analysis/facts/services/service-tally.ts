@@ -1,9 +1,4 @@
-/**
- * Counts the settled jobs for each subscriber in the service graph, in the same pass that produces `result.work`.
- *
- * A job is one message that one subscriber has to process. To settle means to decide the final outcome after the run,
- * not to acknowledge.
- */
+/** Counts the jobs of each subscriber in the service graph, in the same pass that produces `result.work`. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import type { JobState } from '../../../scenario/results.ts';
 import { passesIdsOn } from '../../../scenario/workload-roles.ts';

@@ -1,8 +1,6 @@
 /**
- * Finds routing keys that seem to be meant for a binding which carried nothing. Its subscriber has no jobs for those
- * messages, so it would look complete as long as it gets others.
- *
- * A job is one message that one subscriber has to process.
+ * Finds routing keys that seem to be meant for a binding which carried nothing. Those messages are not counted as due
+ * to its subscriber, so it would look complete as long as it gets others.
  */
 import { countEdits } from '../../../catalog/rules/suggestions.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';

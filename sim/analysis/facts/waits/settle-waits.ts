@@ -3,8 +3,6 @@
  * none, unless it works at full capacity. The meter only knows the messages that arrived, so this adds the others. One
  * that is still held at the end stays pending. Lost and unsent ones are pending from when the first was due until the
  * last was. The outputs of a service are pending while the service waits, and while a fault makes its attempts fail.
- *
- * A job is one message that one subscriber has to process.
  */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';

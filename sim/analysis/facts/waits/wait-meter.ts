@@ -1,8 +1,6 @@
 /**
  * Records when each subscriber starts messages, and when they were pending: due, unfinished, and with no working
  * handler. That is only known once a message starts or ends. `settle-waits.ts` adds the messages that never do.
- *
- * A job is one message that one subscriber has to process.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';

@@ -1,8 +1,4 @@
-/**
- * Offers the moves that end a fault which a step of the scenario has left in force.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that end a fault which a step of the scenario has left in force. */
 import { list, quoteFew } from '../../../output/words/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { isLink, toProcessKeys } from '../../../scenario/chaos/verb.ts';

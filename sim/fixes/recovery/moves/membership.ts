@@ -1,8 +1,4 @@
-/**
- * Offers the moves that overrule a node's peers, or erase a node. None can be undone.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that overrule a node's peers, or erase a node. None can be undone. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { chooseVerb, list } from '../../../output/words/phrases.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';

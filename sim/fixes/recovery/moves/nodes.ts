@@ -1,8 +1,4 @@
-/**
- * Offers the moves that start and restart nodes.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that start and restart nodes. */
 import { listTaskMachines } from '../../../kubernetes/kubectl-task.ts';
 import { list } from '../../../output/words/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';

@@ -1,8 +1,4 @@
-/**
- * Offers the moves that declare or replace queues, restore their routes, and restart their clients.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that declare or replace queues, restore their routes, and restart their clients. */
 import { formatBindingName } from '../../../rabbitmq/node/holdings.ts';
 import type { DefinitionKind } from '../../../world/records/inventory.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';

@@ -1,8 +1,4 @@
-/**
- * Offers the moves that give queues and streams their replicas back.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that give queues and streams their replicas back. */
 import { FORCED_SHRINK_SINCE } from '../../../catalog/versions/old-releases/cli-syntax.ts';
 import { compareVersions, getVersion } from '../../../catalog/versions/versions.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';

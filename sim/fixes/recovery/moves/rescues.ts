@@ -1,8 +1,4 @@
-/**
- * Offers the moves that save the messages of some nodes, before another move discards them.
- *
- * A move is one action of an operator in a plan to recover the cluster.
- */
+/** Offers the recovery moves that save the messages of some nodes, before another move discards them. */
 import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { list, quoteFew } from '../../../output/words/phrases.ts';

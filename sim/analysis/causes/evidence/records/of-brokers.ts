@@ -1,8 +1,4 @@
-/**
- * Says what each record of a node or a queue means for a causal chain. `record-traits.ts` describes the fields.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
- */
+/** Says what each record of a node or a queue means for a causal chain. `record-traits.ts` describes the fields. */
 import * as cluster from '../../../../world/records/cluster.ts';
 import * as messages from '../../../../world/records/messages.ts';
 import * as pods from '../../../../world/records/pods.ts';

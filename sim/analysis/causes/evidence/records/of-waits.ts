@@ -1,8 +1,4 @@
-/**
- * Says what each kind of recorded wait means for a causal chain. `record-traits.ts` describes the fields.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
- */
+/** Says what each kind of recorded wait means for a causal chain. `record-traits.ts` describes the fields. */
 import { redeliveryIgnored } from '../../../../world/records/applications.ts';
 import { isRefusal } from '../trace.ts';
 import { type RecordContext, type RecordTraits, identifyLength } from './record-traits.ts';

@@ -1,8 +1,4 @@
-/**
- * Finds what a record on a causal chain means, in the tables beside this file.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
- */
+/** Finds what a record on a causal chain means, in the tables beside this file. */
 import { rules } from '../../../../catalog/rules/registry.ts';
 import { waitBegan } from '../../../../world/records/reasons.ts';
 import type { History } from '../../../facts/cluster/history.ts';

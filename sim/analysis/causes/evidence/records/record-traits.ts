@@ -1,7 +1,5 @@
 /**
  * Declares the traits of a journal record, which say how a causal chain treats it: for example, as a detail to omit.
- *
- * A chain is the sequence of events (links) from a fault to a problem.
  */
 import type { RecordType } from '../../../../kernel/journal.ts';
 import type { CitedHazard } from '../../../../catalog/rules/hazard-id.ts';

@@ -1,8 +1,4 @@
-/**
- * The obstacles of a connected client: the waits of its channels, and delays on the way to its node.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** The obstacles of a connected client: the waits of its channels, and delays on the way to its node. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { MeasuredWait } from '../../../facts/cluster/measured-waits.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';

@@ -1,8 +1,4 @@
-/**
- * Turns the waits that a client and its connection have recorded into obstacles.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Turns the waits that a client and its connection have recorded into obstacles. */
 import { groupBy } from '../../../../kernel/get-or-insert.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import type { History } from '../../../facts/cluster/history.ts';

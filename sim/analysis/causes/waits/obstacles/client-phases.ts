@@ -1,8 +1,4 @@
-/**
- * The phases of a client's own waits, and what ended each.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Divides a client's own waits into phases, and finds what ended each. */
 import { connectionLost } from '../../../../world/records/cluster.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { MeasuredWait } from '../../../facts/cluster/measured-waits.ts';

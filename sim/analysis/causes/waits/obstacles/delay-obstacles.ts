@@ -1,8 +1,4 @@
-/**
- * What held up messages that reach their queue through the delayed message plugin.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** What held up messages that reach their queue through the delayed message plugin. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import { state } from '../../evidence/reason-statement.ts';

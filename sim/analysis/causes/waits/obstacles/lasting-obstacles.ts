@@ -1,8 +1,4 @@
-/**
- * Obstacles that never end: a channel can stay stuck after a partition, although its queue works again.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Obstacles that never end: a channel can stay stuck after a partition, although its queue works again. */
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';

@@ -1,8 +1,4 @@
-/**
- * What kept one host from hearing another: a silence, a lost connection between nodes, or a link that is too slow.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** What kept one host from hearing another: a silence, a lost connection between nodes, or a link that is too slow. */
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
 import { proxyDiscarded, proxyServerDown, proxyTimedOut } from '../../../../world/records/proxies.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';

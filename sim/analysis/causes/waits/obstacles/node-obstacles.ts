@@ -1,8 +1,4 @@
-/**
- * What kept a node from working: its outages with their phases, and its disk.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** What kept a node from working: its outages with their phases, and its disk. */
 import type { OutageFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';

@@ -1,8 +1,6 @@
 /**
  * Lists what one client depends on, from near to far: its own connection and the state of its queue, then its channel
  * and the replicas behind it, and at last the workloads that feed the queue.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
  */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';

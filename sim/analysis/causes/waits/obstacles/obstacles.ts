@@ -1,8 +1,6 @@
 /**
  * Finds what held up a client, by following the records from the client to its channel, its queue, and the disk or peer
  * that the queue waited for. `obstacle-tiers.ts` lists them, and `divide-wait.ts` gives each its piece of the wait.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
  */
 import { getOrInsert, groupBy } from '../../../../kernel/get-or-insert.ts';
 import { faultBegan } from '../../../../world/records/cluster.ts';

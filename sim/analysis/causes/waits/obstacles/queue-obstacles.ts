@@ -1,8 +1,4 @@
-/**
- * Turns the periods in which a queue did not serve its clients into obstacles.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Turns the periods in which a queue did not serve its clients into obstacles. */
 import { rulesByName } from '../../../../catalog/rules/registry.ts';
 import {
   getWorkloadClients,

@@ -1,8 +1,4 @@
-/**
- * The obstacles behind a queue, as seen from one node: its leader, an election, other replicas, or metadata.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** The obstacles behind a queue, as seen from one node: its leader, an election, other replicas, or metadata. */
 import { getOrInsert, groupBy } from '../../../../kernel/get-or-insert.ts';
 import type { SystemGroup } from '../../../../world/records/measured-waits.ts';
 import { copyRequeued } from '../../../../world/records/messages.ts';

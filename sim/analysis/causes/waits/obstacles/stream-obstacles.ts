@@ -1,8 +1,4 @@
-/**
- * Finds the recorded events that leave a client of a healthy stream waiting forever.
- *
- * An obstacle is something that a client had to wait for, such as an alarm or an election.
- */
+/** Finds the recorded events that leave a client of a healthy stream waiting forever. */
 import type { Workload } from '../../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../../../scenario/workload-roles.ts';
