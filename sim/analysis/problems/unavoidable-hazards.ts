@@ -102,7 +102,10 @@ function nameLosses({ problems, result }: RunWithProblems): readonly (Unavoidabl
   );
 }
 
-/** Lists the wait causes behind a column of the scorecard. Empty for columns that waits do not explain. */
+/**
+ * Lists the causes of the lasting damage in a column of the scorecard: a bad ending, stuck or unconfirmed messages, or
+ * clients that never recover. Empty for other columns.
+ */
 function listLastingDamage(
   { problems, result }: RunWithProblems,
   column: ScorecardColumn,

@@ -24,7 +24,7 @@ export interface BufferDrop {
 }
 
 /**
- * Finds the drops from a publisher's buffer that explain most of these unsent messages, or else returns null.
+ * Finds the drops from a publisher's buffer that explain at least half of these unsent messages, or else returns null.
  * `findHoldUp` says why the messages were in the buffer.
  */
 export function findBufferDrop(

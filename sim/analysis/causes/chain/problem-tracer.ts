@@ -360,7 +360,7 @@ function traceWaitReason(waitCause: FoundWaitCause): TracedCause | undefined {
   return waitCause.reason === null ? undefined : traceWaitCause(waitCause, waitCause.reason);
 }
 
-/** Where no recorded wait explains a problem, the outcome of the messages of its clients does. */
+/** Traces a wait. If no record explains it, the chain follows what happened to the messages of the waiting clients. */
 function traceWait(facts: TracingFacts, waitCause: FoundWaitCause): TracedProblem {
   const cause = traceWaitReason(waitCause);
   const chain = facts.explainer?.explainWaitCause(waitCause, findStuckHomes(facts, waitCause));

@@ -9,9 +9,9 @@ import type { Decision, Decisions } from '../../facts/messages/decisions.ts';
 const DISCARD = 'destroyed';
 
 /**
- * The decision that would have destroyed this lost delivery if it had been requeued; null if none would have. That is
- * the outcome of a leader that delivers into a partition, is replaced by a mirror on the other side, and is discarded
- * before any consumer has emptied it.
+ * The decision that would have destroyed this lost delivery if it had been requeued; null if none would have. That
+ * happens if a leader delivers into a partition, is replaced by a mirror on the other side, and is discarded before any
+ * consumer has emptied it.
  */
 export function findLaterDiscard(
   delivery: Decision,

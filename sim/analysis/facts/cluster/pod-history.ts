@@ -20,7 +20,7 @@ export interface PodHistory {
   isSurplus: boolean;
   /** Time since which the pod has not been ready; null while it is ready. */
   troubledSinceUs: number | null;
-  /** The step that last changed the outcome of this pod. */
+  /** The number of the record behind the pod's latest change of state that had a recorded cause. */
   because: number;
   /** Number of containers that a startup or liveness probe has ended since the pod was last ready. */
   readonly killedBy: { startup: number; liveness: number };
@@ -40,7 +40,7 @@ export interface ZonePartition {
 /** The controller waited for this pod to become ready. */
 interface PodWait extends Span {
   readonly node: string;
-  /** The step that last changed the outcome of the pod. */
+  /** The `because` of the awaited pod when the wait began. */
   readonly because: number;
   /** Another pod did not exist meanwhile. */
   withholdsPods: boolean;

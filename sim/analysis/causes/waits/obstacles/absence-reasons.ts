@@ -96,7 +96,7 @@ export class AbsenceReasons {
     return { ...citeRecord(history, record, statement), ...(isBypassed && { despite: 'net_ticktime' }) };
   }
 
-  /** Finds the roles of the queue's replicas at this time. Null if the queue is not known. */
+  /** Finds the roles of the queue's replicas at this time. Null if it has no replicas then. */
   private findRoles(name: string, timeUs: number): QueueRoles | null {
     const { type, mirrored, replicas, members } = this.history.queue(name);
     const [leader] = replicas.claimants.at(timeUs).map(({ node }) => node);
@@ -123,7 +123,8 @@ export class AbsenceReasons {
   }
 
   /**
-   * Null unless one fault cut the client's node off from most members of the queue, but not from most of the cluster.
+   * Explains a wait by a fault that partitioned the client's node from most members of the queue, but not from most of
+   * the cluster. Null for other waits.
    */
   private explainMembersElsewhere({ server, queue }: AbsenceContext, period: Span): WaitReason | null {
     const roles = this.findRoles(queue, period.fromUs);
