@@ -112,7 +112,7 @@ export interface QueueAges {
   readonly ackedYetWaiting: number;
 }
 
-/** A message whose life is worth telling: one of those that share an outcome and a cause. */
+/** An example of the messages that share an outcome and a cause. The report shows its path. */
 export interface InterestingId {
   readonly publisher: number;
   readonly sequence: number;
@@ -360,15 +360,15 @@ export class Ledger {
     this.onOneSide = listMessagesOnOneSide(this.accounts, this.history);
     for (const { name, lastTakenUs } of this.accounts.queues) {
       const history = this.history.queue(name);
-      // The queue had stopped serving consumers, and has handed out nothing since.
+      // The queue had stopped serving consumers, and has delivered nothing since.
       const { leftOut } = history;
       if (leftOut !== null && lastTakenUs <= leftOut.timeUs) history.starvedBy = leftOut;
     }
   }
 
   /**
-   * The messages whose lives are worth telling: up to `cap` of each group with equal outcome, cause and queue. The
-   * first half are the first messages of the group. The others are spread evenly up to the last one. Call after
+   * Chooses the messages whose paths the report shows: up to `cap` of each group with equal outcome, cause and queue.
+   * The first half are the first messages of the group. The others are spread evenly up to the last one. Call after
    * `close`.
    */
   interestingIds(cap: number): InterestingId[] {

@@ -53,7 +53,7 @@ export function isOfSubject(
 function measureFigures({ subject, sums }: OutcomeLimit, evidence: RunEvidence): MetricSet {
   const counts = countOutcomes(subject, evidence);
   if (sums === undefined) return counts;
-  // A workload without jobs has no figures, so that a bound on the wrong one fails instead of passing unseen.
+  // A workload without jobs has no metrics, so that a bound on the wrong one fails instead of passing unseen.
   if (counts.total === undefined) return {};
   const add = (sum: OutcomeSum): number =>
     Object.entries(sum).reduce((all, [count, sign]) => all + sign * counts[count as OutcomeCount]!, 0);

@@ -68,7 +68,7 @@ export interface SightingSubjects {
   neverFinished: [];
   bytes: [size: number];
   hazard: [isShown: boolean, causes: readonly CauseSummary[]];
-  /** The figures that break a guarantee. */
+  /** The counts that break a guarantee. */
   broken: [figures: readonly (readonly [name: string, count: number])[]];
   /** `endUs` is null for a row of `at`. */
   runEnded: [endUs: number | null];

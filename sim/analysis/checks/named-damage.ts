@@ -167,7 +167,10 @@ export function findUnnamed(
   return { count, groups: unnamed, isPart: unnamed.length < groups.length };
 }
 
-/** The messages of several publishers are not told apart, so they are only named if all of them name them. */
+/**
+ * True if the group belongs to the subject of a limit. A group does not distinguish its publishers, so a limit on one
+ * of them only covers it if all of them have a limit.
+ */
 function isOwn(
   group: JobGroup,
   subject: NamedMessages['subject'],

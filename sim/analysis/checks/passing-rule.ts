@@ -172,7 +172,7 @@ function listNamedColumns({ scorecard = [], openColumns = [] }: ExpectBlock): re
   return [...scorecard.map(({ column }) => column), ...openColumns];
 }
 
-/** True if a client waits for good, and no other column says so. */
+/** True if a client waits forever, and no other column says so. */
 function hidesEndlessWait({ outage, not_recovered: unrecovered, stuck, ends }: Scorecard): boolean {
   return outage.end === 'never' && unrecovered + stuck + ends.length === 0;
 }

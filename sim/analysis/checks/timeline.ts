@@ -121,7 +121,7 @@ function listMessageEvents(groups: readonly CauseGroup[]): readonly KeptEvent[] 
     const { outcome, hazard, rule } = cause;
     const event = toMessageEventName(outcome);
     if (event === null) continue;
-    // Each cause keeps an event, or `never: true` would hold for those behind a large one.
+    // Each cause keeps at least one event. Otherwise, `never: true` would hold for a cause that follows a large one.
     const limit = Math.max(MESSAGE_EVENTS_MAX, events.length + 1);
     for (const range of dated) {
       const { publisher, from, count } = range;

@@ -27,8 +27,8 @@ export function selectUpperLimits(block: ExpectBlock): UpperLimits {
 }
 
 /**
- * The upper limits, and the other bounds on outcomes and on counters of damage without their numbers. Those were
- * written for one fault, but still name the kind of damage that the scenario expects.
+ * Keeps the upper limits. Other bounds on outcomes and on counters of damage lose their numbers, which were written for
+ * one fault, but stay to name the kind of damage that the scenario expects.
  */
 export function openExactLimits(block: ExpectBlock): UpperLimits {
   const open = <Limit extends MetricExpectation>(limit: Limit): Limit =>

@@ -178,7 +178,7 @@ export function holdsDamage(waitCause: FoundWaitCause, { work, messages }: Probl
   return work.groups.some((group) => covers(waitCause, group) && classifyGroup(group, messages) !== null);
 }
 
-/** True if a queue holds messages for good that no client waits for, such as dead letters that no target accepts. */
+/** True if a queue permanently holds messages that no client waits for, such as dead letters that no target accepts. */
 export function holdsOnlyMessages(waitCause: FoundWaitCause): boolean {
   return (
     findEnding(waitCause) === undefined &&

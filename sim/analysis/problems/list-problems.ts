@@ -42,7 +42,7 @@ const WEIGHTS: readonly Evidence['weight'][] = ['adverse', 'contained', 'slight'
 function rateImportance({ kind, substantial, follows, planned, evidence }: FoundProblem) {
   return {
     weight: evidence.weight,
-    // Even a single message that is gone for good outweighs any wait.
+    // Even a single message that is permanently gone outweighs any wait.
     isMinor: !substantial && kind !== 'dropped',
     isConsequence: follows !== undefined,
     isPlanned: planned === true || isWrittenDowntime(evidence),

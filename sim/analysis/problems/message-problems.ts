@@ -117,8 +117,8 @@ function isOfWholeRun({ check }: FailedCheck): boolean {
 }
 
 /**
- * Gives each damaged message a problem. Some are not a service's own damage: those that it inherits belong to the
- * problem of their origin, and the rest, such as dead letters that cannot move on, to their queue.
+ * Gives each damaged message a problem. Some are not a service's own damage: inherited ones belong to the problem of
+ * their origin, and the rest, such as dead letters that cannot move on, to their queue.
  */
 function addUnplacedGroups(drafts: readonly ProblemDraft[], facts: ProblemFacts): readonly ProblemDraft[] {
   const { work, messages, services } = facts;

@@ -280,7 +280,10 @@ function listClientWaitCauses({ waitCauses }: ProblemFacts): readonly FoundWaitC
   return waitCauses.filter((waitCause) => findEnding(waitCause) === undefined);
 }
 
-/** The waits of those who are in no service: clients that only declare queues, shovels, and the cluster itself. */
+/**
+ * Lists the waits that belong to no service: the waits of clients that only declare queues, shovels, and the cluster
+ * itself.
+ */
 function listUnplacedWaitCauses(
   ofServices: readonly ProblemDraft[],
   facts: ProblemFacts,
@@ -341,7 +344,7 @@ function findBacklog({
   if (isShort && !groups.some(({ queue }) => slowQueues?.has(queue))) return undefined;
   if (groups.length === 0 || work.time_to_drain === 0)
     return late ? { queues: [late.queue], laggingQueue: late.queue } : undefined;
-  // A backlog does not drain once its consumers have stopped for good.
+  // A backlog does not drain once its consumers have stopped permanently.
   if (groups.every((group) => waitCauses.some((waitCause) => covers(waitCause, group)))) return undefined;
   return { queues: groups.map(({ queue }) => queue), groups };
 }

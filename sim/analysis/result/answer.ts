@@ -59,7 +59,7 @@ export interface Answer {
   readonly table?: AnswerTable;
   /** For a matrix: its ties, and the choices for its other cases, in a sentence each. */
   readonly remarks?: readonly string[];
-  /** For one run: this run, and those with other seeds and fault lengths. Absent if no other run was made. */
+  /** For one run: this run, and the runs with other seeds and fault lengths. Absent if no other run was made. */
   readonly variations?: readonly TriedVariation[];
   /** `Worse`, and what a split-brain could have lost, with their runs. Absent if there is neither. */
   readonly claims?: readonly Claim[];
@@ -232,9 +232,9 @@ export interface AdviceLine {
   /** The file within the place, such as `application.yml`. */
   readonly file?: string;
   readonly text: string;
-  /** For a framework's line, if the table has several rows: the labels of those that it belongs to. */
+  /** For a framework's line, if the table has several rows: the labels of the rows that it belongs to. */
   readonly steps?: readonly string[];
-  /** For a change of pods: present if the line or its value is described in words, so that it cannot be pasted. */
+  /** For a change of pods: true if the line or its value is described in words, so that it cannot be pasted. */
   readonly in_words?: true;
   /** True if the user's release lacks what the line needs. A comment in `text` says what. */
   readonly needs_upgrade?: true;

@@ -87,7 +87,7 @@ export interface LinkFacts {
   readonly repeated_at?: readonly number[];
   /** True if the link needs no earlier event: the workload and the settings explain it. */
   readonly origin?: true;
-  /** For the cause of a wait without end: present if it ended at this time, and no record explains the rest. */
+  /** For the cause of a wait without end: when the cause ended, if no record explains the rest of the wait. */
   readonly ended_at?: number;
   /** The settings that decided it, the decisive one first. */
   readonly settings: readonly ChainSetting[];

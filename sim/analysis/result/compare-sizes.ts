@@ -73,7 +73,7 @@ export function compareSizes(before: readonly number[], after: readonly number[]
   );
 }
 
-/** The same for sizes that are summed up already. The means decide first, and then the worst runs. */
+/** Compares two sets of sizes by their summaries. The means decide first, and then the worst runs. */
 export function compareRanges(before: MeanRange, after: MeanRange, { slack, share }: Noise): number {
   const compare = (figure: 'mean' | 'max', measureChance: (less: MeanRange, more: MeanRange) => number) => {
     const [less, more] = before[figure] < after[figure] ? [before, after] : [after, before];

@@ -63,7 +63,7 @@ export interface MeasuredFailover {
   readonly untilUs: number;
   /** The name of the killed node. Absent for a zone or a proxy. */
   readonly node?: string;
-  /** The workloads that were away with the zone, or that get all their messages from those. */
+  /** The workloads that were away with the zone, or that get all their messages from such workloads. */
   readonly idle: readonly string[];
   /** The workloads that were still waiting when it returned. */
   readonly waiting: readonly string[];

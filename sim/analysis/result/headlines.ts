@@ -9,8 +9,8 @@ interface HeadlineTraits {
 }
 
 /**
- * An undecided run may still have lost messages, so it precedes delays. An ending that holds up no message follows
- * those that are stuck.
+ * An undecided run may still have lost messages, so it precedes delays. An ending that holds up no message ranks after
+ * stuck messages.
  */
 const headlines: Readonly<Record<HeadlineKind, HeadlineTraits>> = {
   confirmed_lost: { ranksAs: 'lost', rating: 'bad' },

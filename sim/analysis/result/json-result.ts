@@ -101,8 +101,8 @@ export interface JsonScorecard extends OutcomeCounts {
 }
 
 /**
- * The outcomes of the messages that a workload consumes, or else of those that it publishes, and the broker's counters.
- * The single clients of a workload, such as `shop.2`, have only the counters.
+ * The outcomes of the messages that a workload consumes, or else of the messages that it publishes, and the broker's
+ * counters. The single clients of a workload, such as `shop.2`, have only the counters.
  */
 export type JsonWorkload = Partial<OutcomeCounts> & {
   /** For a workload that consumes and publishes: the outcomes of what it published. */

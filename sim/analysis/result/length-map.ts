@@ -24,7 +24,7 @@ export interface MovedMap extends LengthMap {
 
 /** One fault, which all rows meet with the same seeds. */
 export interface LengthColumn {
-  /** Null for the runs as written, if no other length was tried. */
+  /** The length of the fault. Null for the runs as written, if no other length was tried. */
   readonly seconds: number | null;
   readonly seeds: number;
   readonly isWritten: boolean;

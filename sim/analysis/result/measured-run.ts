@@ -27,8 +27,8 @@ export interface Scorecard extends Readonly<Record<CountColumn, number>> {
   /** What is still wrong with the cluster at the end. Empty if it has recovered as far as the scenario lets it. */
   readonly ends: readonly BadEnding[];
   /**
-   * Members that the scenario itself leaves down or cut off, if `ends` is empty and there are any. The cluster then
-   * ends degraded, which is not healthy, but no problem either: no setting would bring them back.
+   * Members that the scenario itself leaves down or partitioned, if `ends` is empty and there are any. The cluster then
+   * ends degraded, which is not healthy, but not a problem either: no setting would bring them back.
    */
   readonly absentNodes?: readonly string[];
   /** The messages that the other side's winning a split-brain would have lost. Absent if there are none. */

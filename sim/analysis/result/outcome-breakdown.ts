@@ -9,7 +9,7 @@ export type OutcomesOverTime = Readonly<Partial<Record<CountColumn | 'redelivere
 export interface OutcomeBreakdown {
   /** A message counts once, as in the scorecard. */
   readonly series: OutcomesOverTime;
-  /** A message counts once for each subscriber. The empty name has those that reached no queue. */
+  /** A message counts once for each subscriber. Messages that reached no queue are under the empty name. */
   readonly byQueue: Readonly<Record<string, OutcomesOverTime>>;
   /** A message counts once, for the workload that published it. */
   readonly byPublisher: Readonly<Record<string, OutcomeTotals>>;

@@ -43,7 +43,7 @@ export interface MeasuredProblem extends ProblemMetrics {
   readonly recorded_seconds?: number;
   /** The services that inherit it. Absent if there are none. */
   readonly heirs?: readonly string[];
-  /** For a wait without end: present if a client of the service did not recover. */
+  /** For a wait without end: true if a client of the service did not recover. */
   readonly is_unrecovered?: true;
   /** For a bad ending: the queues or nodes that it concerns. */
   readonly subjects?: readonly string[];
@@ -53,7 +53,7 @@ export interface MeasuredProblem extends ProblemMetrics {
 
 /** A problem with its causes, as an answer has it. */
 export interface RunProblem extends MeasuredProblem {
-  /** For a wait: present if the service had others with the same reason. */
+  /** For a wait: how often the service waited for the same reason, if it did more than once. */
   readonly recurrence?: WaitRecurrence;
   /** The headline if it is about this problem. Absent if it is too small for one. */
   readonly headline?: { readonly kind: HeadlineKind; readonly sentence: string };

@@ -162,7 +162,7 @@ export interface QueueView {
   readonly state: ObservedQueueState;
 }
 
-/** An event of the timeline. `time` is in seconds. The other fields are those that the contract names for the event. */
+/** An event of the timeline. `time` is in seconds. The other fields depend on the kind of event. */
 export interface TimelineEvent {
   readonly time: number;
   readonly event: string;
@@ -229,7 +229,7 @@ export interface RunResult extends RunWaitCauses {
   readonly queue_risks?: QueueRisks;
   readonly causes: readonly CauseSummary[];
   readonly unroutable: readonly UnroutableSummary[];
-  /** Notes. Those that explain a problem come first. */
+  /** The notes on the run. Notes that explain a problem come first. */
   readonly notes: readonly NoteSummary[];
   /** The members of the cluster, as the metadata of each node lists them. */
   readonly members: Readonly<Record<string, readonly string[]>>;

@@ -124,7 +124,7 @@ export interface ServiceNode {
   readonly lateness: { readonly seconds: number; readonly at: number; readonly substantial: boolean } | null;
   /** True if the run cannot show all that was due to it, so that its shortfall is a lower bound. */
   readonly may_have_missed_more?: true;
-  /** True if repeated work cannot be told from new work: behind a handler module, or with such a doubt. */
+  /** True if repeated work cannot be distinguished from new work: behind a handler module, or with such a doubt. */
   readonly may_have_repeated_more?: true;
   /** The doubts about this service and the services upstream, one of each kind. Absent if there are none. */
   readonly doubts?: readonly ServiceDoubt[];
@@ -153,7 +153,7 @@ export function isServiceDamage({ outcome }: Pick<ServiceDamage, 'outcome'>): bo
   return outcome !== 'queued' && outcome !== 'intended';
 }
 
-/** True if messages may be gone for good, and not merely late or meant for nobody. */
+/** True if messages may be permanently gone, and not merely late or meant for nobody. */
 export function mayHideDrops(doubt: ServiceDoubt): boolean {
   if (doubt.kind === 'unsettled_backlog') return doubt.limit !== undefined;
   return doubt.kind === 'unmatched_key' ? doubt.is_unroutable : doubt.kind === 'shared_ids';

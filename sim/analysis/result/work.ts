@@ -15,11 +15,11 @@ export interface JobReasons {
    */
   readonly parked: 'set_aside' | 'no_consumer' | 'stored';
   /**
-   * Only `draining` and `not_due` jobs are in order. `circling`: every attempt has failed. `stalled`:
-   * nothing takes messages from its queue. `unattended`: its consumers have stopped, as the scenario says. `delayed`:
-   * it is in a delay queue that has not released a message yet. `growing`: messages arrive faster than they are
-   * processed. `unreachable`: its queue, or the node that delays it, is unavailable. `no_reply`: it was processed, and
-   * its caller still waits. `not_due`: the delayed message plugin holds it as planned.
+   * Only `draining` and `not_due` jobs are harmless. `circling`: every attempt has failed. `stalled`: nothing takes
+   * messages from its queue. `unattended`: its consumers have stopped, as the scenario says. `delayed`: it is in a
+   * delay queue that has not released a message yet. `growing`: messages arrive faster than they are processed.
+   * `unreachable`: its queue, or the node that delays it, is unavailable. `no_reply`: it was processed, and its caller
+   * still waits. `not_due`: the delayed message plugin holds it as planned.
    */
   readonly waiting:
     | 'draining'
@@ -138,7 +138,7 @@ export interface WorkStage {
 
 /** The counts of a run with services, which add no stages together. */
 export interface EndToEndCounts {
-  /** The messages that were not published in response to others, without those that had no subscriber. */
+  /** The messages that had a subscriber, and were not published in response to other messages. */
   readonly entered: number;
   /** In the order in which messages pass them. */
   readonly stages: readonly WorkStage[];

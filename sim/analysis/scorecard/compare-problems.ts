@@ -21,8 +21,8 @@ interface ProblemPair {
 }
 
 /**
- * Lists the changes of problems that are substantial in either run. Those that do no damage by themselves are
- * left out. So are lateness that a wait accounts for, and a wait that only changes with its origin.
+ * Lists the changes of problems that are substantial in either run. Problems that do no damage by themselves are left
+ * out. So are lateness that a wait accounts for, and a wait that only changes with its origin.
  */
 export function compareProblems(
   before: readonly ProblemMetrics[],

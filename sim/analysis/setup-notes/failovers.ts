@@ -104,7 +104,7 @@ function listReplicas({ atEnd }: RunFacts, queue: QueueHistory, timeUs: number):
   return listHostsAt(queue, timeUs);
 }
 
-/** The absent workloads, and those that get all their messages from idle ones. */
+/** Finds the absent workloads, and the workloads that get all their messages from idle ones. */
 function findIdleWorkloads(
   { scenario, flows }: FailoverFacts,
   absent: readonly string[],

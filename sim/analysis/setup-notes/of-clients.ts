@@ -1,4 +1,4 @@
-/** Notes on messages that kill consumers or come back, and on declarations that are no use. */
+/** Notes on messages that kill consumers or come back, and on declarations that have no use. */
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';

@@ -131,7 +131,7 @@ function countLateMessages(
   };
 }
 
-/** The notes of a file on messages that may expire late, for those that did. */
+/** Turns each warning that messages may expire late into a note on the run, if some really did. */
 export function noteLateExpiries(
   { workloads }: Scenario,
   foreseen: readonly NoteOf<'expires_late'>[],

@@ -227,7 +227,7 @@ export interface SweepReport {
   readonly contenders?: readonly SweepCell[];
   readonly ranksByLightTraffic?: boolean;
   readonly ranksByPlacement?: boolean;
-  /** For a single configuration: its runs, and those with other lengths of its fault. */
+  /** For a single configuration: its runs, and the runs with other lengths of its fault. */
   readonly variations?: readonly TriedVariation[];
   /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */
   readonly winnerAnswer?: Answer;

@@ -65,7 +65,7 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
   return describe(worst.each, worst.trial);
 }
 
-/** The same case at the user's traffic, unless the budget has no room for its runs. */
+/** Returns this case at the user's traffic, unless the budget has no room for its runs. */
 export function chooseFullTraffic({ cure, reduced }: CureContext, each: FixCase): FixCase {
   const isAffordable = reduced === undefined && cure.searcher.trials.countRunsLeft() > FULL_RUNS_MIN;
   return (isAffordable && each.withFullTraffic) || each;

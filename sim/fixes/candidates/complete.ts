@@ -147,7 +147,10 @@ export class Completer {
     return [...groupBy(added, ({ practice }) => practice).values()];
   }
 
-  /** Only if nodes fail does a shorter heartbeat get companions, or a cluster below three nodes grow. */
+  /**
+   * True if an edit may get this companion. A shorter heartbeat only gets companions if nodes fail, and only then does
+   * a cluster below three nodes grow.
+   */
   private mayAccompany(edit: Edit, { practice }: Edit): boolean {
     const { scenario, baseline } = this.trials;
     if (practice !== 'three_or_five_nodes')

@@ -24,7 +24,7 @@ function extendAction(scenario: Scenario, action: ChaosAction, added: readonly s
     const side = chooseSide(scenario, action.groups);
     return sides.with(side, [...sides[side]!, ...added]);
   }
-  // A cut between the only two nodes becomes a cut between two sides, or the new nodes would bridge it.
+  // A partition between the only two nodes becomes a partition between two sides, or the new nodes would bridge it.
   if (
     action.verb === 'cut' &&
     action.sides === undefined &&

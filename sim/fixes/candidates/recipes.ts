@@ -103,7 +103,7 @@ function createQueueRow(
   };
 }
 
-/** Creates an edit with a line for each change. `listLines` adds those for an existing policy. */
+/** Creates an edit with a line for each change. `listLines` adds the lines for an existing policy. */
 function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[0]): Edit {
   const changes = edit.changes.filter(({ use }) => use === undefined);
   return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(changes, rabbitmq)] });
@@ -222,7 +222,7 @@ const parkFailures: FixRecipe = (ingredients) => {
 
 const AT_LEAST_ONCE = { 'x-dead-letter-strategy': 'at-least-once', 'x-overflow': 'reject-publish' };
 
-/** Gives delay queues at-least-once dead-lettering. It skips those with a length limit, which would then nack. */
+/** Gives delay queues at-least-once dead-lettering. It skips queues with a length limit, which would then nack. */
 export function secureDelayQueues(ingredients: Ingredients): Edits {
   const { scenario } = ingredients;
   return listQueues(ingredients).flatMap((queue) => {

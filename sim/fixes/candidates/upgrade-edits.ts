@@ -74,7 +74,7 @@ function renameWalSettings(scenario: Scenario): Edits {
   });
 }
 
-/** The first patch release without the simulated bugs that a run has hit. `rules` are those that the run used. */
+/** Proposes the first patch release without the simulated bugs that a run has hit. The run applied `rules`. */
 export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]): Edits {
   const bugs = findPatchBugs(scenario.patchRelease).filter(({ rule }) => rules.includes(rule));
   if (bugs.length === 0 || rehearsesUpgrade(scenario)) return [];

@@ -26,7 +26,7 @@ export interface EditChange extends Change {
   readonly use?: PolicyUse;
 }
 
-/** The keys of a policy that would keep it from applying to a quorum queue, such as those of mirroring. */
+/** Lists the keys of a policy that would keep it from applying to a quorum queue, such as `ha-mode`. */
 export function listClassicKeys(
   { rabbitmq }: Scenario,
   { definition }: Pick<Policy, 'definition'>,

@@ -35,8 +35,8 @@ export const QUEUES_MIN = 16;
 const KEPT_SHARE_MAX = 0.5;
 
 /**
- * Null if grouping would gain little. If the scenario has many identical queues that must not be grouped, `onObstacle`
- * gets the reason.
+ * Keeps one flow of each kind. Returns null if that would gain little. If the scenario has many identical queues that
+ * must not be grouped, `onObstacle` gets the reason.
  */
 export function groupQueues(
   scenario: Scenario,

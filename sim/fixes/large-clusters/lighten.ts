@@ -14,7 +14,10 @@ const TOTAL_BACKLOG_MAX = 1_000;
 /** The light load: a rate for each routing key, clients for each publisher, and messages for each queue. */
 const LIGHT = { ratePerSecond: 0.5, instances: 2, backlog: 20 };
 
-/** Empty if the load is light enough. A sample of the queues no longer has its real load, so it always gets less. */
+/**
+ * Lists the changes that lower the load. Empty if it is light enough. A sample of the queues no longer has its real
+ * load, so it always gets less.
+ */
 export function lightenLoad(scenario: Scenario, isSample: boolean): readonly Change[] {
   return [
     ...lightenPublishers(scenario, isSample ? 0 : TOTAL_RATE_PER_SECOND_MAX),

@@ -9,7 +9,9 @@ import { listFaults } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { TriedRun } from '../trials/trials.ts';
 
-/** A green but slow run is only searched up to this size, because optional advice must not take long. */
+/**
+ * A run that is slow but has no problem is only searched up to this size, because optional advice must not take long.
+ */
 const SLOW_RUN_EVENTS_MAX = 100_000;
 
 /** Up to this number of events, the budget allows enough trials of the whole scenario. */
@@ -32,7 +34,10 @@ export function needsFix(result: RunResult): boolean {
   return !isGreen || atStake !== undefined || listShortages(result).length > 0;
 }
 
-/** False if a limit ended the run, or if its headline is green, no job waited long and no duplicate was forbidden. */
+/**
+ * False if a limit ended the run, or if its headline reports no problem, no job waited long and no duplicate was
+ * forbidden.
+ */
 export function isWorthSearching({ result, events }: TriedRun): boolean {
   if (result.verdict === 'unknown') return false;
   const hasForbiddenRepeats = result.failures.length > 0 && result.work.processed_repeatedly > 0;

@@ -40,7 +40,7 @@ export function nameNode(state: EndState, node: string): string {
   return toFullNodeName(nameHost(state, node));
 }
 
-/** The note of a move that uses one of those names. */
+/** Returns the note for a move whose commands use `nameHost` or `nameNode`. */
 export function explainNames({ scenario }: EndState): readonly string[] {
   return scenario.statefulSet === undefined
     ? []
@@ -51,7 +51,7 @@ export function hasSyntax({ result: { release = '' } }: EndState, syntax: keyof 
   return !lacks(toFirstRelease(release), CLI_SYNTAX[syntax]);
 }
 
-/** The note of a move that exports or imports definitions. */
+/** Returns the note for a move that exports or imports definitions. */
 export function explainDefinitionsTool(state: EndState): readonly string[] {
   return hasSyntax(state, 'definitions')
     ? []

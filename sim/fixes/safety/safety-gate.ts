@@ -135,7 +135,7 @@ function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits
     const now = fixed.topology.queues[index];
     if (policy === undefined || now?.name !== queue.name) continue;
     const inForce = findPolicy(fixed, now)?.definition ?? {};
-    // Keys of classic queues, such as those of mirroring, may go. `findThinnedQueue` checks the replicas.
+    // Keys of classic queues, such as `ha-mode`, may be removed. `findThinnedQueue` checks the replicas.
     const ofClassic = listClassicKeys(original, policy);
     const lost = Object.keys(policy.definition).filter(
       (key) =>

@@ -168,7 +168,7 @@ function measureWait(result: RunResult, like: WaitCause, period: PeriodInSeconds
   const names = new Set(listConcerned(like));
   const related = waitCauses.filter((waitCause) => listConcerned(waitCause).some((name) => names.has(name)));
   if (!WAITS.has(like.kind)) {
-    // The outage of a whole cluster is reported instead of those of its queues and nodes.
+    // The outage of a whole cluster is reported instead of the outages of its queues and nodes.
     const isIncluded =
       PARTS_OF_CLUSTER.has(like.kind) && waitCauses.some(({ kind }) => kind === 'cluster_down');
     const isAlike = ({ kind }: WaitCause): boolean =>

@@ -60,7 +60,7 @@ interface DraftLink extends Omit<TracedLink, 'because' | 'time'> {
   readonly isOrigin: boolean;
   /** True for the plain statement of a record, which a later link can make redundant. */
   readonly isPlain?: boolean;
-  /** The earlier events that an end tells of. */
+  /** The earlier events that the explanation at an end of the chain already mentions. */
   readonly covered?: readonly ChainEvent[];
   /** Equal for links that state the same fact at different times. */
   readonly fact: string;
@@ -267,7 +267,7 @@ function stateShortage(
     : null;
 }
 
-/** True if the record is an origin of the chain, and the chain's end does not tell of its setting. */
+/** True if the record is an origin of the chain, and the chain's end does not already mention its setting. */
 function isOpening(
   { isOrigin }: RecordTraits,
   { causes, settings }: LoggedRecord,

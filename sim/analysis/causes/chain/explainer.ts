@@ -309,7 +309,7 @@ export class Explainer {
       (subscriber.wasLatestRequeued ? this.holdUps.findHeldDelivery(queue, period) : null) ??
       explainUnevenLoad(this.history, subscriber, period, busy) ??
       (wasBusy ? explainRepeatedWork(workloads, repeats, period) : null) ??
-      // Consumers that were free, and got other messages, only lacked those of one publisher.
+      // If the consumers were free and got other messages, only one publisher's messages were missing.
       (wasBusy || hasWaited
         ? null
         : this.holdUps.findHeldPublisher(subscriber.latestPublisher, queue, period)) ??

@@ -26,7 +26,10 @@ export class JobRecords {
     this.isOfConsumers = group.consumers.length === 0 ? () => true : matchWorkloads(group.consumers);
   }
 
-  /** A consumer with an error queue only rejects a message for good if it cannot store it there. */
+  /**
+   * Explains the rejection of the messages. A consumer with an error queue only rejects a message without requeueing if
+   * it cannot store it there.
+   */
   traceRejection(): Explanation | null {
     const { consumers, from } = this.group;
     const rejection = this.find([messages.rejectSent], matchWorkloads(consumers));

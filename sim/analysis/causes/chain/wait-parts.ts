@@ -200,8 +200,8 @@ function mergeSmall(pieces: readonly EndedPiece[], leastUs: number): readonly En
 }
 
 /**
- * True if `piece` ends with a timeout, and would be noticeably longer with those before it. An unexplained first piece
- * does not count, because a wait begins with the last success, a turn before the work stops.
+ * True if `piece` ends with a timeout, and would be noticeably longer with the pieces before it. An unexplained first
+ * piece does not count, because a wait begins with the last success, a turn before the work stops.
  */
 function inflates(before: readonly EndedPiece[], piece: EndedPiece, first: EndedPiece): boolean {
   const counted = before.filter((each) => each !== first || each.reason !== null);

@@ -1,4 +1,4 @@
-/** What an explanation says, as data. The output words it for the place in which it appears. */
+/** What an explanation says, as data. The output phrases it for the place in which it appears. */
 import type { LinkSaturation } from '../../../world/records/link-saturation.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { NodeOutage } from '../../result/outage.ts';
@@ -50,7 +50,7 @@ export type ObstacleSource =
   /** `obstacle` is the failure that held up the work, and identifies the reason. `first` may be an earlier one. */
   | { readonly type: 'failing_handlers'; readonly first: FailingHandlers; readonly obstacle: LoggedRecord };
 
-/** A row of the tables in `../messages/`, with the outage and the other earlier event that it tells of. */
+/** A row of the tables in `../messages/`, with the outage and the other earlier event that it mentions. */
 export interface RowSource {
   readonly type: 'row';
   readonly row: FateCauseKind | CauseVariant;
@@ -90,7 +90,7 @@ export function listOutages(source: ExplanationSource): readonly NodeOutage[] {
     : [];
 }
 
-/** The earlier event that the explanation tells of, besides those outages. */
+/** Finds the earlier event that the explanation mentions, apart from the outages that `listOutages` returns. */
 export function findCoveredEvent(source: ExplanationSource): ChainEvent | undefined {
   if (source.type !== 'statement') return source.type === 'row' ? source.event : undefined;
   const { kind, subjects } = source.statement;

@@ -35,7 +35,7 @@ export interface Explanation {
   /** The rule, such as `PAR-26`; empty if none is known. */
   readonly rule: string;
   readonly timeUs: number;
-  /** For a wait without end: present if this only explains it up to that time. */
+  /** For a wait without end: the time up to which this explains it, if it does not explain the rest. */
   readonly endedUs?: number;
   /** The node, client, queue or link that acted; empty if unknown. */
   readonly actor: string;
@@ -77,11 +77,11 @@ export interface Reason extends Explanation {
   readonly shortage?: Shortage;
   /** For a wait: the queue for which the clients waited, if it is known. */
   readonly queue?: string;
-  /** For a wait: present if the reason is that the queue was unavailable. */
+  /** For a wait: true if the reason is that the queue was unavailable. */
   readonly isUnavailable?: true;
   /** For a wait: what explains the parts that this reason does not cover. */
   readonly further?: readonly Reason[];
-  /** For a wait: present if neither the clients nor their queue recorded it, but something further along the path. */
+  /** For a wait: true if neither the clients nor their queue recorded it, but something further along the path. */
   readonly isIndirect?: true;
 }
 

@@ -119,7 +119,9 @@ export function citeStatement<Kind extends ReasonKind>({
   return { hazard, rule };
 }
 
-/** Statements about any number of clients are equal if those have the same dialect. */
+/**
+ * Returns a key for a statement. Statements about different clients get the same key if the clients share a dialect.
+ */
 export function identifyStatement({ kind, subjects }: ReasonStatement): string {
   const identity =
     kind === 'refusesPublishes' || kind === 'commandLost'

@@ -86,7 +86,7 @@ export class CauseIndex {
     return this.findRun(group, message).cause;
   }
 
-  /** The same, with the first later message whose cause may be another. */
+  /** Like `find`, but also returns the first later message whose cause may differ. */
   findRun(
     group: JobGroup,
     { publisher, sequence }: MessageKey,

@@ -30,7 +30,7 @@ export interface CauseGroup {
   readonly queue: string;
   messages: number;
   confirmed: number;
-  /** Unconfirmed messages that the broker nacked, and those that it never read from their connection. */
+  /** Of the unconfirmed messages, the broker refused `nacked`, and never read `unread` from their connection. */
   nacked: number;
   unread: number;
   /** The time of the earliest message, which says nothing about the others: see `listGroupBursts`. */

@@ -64,7 +64,7 @@ export interface CauseTraits {
   /** The outage of `node` that is stated before the sentence. */
   readonly after?: NodeOutage['how'] | undefined;
   /**
-   * An earlier event that its sentence tells of, at its `leader` or else its `node`, and at its `queue` or its
+   * An earlier event that its sentence mentions, at its `leader` or else its `node`, and at its `queue` or its
    * `target`.
    */
   readonly covers?: ChainEvent['kind'] | 'target_deletion' | undefined;

@@ -113,7 +113,7 @@ export class LossCauses {
     }
   }
 
-  /** The loss that explains why the messages are lost: that of a copy, or of the publish if there was no copy. */
+  /** Chooses the loss that explains these messages: the loss of a copy, or of the publish if there was no copy. */
   private deciding(range: MessageRange, publishEnd: number): Loss {
     // If no copy was stored and the last attempt was unroutable, that attempt explains the loss.
     const isUnroutable = this.decisions.at(publishEnd)?.kind === 'unroutable' && !range.copies.some(isStored);

@@ -10,7 +10,7 @@ export interface RedeliveredCase {
   readonly timeUs: number;
   /** Bits of `CopyFlag`, which describe the message in this queue. */
   readonly copy: number;
-  /** The decision by which the copy was handed out again; null if this was the first time. */
+  /** The decision by which the copy was delivered again; null if this was the first time. */
   readonly again: Decision | null;
 }
 

@@ -30,7 +30,7 @@ export interface ReorderedCase {
   readonly move: DecisionMoment | null;
   /** The hop through one of RabbitMQ's `delegate` processes on which the later message overtook this one, or null. */
   readonly overtakenOn: Decision | null;
-  /** The nodes whose leaders handed out this message (`from`) and the later one (`laterFrom`). */
+  /** The nodes whose leaders delivered this message (`from`) and the later one (`laterFrom`). */
   readonly from: string;
   readonly laterFrom: string;
   /** Bits of `CopyFlag` of the later message. */

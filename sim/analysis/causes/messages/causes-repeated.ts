@@ -116,10 +116,10 @@ const timedOut = (message: RepeatedCase): boolean => message.republished?.state 
 const cameBack = (message: RepeatedCase): boolean =>
   (message.copy & CopyFlag.deadLetter) !== 0 && !republished(message);
 const republished = ({ id }: RepeatedCase): boolean => (id & IdFlag.republished) !== 0;
-/** True if the copy came to the queue a second time: the same leader handed the copy out, and nothing was requeued. */
+/** True if the copy came to the queue a second time: the same leader delivered it, and nothing was requeued. */
 const arrivedAgain = (message: RepeatedCase): boolean =>
   !hasOtherLeader(message) && getBasis(message) === null;
-/** The record in which a broker took the consumer's client for dead, and ended its channel. */
+/** Finds the record in which the broker considered the consumer's client dead, and ended its channel. */
 const findGivenUp = (message: RepeatedCase) =>
   message.history.behind(getBasis(message)?.because ?? 0, 'given_up');
 /** The node of a consumer whose channel is still open, but out of its leader's reach. */
@@ -164,7 +164,7 @@ const findCauseAt = (changes: readonly DecisionMoment[], timeUs: number): number
   changes.findLast((change) => change.timeUs <= timeUs)?.because ?? 0;
 const atRedelivery = ({ again, endUs }: RepeatedCase): DecisionMoment =>
   again ?? { timeUs: endUs, because: 0 };
-/** The moment at which the copy was handed out again. Its cause is the promotion of one of the two leaders. */
+/** The moment at which the copy was delivered again. Its cause is the promotion of one of the two leaders. */
 const atSplitLeadership = (message: RepeatedCase): DecisionMoment => {
   const { timeUs, because } = atRedelivery(message);
   const promotion = message.queue.promotions.findLast(
@@ -172,13 +172,13 @@ const atSplitLeadership = (message: RepeatedCase): DecisionMoment => {
   );
   return { timeUs, because: promotion?.number ?? because };
 };
-/** The moment at which the copy was handed out again. Its cause is the pause of the leader that delivered it first. */
+/** The moment at which the copy was delivered again. Its cause is the pause of the leader that delivered it first. */
 const atPause = (message: RepeatedCase): DecisionMoment => {
   const { timeUs, because } = atRedelivery(message);
   const pauses = message.history.node(message.again!.earlierNode).listOutages('paused');
   return { timeUs, because: pauses.findLast(({ fromUs }) => fromUs <= timeUs)?.number ?? because };
 };
-/** When the copy was handed out again. Its cause is the record that made the publisher publish again. */
+/** The moment at which the copy was delivered again. Its cause is the record that made the publisher republish. */
 const atRepublish = (message: RepeatedCase): DecisionMoment => ({
   timeUs: atRedelivery(message).timeUs,
   because: (message.republished?.basis ? message.republished.record : message.republished?.because) ?? 0,

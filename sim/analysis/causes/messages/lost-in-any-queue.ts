@@ -20,7 +20,7 @@ const findForgottenHome = ({ queue, decision }: LostCase): QueueGone | undefined
     ({ why, timeUs }) =>
       why === 'forget_cluster_node' && (decision?.kind !== 'destroyed' || decision.timeUs >= timeUs),
   );
-/** The leadership that began with a forced boot, among the leader that went on and those whose content it continues. */
+/** Finds a forced boot of the surviving leader, or of an earlier leader whose content it inherited. */
 const findForcedBoot = ({ history, successor }: LostCase): Leadership | undefined =>
   successor === null ? undefined : [...history.lineage(successor.number)].find((one) => one.forced !== 0);
 

@@ -190,7 +190,7 @@ export const inQuorumQueues: LossCauseRows = [
       (refused(message) || neverCommitted(message) || destroyed(message)),
     at: atDeletionIfHeldUp,
   },
-  // The members had ended, and their channels took the publishes for done, before the queue's record was deleted.
+  // The members had ended, and their channels considered the publishes done, before the queue's record was deleted.
   {
     ...quorumTraits.deleted_while_published,
     when: all(isQuorum, confirmed, not(isDeadLetter), not(wasStored)),

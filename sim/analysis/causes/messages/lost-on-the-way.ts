@@ -81,8 +81,8 @@ const heldUpToTheEnd: Test = (message) =>
   message.decision!.timeUs > message.endUs &&
   holdingUp(message) !== null;
 /**
- * The moment at which the queue was gone. An end without a reason, such as that of a leader that follows another one
- * after a partition, is not the cause: the node had lost its peers before.
+ * The moment at which the queue was gone. An end without a reason, as when a leader steps down after a partition, is
+ * not the cause: the node had lost its peers before.
  */
 const whenHeldUp = (message: LostCase): DecisionMoment => {
   const queue = holdingUp(message)!;

@@ -128,7 +128,10 @@ export class MessageSeries {
     this.mark(this.secondDeliveries, copies, sequence, timeUs, client);
   }
 
-  /** Counts messages that ended as duplicates. Those that two clusters delivered once each count at their cause. */
+  /**
+   * Counts messages that ended as duplicates. A message that two clusters delivered once each counts at the time of its
+   * cause.
+   */
   settleDuplicates(group: CauseGroup, cause: Cause, copies: CopyAccount, range: IdRange): void {
     const otherwise = { timeUs: cause.timeUs, client: copies.lastDeliveredTo };
     for (const { mark = otherwise, from, count } of this.marksIn(this.secondDeliveries.get(copies), range)) {

@@ -161,7 +161,7 @@ export class Outcomes {
       counts[metric] += count;
       return this.countUnreachable(unreachable, stretch);
     }
-    // A message that its queue handed out without waiting for an acknowledgement was given up before the end.
+    // A message that was delivered with automatic acknowledgement had left its queue before the run ended.
     const wasHandedOut =
       isConfirmed &&
       copies.every(({ endDecision }) => this.accounts.decisions.at(endDecision)?.kind !== 'destroyed');
@@ -452,7 +452,9 @@ export class Outcomes {
     return true;
   }
 
-  /** True if the copy was on its way when its queue went, because the last user of the queue had left in order. */
+  /**
+   * True if the copy was on its way when its queue was deleted, because the queue's last user had disconnected cleanly.
+   */
   private cameAfterLastUser(copy: RangeCopies, range: MessageRange): boolean {
     const { history } = this;
     const end = this.accounts.decisions.at(range.publishEnd);

@@ -34,7 +34,7 @@ const RETRYING_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
 
 type EndingFacts = Pick<WaitFacts, 'scenario' | 'reasons' | 'endUs'>;
 
-/** A client that is without its connection, channel or subscription for good. */
+/** A client that has permanently lost its connection, channel or subscription. */
 interface DetachedClient {
   readonly name: string;
   readonly sinceUs: number;
@@ -146,8 +146,9 @@ export function findDetachedClients(
 }
 
 /**
- * `stalled` are the workloads of wait causes that outlast their clients. Such a wait cause names no single client: it
- * is about those that are detached, or else about those that `hasWaited`, or else about all.
+ * Decides how each client ended the run. `stalled` names the workloads whose wait outlasts their clients, but not which
+ * clients were affected. The detached clients then count as not recovered, or else the ones for which `hasWaited` is
+ * true, or else all.
  */
 export function accountForClients(
   facts: EndingFacts,

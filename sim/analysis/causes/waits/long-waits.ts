@@ -34,7 +34,7 @@ export function isAfterStop({ awaited, isLasting, unsent, workload, fromUs }: St
   );
 }
 
-/** Gives the waits of publishers and of clients that declare their workloads, and marks those that last. */
+/** Assigns each wait of a publisher or a declaring client to its workload, and marks the waits that never ended. */
 export function assignToWorkloads(
   waits: readonly ClientWait[],
   workloads: readonly Workload[],
@@ -125,7 +125,10 @@ function chooseOfPublisher(
     : [state('confirm', confirm, publish === undefined ? 0 : unsent), ...later];
 }
 
-/** A publisher that gets no confirms soon stops publishing. That is no further wait, unless a wait cause states it. */
+/**
+ * Omits the waits that only repeat another. A publisher that gets no confirms soon stops publishing, which does not
+ * count as a second wait unless a wait cause states it.
+ */
 export function omitRepeated(
   waits: readonly ClientWait[],
   stated: readonly StatedWait[],

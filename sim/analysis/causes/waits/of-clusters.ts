@@ -66,7 +66,10 @@ function draftClusterDown({ reasons, endUs, scenario }: WaitFacts, states: State
   };
 }
 
-/** Nodes that should serve again and do not. A node that the scenario killed for good is not reported. */
+/**
+ * Finds the nodes that should be running again and are not. A node that the scenario killed permanently is not
+ * reported.
+ */
 function findAbsentNodes({ reasons, endUs }: WaitFacts, states: StatesByNode): readonly DisruptionDraft[] {
   const away = [...states].filter(
     ([node, state]) =>

@@ -31,7 +31,8 @@ export function findQueueDisruptions(
       seen[name] ? [[node, seen[name]] as const] : [],
     );
     const isUsed = views.some(([, view]) => isUsable(view));
-    // After a split, nodes can still take a queue for down that others use. Only classic queues are then unreachable.
+    // After a partition, some nodes can still consider a queue down while others use it. Only classic queues are then
+    // unreachable.
     const blind = views.filter(([, view]) => !isUsable(view)).map(([node]) => node);
     const isMissed = (usesOf.get(name) ?? []).some(({ client }) =>
       client.via.some((host) => blind.includes(host.name)),
@@ -77,7 +78,7 @@ function isUnused(queue: string, { scenario, reasons, getCounts, hasRouted }: Wa
   return !workloads.some(isUser) && !topology?.bindings.some(({ destination }) => isMeant(destination));
 }
 
-/** The queues that a client names: those that it consumes, and the routing keys of its messages. */
+/** Lists the queues that a client names: the queues that it consumes, and the routing keys of its messages. */
 function listNamedQueues(client: Workload): readonly string[] {
   return [...getWorkloadQueues(client), ...('routingKeys' in client ? client.routingKeys : [])];
 }

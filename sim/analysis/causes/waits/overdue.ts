@@ -85,7 +85,7 @@ export function addDeliveryWaits(
   return all;
 }
 
-/** A consumer that has left for good is not the one that waited, if another one is still there. */
+/** Assigns a wait to a consumer. A consumer that has left permanently is not chosen if another one is still there. */
 export function assignToConsumer(wait: DeliveryWait, history: History): DeliveryWait {
   const { consumers } = wait;
   const { name } = consumers.find((each) => history.client(each.name).consumes) ?? consumers[0]!;

@@ -72,7 +72,7 @@ export class ReasonsOfClients {
       .toSorted((a, b) => b.number - a.number)[0];
   }
 
-  /** The reason why these nodes take a classic queue for down that other nodes use. */
+  /** Explains why these nodes consider a classic queue down while other nodes use it. */
   explainLostSight(
     name: string,
     nodes: readonly string[],
@@ -80,7 +80,7 @@ export class ReasonsOfClients {
     endUs: number,
   ): WaitReason {
     const { leader: home, lastGone } = this.history.queue(name);
-    // If the queue's own node takes it for down, the other nodes are the ones that are wrong.
+    // If the queue's own node considers it down, the other nodes are the ones that are wrong.
     if (home === null || nodes.includes(home)) return this.explainQueue(name, endUs);
     const isApart = nodes.every((node) => running[node]?.includes(home) === false);
     const [node = ''] = nodes;

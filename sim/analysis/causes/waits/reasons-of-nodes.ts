@@ -239,8 +239,8 @@ export class ReasonsOfNodes {
   }
 
   /**
-   * For a node that still lists peers as partitioned although they have restarted since and share its state again. Null
-   * if the partition is a real one.
+   * Explains a node that still lists peers as partitioned although they have restarted since and share its state again.
+   * Null if the partition is a real one.
    */
   explainPastPartition(
     node: string,

@@ -55,8 +55,8 @@ export function addServiceWaits(
 }
 
 /**
- * Finds the wait behind a service whose messages are stuck for good. A service in a requeue loop keeps
- * starting messages, so no wait is measured. This subscriber then waits from its own last start.
+ * Finds the wait behind a service whose messages are permanently stuck. A service in a requeue loop keeps starting
+ * messages, so no wait is measured. This subscriber then waits from its own last start.
  */
 function findStarvation(
   { inherited }: ServiceNode,

@@ -56,7 +56,7 @@ export function listSubscriberWaits(history: History, waits: readonly ClientWait
   return [...bySubscriber.values()].map(([longest]) => longest!);
 }
 
-/** Competitors that drop out for good share a wait only once the last of them has. */
+/** If competing consumers drop out permanently, their shared wait only begins when the last of them does. */
 function outlasts(later: ClientWait, earlier: ClientWait): boolean {
   return (
     later.queue === earlier.queue &&

@@ -15,7 +15,7 @@ import { skipStaging } from '../../facts/waits/staging.ts';
 /** A queue with messages that its consumers wait for, although the queue should hand them out. */
 export interface UnservedQueue {
   readonly queue: string;
-  /** Messages that no client has received, and those that were delivered but not acknowledged. */
+  /** No client has received `messages`. `returned` were delivered but not acknowledged. */
   readonly messages: number;
   readonly returned: number;
   /** The time since which messages and consumers have waited for each other. */
@@ -27,7 +27,7 @@ export interface UnservedQueue {
   readonly instances?: readonly string[];
 }
 
-/** A queue that hands out the same messages repeatedly, because no consumer finishes them. */
+/** A queue that delivers the same messages repeatedly, because no consumer finishes them. */
 export interface SpinningQueue {
   readonly queue: string;
   readonly messages: number;
@@ -108,7 +108,7 @@ export class Consumers {
     });
   }
 
-  /** Queues that have messages and consumers at the end, and hand out nothing. */
+  /** Finds the queues that have messages and consumers at the end, but deliver nothing. */
   unserved(queues: readonly ServedQueue[], endUs: number, leastUs = LONG_WAIT_US): readonly UnservedQueue[] {
     return queues.flatMap(
       ({ name, left, returned, waitingSinceUs, lastDeliveredUs }): readonly UnservedQueue[] => {
@@ -208,7 +208,7 @@ export class Consumers {
     );
   }
 
-  /** Queues that hand out the same messages repeatedly. `groups` has the worst causes first. */
+  /** Finds the queues that deliver the same messages repeatedly. `groups` has the worst causes first. */
   spinning(queues: readonly ServedQueue[], groups: readonly CauseGroup[]): readonly SpinningQueue[] {
     return queues.flatMap(({ name, spinning, circling, left, counts }): readonly SpinningQueue[] => {
       // Each other message that came again accounts for at least one redelivery.

@@ -106,7 +106,7 @@ export class ClientHistory {
     });
   }
 
-  /** The node to which the client took itself for connected at this time; null if there was none. */
+  /** Returns the node to which the client believed it was connected at this time; null if there was none. */
   nodeAt(timeUs: number): string | null {
     return this.connections.at(timeUs).at(-1)?.node ?? null;
   }

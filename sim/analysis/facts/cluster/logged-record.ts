@@ -1,4 +1,4 @@
-/** A record of the journal as the analysis keeps it, with the causes that it names apart from those inferred later. */
+/** A record of the journal as the analysis keeps it. The causes that it names are kept apart from inferred ones. */
 import type { RecordType } from '../../../kernel/journal.ts';
 import type { SubjectKind } from '../../../world/records/reasons.ts';
 import { SECOND_US } from '../../../time.ts';
@@ -26,7 +26,7 @@ export class LoggedRecord {
   settings: readonly SettingCitation[] = NONE;
   /** The number of records that the entry stands for. */
   count = 1;
-  /** For a series about single messages: those messages. */
+  /** The messages that the series is about, if its records concern single messages. */
   messages: MessageSet | undefined = undefined;
   /** The time of the last of them, or the end of a wait: `Infinity` while it lasts. */
   untilUs: number;

@@ -23,7 +23,7 @@ interface LostSubscription {
 export class MissingRoutes {
   /** The records of the dead letters that still wait for a route, by their queue and then by message. */
   private readonly held = new Map<string, Map<string, LoggedRecord | null>>();
-  /** By interned names: the queues of each client that are not durable, such as those for its replies. */
+  /** The non-durable queues of each client, such as its reply queues. All names are interned. */
   private readonly temporary = new Map<number, Set<number>>();
 
   constructor(

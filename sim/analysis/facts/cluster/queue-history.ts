@@ -36,7 +36,7 @@ export interface Synchronisation extends Span {
 export type OnQueueChange = (timeUs: number, queue: QueueHistory) => void;
 
 export interface QueueLookup {
-  /** All histories, including those of queues that were asked for but never declared. */
+  /** All histories, including queues that were looked up but never declared. */
   readonly known: Iterable<QueueHistory>;
   /** Begins a history if there is none, which `find` does not. */
   get(name: string): QueueHistory;
@@ -68,7 +68,7 @@ export class QueueHistory {
   readonly droppedMirrors = new Map<string, string>();
   /** Nodes whose mirror crashed when a dropped mirror returned (MIR-54), and has not been replaced yet. */
   readonly crashedMirrors = new Set<string>();
-  /** The moment at which a cut-off channel first sent its publishes again to the leader that it still saw (QQ-30). */
+  /** The moment at which a partitioned channel first resent its publishes to the leader that it still saw (QQ-30). */
   leaderAskedOnce: DecisionMoment | null = null;
   /** The time at which a member first could not read its log anymore (U-35); null if each member can. */
   brokenSinceUs: number | null = null;
@@ -106,7 +106,10 @@ export class QueueHistory {
   /** The causes of failed attempts, and of answers on the wrong channel, each time that they changed. */
   readonly failedAttempts: FailedAttempt[] = [];
   readonly staleAnswers: DecisionMoment[] = [];
-  /** If workloads compete for the queue: those that had held the messages, by the record of their requeue. */
+  /**
+   * For each record of a requeue, the workloads that had held the messages. Only kept if workloads compete for the
+   * queue.
+   */
   readonly requeuedFrom = new Map<number, Set<string>>();
   /** The record since which the queue was forced to go on with a single member; null if there is none. */
   forcedToOne: OtherFact | null = null;
@@ -122,10 +125,10 @@ export class QueueHistory {
   readonly renumberings: OtherFact[] = [];
   /** The records in which a channel began to publish to the writer of a deleted predecessor (streams). */
   readonly deletedWriterUses: OtherFact[] = [];
-  /** The last record in which the queue lost sight of consumers for good; null if there is none. */
+  /** The last record in which the queue permanently lost sight of consumers; null if there is none. */
   leftOut: OtherFact | null = null;
   notImported: OtherFact | null = null;
-  /** The record `leftOut`, if the queue handed out nothing from then until the workloads ended; otherwise null. */
+  /** The record `leftOut`, if the queue delivered nothing from then until the workloads ended; otherwise null. */
   starvedBy: OtherFact | null = null;
   /** The end of the earlier replica on the node that last got a mirror; null if there was none. */
   refilled: ReplicaEnded | null = null;
@@ -150,7 +153,7 @@ export class QueueHistory {
 
   /**
    * The time since which the queue is down for the cluster; null if it works. The last leader of a classic queue may
-   * still run, while the other nodes take the queue for down.
+   * still run, while the other nodes consider the queue down.
    */
   get awaySinceUs(): number | null {
     const { downSinceUs, lastGone, leader, leaderships, type } = this;

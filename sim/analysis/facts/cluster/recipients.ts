@@ -1,4 +1,4 @@
-/** The consumers to which deliveries without acknowledgement went, and what cut each of them off. */
+/** The consumers to which deliveries without acknowledgement went, and what disconnected each of them. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { connectionLost } from '../../../world/records/cluster.ts';

@@ -7,10 +7,10 @@ import type { ObservedQueueState } from '../../../world/records/observation.ts';
 import type { QueueTypeName } from '../../../world/records/queue-types.ts';
 import { type Span, Spans, StateSpans } from './spans.ts';
 
-/** A node led the queue, or took itself for the leader. */
+/** A period in which a node led the queue, or believed that it did. */
 export interface ClaimantSpan extends Span {
   readonly node: string;
-  /** The nodes that took `node` for the leader, `node` itself first. Null unless another node led as well. */
+  /** The nodes that considered `node` the leader, `node` itself first. Null unless another node led as well. */
   view: readonly string[] | null;
 }
 

@@ -1,4 +1,4 @@
-/** Tracks when the network between two nodes was cut in at least one direction, whether or not they noticed. */
+/** Tracks when the network between two nodes was partitioned in at least one direction, whether or not they noticed. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { nodesRejoined, nodesSeparated } from '../../../world/records/announcements.ts';
 import { type Span, Spans } from './spans.ts';

@@ -7,11 +7,11 @@ import { deriveSpans, type Span } from './spans.ts';
 const DETECTED_US = 1_000_000;
 
 export interface PartitionState {
-  /** The pairs of nodes whose link is cut, or of which one takes the other for partitioned. */
+  /** The pairs of nodes that cannot reach each other, or of which one considers the other partitioned. */
   readonly apart: readonly (readonly [string, string])[];
   /** The groups of nodes that reach each other. A partial partition has only one. */
   readonly sides: readonly (readonly string[])[];
-  /** The nodes that are cut off from their own cluster. */
+  /** The nodes that are partitioned from their own cluster. */
   readonly partitioned: readonly string[];
 }
 
@@ -34,7 +34,7 @@ export function listPartitionStates(
   });
 }
 
-/** Nodes that lost each other during a cut stay apart until they reconnect, and only then notice the split. */
+/** Nodes that disconnected during a partition stay apart until they reconnect, and only then detect the partition. */
 function findSplitUs({ separations, peers }: History, { between: [a, b], fromUs }: NodeSeparation): number {
   const cut = separations.all.findLast((each) => separates(each, a, b) && each.untilUs <= fromUs);
   if (cut === undefined) return fromUs;

@@ -102,8 +102,8 @@ function sweepSpans<S extends Span>(spans: readonly S[]): (timeUs: number) => re
 }
 
 /**
- * The spans of a state that only changes where one of the `sources` begins or ends. `read` gets those that last, and
- * returns null for a time without a state. Equal neighbours are joined.
+ * The spans of a state that only changes where one of the `sources` begins or ends. `read` gets the spans that are in
+ * progress, and returns null for a time without a state. Equal neighbours are joined.
  */
 export function deriveSpans<Sources extends Record<string, readonly Span[]>, State extends object>(
   sources: Sources,

@@ -40,7 +40,7 @@ export interface ReplicaState {
   readonly synchronised: boolean;
   /** The leader of a mirror, during a split-brain. */
   readonly leader?: string;
-  /** Nothing arrives at a follower from its leader: their link is cut, or one of them is frozen. */
+  /** True if nothing arrives at a follower from its leader: they are partitioned, or one of them is frozen. */
   readonly isUnreachable?: true;
 }
 
@@ -243,7 +243,10 @@ export function listRivals({ replicas }: QueueHistory, node: string): readonly s
   return replicas.leading().filter((name) => name !== node && forgotten.every((span) => span.node !== name));
 }
 
-/** Covers the time from the client's first connection until it closes for good, bar the shortest of thousands. */
+/**
+ * Lists a client's states from its first connection until it finally closes. If there are thousands, the shortest are
+ * left out.
+ */
 export function listClientStates(history: History, client: string): readonly ClientPeriod[] {
   return history.clients.states.get(client)?.all ?? [];
 }

@@ -51,7 +51,7 @@ export class StreamSubscriptions {
     return this.drops.get(stream)?.get(node);
   }
 
-  /** The last channel that the stream forgot, of those whose clients run on this host. */
+  /** Finds the last channel of a client on this host that the stream forgot. */
   findDropOfHost(stream: string, host: string): ChannelDrop | undefined {
     return this.dropsByHost.get(stream)?.get(host);
   }

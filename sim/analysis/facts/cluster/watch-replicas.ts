@@ -86,7 +86,7 @@ export function watchReplicaRoles(journal: Journal, queues: QueueLookup, nodes: 
   });
   journal.on(records.queueDown, ({ timeUs, queue, node, why }) => {
     const replicas = getReplicas(queue);
-    // A node that lost the leader's node takes the queue for down. A leader that is up serves its own side.
+    // A node that lost the leader's node considers the queue down. A leader that is up serves its own side.
     if (text(why) === 'node_down' && nodes.get(text(node)).isUp && replicas.leading().includes(text(node)))
       return;
     replicas.leave(timeUs, text(node));

@@ -77,7 +77,7 @@ export class Demand {
     });
   }
 
-  /** True if the queue was meant to end with its subscribers, and all of them have stopped for good. */
+  /** True if the queue was meant to end with its subscribers, and all of them have stopped permanently. */
   isAbandoned(queue: string, timeUs: number): boolean {
     const { hasLink, isConsumed, clients } = this.subscribers.get(queue);
     const hasLeft = (client: string): boolean => {

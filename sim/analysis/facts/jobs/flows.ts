@@ -69,7 +69,7 @@ export class FlowWatch {
       const publisherFlows = this.getPublisher(publisher);
       if (publisherFlows.tallies.length > 0) publisherFlows.retries.add(sequence);
     });
-    // A shovel or federation link passes a message on, which is no further publish.
+    // A shovel or federation link passes a message on, which does not count as another publish.
     journal.on(linkRouted, ({ timeUs, publisher, sequence }) => {
       const publisherFlows = this.getPublisher(publisher);
       publisherFlows.lastSequence = sequence;

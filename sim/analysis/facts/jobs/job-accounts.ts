@@ -137,7 +137,7 @@ export class Subscription {
 
 /** What a book keeps about messages that came more than once. */
 export class Repetitions {
-  /** The deliveries after the first, those with the `redelivered` flag, and the successes after the second. */
+  /** These three count the deliveries after the first, the redeliveries, and the successes after the second. */
   readonly furtherDeliveries: StateTable;
   readonly redeliveries: RedeliveryLog;
   readonly furtherSuccesses: StateTable;
@@ -194,7 +194,9 @@ export class JobBook {
 export class CopyJobs extends JobBook {
   /** The queues to which each copy has moved, as the number of a set. */
   readonly targets: StateTable;
-  /** The names of all those queues, by the place of a message in its publisher's rotation of keys and headers. */
+  /**
+   * The names of all queues in `targets`, by the place of a message in its publisher's rotation of keys and headers.
+   */
   readonly targetsByRoute = new Map<number, Set<string>>();
   /** The first of these copies came from another queue, rather than from its publisher. */
   beganWithMove = false;

@@ -15,7 +15,7 @@ export interface TracedJob {
   readonly consumers: readonly string[];
   /** The client, if it is a subscriber of its own because it reads a stream. */
   readonly reader?: string | undefined;
-  /** For a duplicate that only the consumers of other queues have processed, as a dead letter: those workloads. */
+  /** The workloads that processed a duplicate, if only consumers of other queues did so, as a dead letter. */
   readonly repeatedBy?: readonly string[] | undefined;
   /** The queue from which it was processed, if that is not its home. */
   readonly standIn?: Pick<Stop, 'queue' | 'isSetAside'> | undefined;

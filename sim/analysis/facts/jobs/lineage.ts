@@ -51,7 +51,7 @@ export class Stop {
   completions = 0;
   isFinished = false;
   attempts = 0;
-  /** Without those to the readers of a stream. */
+  /** The deliveries from this queue, except to the readers of a stream. */
   received = NO_DELIVERIES;
   isRecognised = false;
   isPoison = false;
@@ -183,7 +183,7 @@ function findHeld(context: TraceContext, copies: CopyAccount, sequence: number, 
   return end.strandedOn.some((node) => holders.includes(node)) ? 'unreachable' : null;
 }
 
-/** `start` and the stops that follow from it, without those behind a stop that `mayEnter` refuses. */
+/** Lists `start` and the stops that follow from it. It does not go past a stop that `mayEnter` refuses. */
 export function listReachable(
   start: Stop,
   mayEnter: (stop: Stop) => boolean = () => true,

@@ -41,7 +41,7 @@ export class LossClock {
   }
 }
 
-/** Of ranges in order, the one that includes the message, or else the next one. */
+/** Searches sorted ranges for the one that includes the message, or else the next one. */
 export function findRangeFrom<Range extends { readonly to: number }>(
   ranges: readonly Range[],
   sequence: number,

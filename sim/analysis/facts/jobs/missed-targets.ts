@@ -51,7 +51,10 @@ function findUsualTargets(
     : context.jobs.getCopyJobs(copies).targetsByRoute.get(routes.find(sequence));
 }
 
-/** The messages that missed a queue. With several routing keys, they look like those that were not meant for it. */
+/**
+ * Lists the messages that missed a queue. With several routing keys, they look like messages that were not meant for
+ * it.
+ */
 export function listShortMoves(context: RouteContext, copies: CopyAccount): readonly number[] {
   const byRoute = [...context.jobs.getCopyJobs(copies).targetsByRoute.values()];
   if (byRoute.length < 2 || byRoute.every(({ size }) => size < 2)) return [];

@@ -19,8 +19,8 @@ export class OutcomeClock {
   }
 
   /**
-   * Finds when the job's message was lost. A message that was delivered but not processed has no time of its
-   * own, and takes that of the next lost message if one event destroyed both.
+   * Finds when the job's message was lost. A message that was delivered but not processed has no time of its own, and
+   * takes the time of the next lost message if one event destroyed both.
    */
   private findLossUs({ reason, queue, mark, carrier }: TracedJob, original: MessageKey): number | undefined {
     const { publisher, sequence } = carrier ?? original;

@@ -11,7 +11,10 @@ export class QueuePurposes {
   private settings: ScenarioQueueSettings | undefined;
   private catchAllQueues: ReadonlySet<string> | undefined;
 
-  /** `delayQueues` are those that the brokers had at the end, including the ones that clients declare on demand. */
+  /**
+   * `delayQueues` are the delay queues that the brokers had at the end, including the ones that clients declare on
+   * demand.
+   */
   constructor(
     private readonly scenario: WorkScenario,
     private readonly delayQueues: ReadonlySet<string> = new Set(),

@@ -17,7 +17,7 @@ const TAIL_OFFSETS: ReadonlySet<unknown> = new Set(['next', 'last', undefined]);
 
 /**
  * One job for each reader that should get the message. A reader that starts at offset `first` or 0 should get all
- * messages. Other readers are not expected to get those from before they subscribed. A message that a stopped reader
+ * messages. Other readers are not expected to get messages from before they subscribed. A message that a stopped reader
  * left unread is not its job if its successor should get that message.
  */
 export function traceReaders(context: TraceContext, stream: Stop): readonly TracedJob[] {

@@ -1,6 +1,6 @@
 /**
  * Recognises messages that stand for the same work. A service that processes an input twice publishes two outputs, and
- * every later service does the same with those.
+ * every later service does the same with each of them.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
@@ -45,7 +45,7 @@ export class RepeatedOutputs<Subscriber> {
     return this.findOutput(subscriber, this.findFirst(input)) !== undefined;
   }
 
-  /** Undefined if there is no other output for the same input. */
+  /** Finds all outputs for the same input as this one. Undefined if there is no other. */
   findAll(publisher: PublisherAccount, sequence: number): SiblingOutputs | undefined {
     return this.repeated.get(publisher)?.get(sequence);
   }

@@ -332,7 +332,7 @@ class PublisherSettlement {
     const { demand } = this.context;
     const isLeftBehind = this.role.usesExchange && demand.isAbandoned(queue, deletion.timeUs);
     if (deletion.why === 'expired') return !isLeftBehind;
-    // A connection that closes in order deletes its exclusive queues as any client would.
+    // A connection that closes cleanly deletes its exclusive queues as any client would.
     if (deletion.why === 'deleted' && !isLeftBehind) return true;
     if (!demand.endedWith(queue, deletion, deletion.timeUs, this.listFlows(sequence))) return true;
     const account = this.publisher.copyAccounts.find((each) => each.queue.name === queue);
@@ -447,7 +447,7 @@ class PublisherSettlement {
     });
   }
 
-  /** A shovel from an exchange deletes its queue in order when it fails, so only its own outage shows that. */
+  /** A shovel from an exchange deletes its queue cleanly when it fails, so only its own outage shows that. */
   private awaitsLink(queue: string, publishedUs: number): boolean {
     const { history } = this.context;
     const { link } = history.queue(queue);
@@ -478,7 +478,7 @@ class PublisherSettlement {
     const usual = missedBoundQueue
       ? this.listUnreached(from).filter(({ queue }) => queue.name === end.queue)
       : shown;
-    // Without known routes, the message may have had another key than those that were routed.
+    // Without known routes, the message may have had another key than the routed messages.
     const mayHaveOtherKey = !this.knowsRoutes && end?.kind === 'unroutable';
     const former = mayHaveOtherKey ? usual.filter(({ queue }) => queue.name === end.queue) : usual;
     const audience = former.filter(({ queue }) => !this.isAbandoned(queue.name, from));

@@ -83,7 +83,10 @@ function shareDeliveries(homes: ReadonlyMap<Stop, ReadonlySet<Stop>>): ReadonlyM
   return received;
 }
 
-/** The queue that a subscriber has replaced may stay bound for a while. What it loses is no further job. */
+/**
+ * The queue that a subscriber has replaced may stay bound for a while. A message that it loses does not count as
+ * another job.
+ */
 function omitReplaced({ subscribers }: TraceContext, traced: readonly TracedJob[]): readonly TracedJob[] {
   if (traced.length < 2) return traced;
   const listOwners = ({ queue }: TracedJob): readonly string[] =>

@@ -1,4 +1,6 @@
-/** Notes the delays of messages, and marks the jobs of those that the plugin has lost, or still holds at the end. */
+/**
+ * Notes the delays of messages, and marks the jobs of the messages that the plugin has lost, or still holds at the end.
+ */
 import type { Journal } from '../../../kernel/journal.ts';
 import { delayLost, delayPending, delayStranded, delayBegan } from '../../../world/records/delays.ts';
 import type { HeardRecord } from '../../../world/records/record.ts';

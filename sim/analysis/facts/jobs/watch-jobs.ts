@@ -226,7 +226,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     const word = book.flags.get(sequence) | (poison ? JobFlag.poison : 0);
     const isCounted = (word & JobFlag.failures) !== JobFlag.failures;
     book.flags.set(sequence, isCounted ? word + ONE_FAILURE : word);
-    // A consumer that was cut off may still fail on a message that its queue has since dropped.
+    // A disconnected consumer may still fail on a message that its queue has since dropped.
     if ((word & JobFlag.departed) !== 0) return;
     // Most failures heal at the next attempt, and need no mark.
     if (poison || (word & JobFlag.failures) !== 0) setMark(jobs, book, record, 'failed');
@@ -252,7 +252,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     setMark(jobs, book, record, (word & JobFlag.failures) === 0 ? 'lost' : 'discarded');
   });
 
-  // With manual acknowledgements, this record directly follows an `acked` that was no success.
+  // With manual acknowledgements, this record directly follows an `acked` that did not mean success.
   journal.on(messages.skipped, (record) => {
     const { workload, sequence } = record;
     const book = jobs.getBook(findCopies(jobs, record), workload);

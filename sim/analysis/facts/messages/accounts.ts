@@ -46,7 +46,7 @@ export interface BacklogWait {
 export class QueueAccount {
   readonly name: string;
   readonly counts: Counts = createZeroCounts();
-  /** Time at which a leader of the queue last handed out a message; -1 if none did. */
+  /** Time at which a leader of the queue last delivered a message; -1 if none did. */
   lastTakenUs = -1;
   /** The deliveries that will refill prefetch windows after fast-forward. Their order is ignored. */
   refills = 0;
@@ -173,7 +173,10 @@ export class QueueAccount {
     );
   }
 
-  /** Notes that a link has moved a message for good. One whose forwarding fails comes back, and still waits. */
+  /**
+   * Notes that a shovel or federation link has finished moving a message. A message whose forwarding fails comes back,
+   * and still waits.
+   */
   move(timeUs: number): void {
     this.lastMovedUs = timeUs;
     this.giveUp();
@@ -216,9 +219,9 @@ export class CopyAccount {
   readonly flags: StateTable;
   /** Decisions that last took copies away before any client received them. */
   readonly endDecisions: StateTable;
-  /** Decisions that last put copies back into the queue; set only together with `CopyFlag.requeued`. */
+  /** The decision that last requeued each copy; set only together with `CopyFlag.requeued`. */
   readonly returnDecisions: StateTable;
-  /** Decisions by which copies were last handed out again. */
+  /** The decision by which each copy was last delivered again. */
   readonly handOutDecisions: StateTable;
   /** The decisions that made copies duplicates, or else led to their second delivery. */
   readonly repeatDecisions: StateTable;
@@ -261,7 +264,7 @@ export class CopyAccount {
     else this.furtherDeliveries.add(sequence, 1);
   }
 
-  /** Counts the deliveries of a copy that exceed what its flags can hold. */
+  /** Adds the deliveries of a copy beyond the number that its flags can count. */
   addFurtherDeliveries(sequence: number, deliveries: number): void {
     this.furtherDeliveries.add(sequence, deliveries);
   }

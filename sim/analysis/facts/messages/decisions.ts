@@ -15,7 +15,7 @@ import type { Journal } from '../../../kernel/journal.ts';
 import { rules } from '../../../catalog/rules/registry.ts';
 import type { FactLog } from '../cluster/fact.ts';
 
-/** Kinds of decisions, named after their records. `taken_again`: `copy_taken` of a copy that was handed out before. */
+/** Kinds of decisions, named after their records. `taken_again`: `copy_taken` of a copy that was delivered before. */
 export type DecisionKind =
   | 'destroyed'
   | 'requeued'
@@ -65,7 +65,7 @@ interface DecisionDetails {
    * `published_again`: the queue that refused the publish, or held it up.
    */
   readonly target: string;
-  /** `taken_again`: the node whose leader had handed out the copy before. */
+  /** `taken_again`: the node whose leader had delivered the copy before. */
   readonly earlierNode: string;
   /** `finished` with automatic acknowledgement: the two ends of the consumer's connection. */
   readonly consumerHost: string;
@@ -96,13 +96,13 @@ export interface Decision extends DecisionDetails {
   readonly state: number;
 }
 
-/** The state of the leaders when one of them handed out a copy again, as bits. */
+/** The state of the leaders when one of them delivered a copy again, as bits. */
 export const Again = {
-  /** The leader that had handed out the copy before still led, on another node. */
+  /** The leader that had delivered the copy before still led, on another node. */
   bothLead: 1,
-  /** The leader that had handed out the copy before had ended because its node paused. */
+  /** The leader that had delivered the copy before had ended because its node paused. */
   otherPaused: 2,
-  /** The leader that handed out the copy again had been a mirror. */
+  /** The leader that delivered the copy again had been a mirror. */
   promoted: 4,
 } as const;
 

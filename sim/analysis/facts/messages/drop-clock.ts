@@ -3,7 +3,7 @@ import type { Journal } from '../../../kernel/journal.ts';
 import { copyEnded, unroutable } from '../../../world/records/messages.ts';
 import type { GapSpan } from './gap-meter.ts';
 
-/** Times of messages that end without a consumer, besides those that the ledger calls lost. */
+/** Times of messages that end without a consumer, except for lost messages. */
 export class DropClock {
   /** By the kind of the end. */
   private readonly spans = new Map<string, GapSpan>();

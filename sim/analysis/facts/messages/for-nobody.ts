@@ -23,7 +23,7 @@ export function wasForNobody(end: Decision | null, history: History): boolean {
 
 /**
  * True if a failure kept a message from the queue of an MQTT session. The subscriber wanted it, even if the session was
- * later ended in order. `ends` are the decisions about the publish and the copy.
+ * later ended cleanly. `ends` are the decisions about the publish and the copy.
  */
 export function hasFailedSession(
   queue: string,

@@ -1,6 +1,6 @@
 /**
- * Tracks which nodes hold each copy of a message, for the nodes beyond those that the 32 bits of `CopyFlag` have room
- * for. The entries of a copy are forgotten when its leader has finished it.
+ * Tracks which nodes hold each copy of a message, for the nodes that do not fit in the 32 bits of `CopyFlag`. The
+ * entries of a copy are forgotten when its leader has finished it.
  */
 import { NODE_SLOTS } from './message-flags.ts';
 

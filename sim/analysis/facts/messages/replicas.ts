@@ -89,7 +89,7 @@ function watchLosses(journal: Journal, accounts: Accounts): void {
   });
 }
 
-/** Copies that are stored, handed out and put back. */
+/** Follows copies as they are stored, delivered and requeued. */
 function watchWaiting(journal: Journal, accounts: Accounts, history: History): void {
   const { decisions } = accounts;
   const findRequeue = (copies: CopyAccount, sequence: number, word: number): Decision | null =>

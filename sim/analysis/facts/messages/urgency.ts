@@ -1,7 +1,7 @@
 /**
- * Priorities of messages: counts messages that were handed out or processed while more urgent messages of the same
- * queue waited, and measures how long messages of each priority waited. Every waiting message is remembered, so this is
- * done only for scenarios whose publishers use priorities.
+ * Priorities of messages: counts messages that were delivered or processed while more urgent messages of the same queue
+ * waited, and measures how long messages of each priority waited. Every waiting message is remembered, so this is done
+ * only for scenarios whose publishers use priorities.
  */
 import type { Journal } from '../../../kernel/journal.ts';
 import {
@@ -44,7 +44,7 @@ export class Urgency {
   private readonly queues = new Map<number, WaitingByPriority>();
   /** For each histogram: when the messages that were still queued at the end had entered the queue. */
   private readonly queued = new Map<LatencyHistogram, number[]>();
-  /** The copies that were handed out ahead of a more urgent one, until their handler starts. */
+  /** The copies that were delivered ahead of a more urgent one, until their handler starts. */
   private readonly overtakers = new Set<string>();
 
   /** Subscribe before `watchReplicas`, because the state of a copy before each record is needed. */
@@ -157,7 +157,7 @@ export class Urgency {
       if (copies === undefined || copies.queue.isStream) return;
       const id = `${publisher}-${sequence}`;
       lastStarted = `${timeUs} ${queue} ${id}`;
-      // A message that starts at once only counts if the queue handed it out early, since it overtook nothing in the
+      // A message that starts at once only counts if the queue delivered it early, since it overtook nothing in the
       // buffer.
       const hasWaited = (getBuffer(record).get(id) ?? timeUs) < timeUs;
       getBuffer(record).delete(id);

@@ -9,7 +9,9 @@ import { nameNode, type OpenSubscriber } from './open-graph.ts';
 
 export type OwnDoubt = readonly [subscriber: OpenSubscriber, doubt: ServiceDoubt];
 
-/** Lists the doubts whether messages stand for the same work. Those about IDs need a service with `keep_id`. */
+/**
+ * Lists the doubts about whether messages stand for the same work. A doubt about IDs needs a service with `keep_id`.
+ */
 export function listSameWorkDoubts({ order }: Inheritance, keepsIds: boolean): readonly OwnDoubt[] {
   return order
     .flatMap((each): readonly OwnDoubt[] => [

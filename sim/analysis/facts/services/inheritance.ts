@@ -10,14 +10,14 @@ import type { OpenDamage, OpenGraph, OpenSender, OpenSubscriber } from './open-g
 type MissingWork = Map<OpenDamage, number>;
 
 export interface InheritanceRules {
-  /** `services` may publish in response to messages. `forwarders` are those with one output for each input. */
+  /** `services` may publish in response to messages. `forwarders` are the services with one output for each input. */
   readonly services: ReadonlySet<string>;
   readonly forwarders: ReadonlySet<string>;
   readonly isDamage: (damage: OpenDamage) => boolean;
 }
 
 export class Inheritance {
-  /** The subscribers, each after those that feed it, except in a loop. */
+  /** The subscribers, each after the subscribers that feed it, except in a loop. */
   readonly order: readonly OpenSubscriber[];
   readonly mayHaveMissed: Set<OpenSubscriber>;
   readonly mayHaveRepeated: Set<OpenSubscriber>;

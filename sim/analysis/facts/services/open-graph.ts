@@ -5,7 +5,10 @@ import type { Inbox } from '../jobs/inboxes.ts';
 import type { OpenGroup } from '../jobs/job-tally.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 
-/** The messages [from, to) of a client. Those that it never sent have only its name, and are numbered from 1. */
+/**
+ * The messages [from, to) of a client. For messages that it never sent, `client` is only a name, and they are numbered
+ * from 1.
+ */
 export interface WorkRange {
   readonly client: PublisherAccount | string;
   readonly from: number;
@@ -94,7 +97,7 @@ export class OpenSubscriber {
   completions = 0;
   /** For a service: the inputs for which it has published. */
   forwarded = 0;
-  /** The work that it never processed, because it took it for a repeat of other work. */
+  /** The work that it never processed, because it mistook it for a duplicate of other work. */
   mistakenForRepeats = 0;
   /** The work that it processed although it had processed other work with the same ID. */
   repeatedIds = 0;

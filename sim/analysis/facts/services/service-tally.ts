@@ -33,7 +33,7 @@ interface OwedJob extends GroupedJob {
   readonly successor?: OpenSubscriber | undefined;
   /** The subscribers that got an output for it from both this reader and its successor, under different IDs. */
   readonly replayedFor?: readonly OpenSubscriber[];
-  /** For work with several outputs: the one that got furthest, and those that were processed. */
+  /** For work with several outputs: `range` is the output that got furthest, and `arrivals` are the processed ones. */
   readonly range?: WorkRange;
   readonly arrivals?: readonly MessageKey[];
 }

@@ -94,7 +94,7 @@ export class BusyPeriods {
     ).filter(({ fromUs, untilUs }) => untilUs - fromUs >= LONG_WAIT_US);
   }
 
-  /** Of the workloads that share a wait, those that were idle for longest come first. */
+  /** Sorts the workloads that share a wait by how long they were idle, longest first. */
   sortByIdleness(clients: readonly PossibleConsumer[], wait: GapSpan): readonly Workload[] {
     const byWorkload = groupBy(clients, ({ workload }) => workload);
     const measureIdleUs = (workload: Workload): number =>

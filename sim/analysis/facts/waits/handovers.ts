@@ -18,8 +18,8 @@ export function listHandovers(consumers: readonly Workload[]): readonly GapSpan[
 }
 
 /**
- * Since when messages wait for a consumer that stopped at `stopUs`; null if none does. Those that were only in flight
- * do not count, because a publisher and its consumer often end an experiment together.
+ * Finds since when messages have waited for a consumer that stopped at `stopUs`; null if none waits. Messages that were
+ * only in flight do not count, because a publisher and its consumer often end an experiment together.
  */
 export function findDesertionUs(
   left: readonly LeftMessages[],

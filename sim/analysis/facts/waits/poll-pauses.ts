@@ -1,11 +1,11 @@
-/** The pauses of one client between its polls. Those at a steady pace take one entry together. */
+/** The pauses of one client between its polls. Evenly spaced pauses share one entry. */
 import type { GapSpan } from '../messages/gap-meter.ts';
 
 interface PauseSeries {
   readonly durationUs: number;
   readonly firstEndUs: number;
   lastEndUs: number;
-  /** 0 while there is only one pause. */
+  /** The interval at which the pauses repeat. It is 0 while there is only one. */
   stepUs: number;
 }
 

@@ -106,7 +106,7 @@ export class WaitMeter {
       : this.estimateDueUs(feed, sequence);
   }
 
-  /** The first message after those that were started, passing over the publisher's other routing keys. */
+  /** Finds the first message after the last one that was started, skipping the publisher's other routing keys. */
   private findNext({ copies: { publisher, flags }, highestTaken }: MessageFeed): number {
     const last = highestTaken + (this.roles.get(publisher.workload.nameId).routes ?? 1);
     let sequence = highestTaken + 1;

@@ -62,7 +62,7 @@ function listMissingHosts(state: EndState): readonly string[] {
 function copyDivergedData(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
   const { scenario, inventory } = state;
   if (chooseMetadataStore(scenario) !== 'mnesia') return [];
-  // Of pods, only those with a stopped application are copied, because nobody can type in a pod that is down.
+  // A pod is only copied if its application is stopped, because no command can run in a pod that is down.
   const reachable = scenario.statefulSet === undefined ? nodes : listNodes(state, 'stopped');
   return copyDataDirectories(
     state,

@@ -34,7 +34,7 @@ export function exportDefinitions(state: EndState, endangered: readonly string[]
   ];
 }
 
-/** Copies the data directories. A running node is stopped for good first, or its files would change meanwhile. */
+/** Copies the data directories. A running node is shut down first, or its files would change meanwhile. */
 export function copyDataDirectories(state: EndState, nodes: readonly string[]): readonly RecoveryMove[] {
   const running = listNodes(state, 'running').filter((node) => nodes.includes(node));
   if (nodes.length === 0) return [];

@@ -161,7 +161,7 @@ export class ClientObstacles {
     return remark === undefined ? this.addLength(reason, workload, wait) : addRemark(reason, remark);
   }
 
-  /** The record of a wait names one host. This is the remark if the client's other hosts were no use either. */
+  /** The record of a wait names one host. This returns a remark if the client could not use its other hosts either. */
   private findOtherHosts(workload: Workload, wait: RecordedWait): ExplanationRemark | undefined {
     const cluster = this.findOnlyCluster(workload, wait);
     if (cluster !== undefined) return { kind: 'only_cluster', cluster };

@@ -5,7 +5,10 @@ import { findMissingRouteOfLetters } from '../../evidence/missing-route.ts';
 import { state } from '../../evidence/reason-statement.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 
-/** `held` are the records of those that found no route. Without any, the reason begins at `sinceUs`. */
+/**
+ * Explains why a queue holds dead letters. `held` has the records of the unroutable ones. If it is empty, the reason
+ * begins at `sinceUs`.
+ */
 export function explainHeldLetters(
   history: History,
   kind: 'lettersUnwanted' | 'lettersHeldUp',

@@ -16,7 +16,7 @@ type Participant = { readonly queue: string } | { readonly workload: string } | 
 export interface QueueUsers {
   readonly listConsumers: (queue: string, timeUs: number) => readonly Workload[];
   readonly listPossibleConsumers: (queue: string) => readonly Workload[];
-  /** By queue: those to which its messages were dead-lettered or forwarded. */
+  /** For each queue, the queues to which its messages were dead-lettered or forwarded. */
   readonly getMoves: () => ReadonlyMap<string, ReadonlySet<string>>;
   readonly listPublishers: () => Iterable<PublisherAccount>;
 }

@@ -33,7 +33,9 @@ export class LastingObstacles {
     ];
   }
 
-  /** A node that was forgotten while it was cut off keeps its queue, and nobody who declares it again gets there. */
+  /**
+   * A node that was forgotten while it was partitioned keeps its queue, and nobody who declares it again gets there.
+   */
   private listForgottenHomes(
     { queue, wants }: HeldPeriod,
     servers: readonly string[],
@@ -78,7 +80,7 @@ export class LastingObstacles {
 
   /**
    * A channel only notices missing deliveries of a quorum queue when a later one arrives (QQ-17). If it has lost many
-   * acknowledgements, it withholds those for the deliveries that follow the reconnect (Q4-16).
+   * acknowledgements, it withholds the acknowledgements for the deliveries that follow the reconnect (Q4-16).
    */
   private listLostDeliveries(
     period: HeldPeriod,

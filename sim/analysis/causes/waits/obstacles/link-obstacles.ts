@@ -67,7 +67,7 @@ export class LinkObstacles {
     );
   }
 
-  /** The periods in which a shovel or federation link did not run. Those with the same fault make one obstacle. */
+  /** The periods in which a shovel or federation link did not run. Periods with the same fault form one obstacle. */
   listOutages(link: string | null, period: Span): readonly WaitObstacle[] {
     if (link === null) return [];
     const { history } = this;

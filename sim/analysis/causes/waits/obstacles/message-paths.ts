@@ -11,7 +11,7 @@ import type { HeldPeriod } from './obstacle.ts';
 export class MessagePaths {
   private readonly accounts: ReadonlyMap<string, PublisherAccount>;
   private readonly arrivals: ReadonlyMap<string, readonly { workload: Workload; copies: CopyAccount }[]>;
-  /** By queue: those whose dead letters or forwarded messages it got. */
+  /** For each queue, the queues from which it got dead letters or forwarded messages. */
   private readonly sources = new Map<string, string[]>();
   private readonly inputs = new Map<Workload, string[]>();
 

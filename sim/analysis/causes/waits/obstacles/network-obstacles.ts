@@ -75,7 +75,7 @@ export class NetworkObstacles {
 
   /**
    * Extends an absence over further attempts to connect, if one of them timed out. A node can hear from a third one
-   * that its peer is up while the two are still cut off.
+   * that its peer is up while the two are still partitioned.
    */
   private includeAttempts(absence: PeerAbsence, nextUs: number): PeerAbsence {
     const attempts = this.history.measuredWaits
@@ -89,7 +89,7 @@ export class NetworkObstacles {
       untilUs = Math.max(untilUs, attempt.untilUs);
     }
     if (!isApart) return absence;
-    // The absence lasts until the cut ends, because the last attempt leaves no record if the peer connects first.
+    // The absence lasts until the partition ends, because the last attempt leaves no record if the peer connects first.
     const cut = this.listPartitions(absence.node, absence.peer).spans.find(
       (span) => span.fromUs < untilUs && span.untilUs > untilUs,
     );

@@ -70,7 +70,7 @@ function describeStateEnd(
 }
 
 /**
- * The states through which a pod goes: `unready` if the work `needsReadiness`, and otherwise those before it. Only
+ * Lists the states that a pod goes through: `unready` with `needsReadiness`, and otherwise the states before it. Only
  * clients of a Service wait for readiness. Peers and queues just need the node to run.
  */
 export function listPodPhases(

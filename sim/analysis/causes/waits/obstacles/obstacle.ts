@@ -24,7 +24,7 @@ export interface HeldPeriod extends Readonly<Span> {
   readonly isLasting: boolean;
   /** True if the period only ended because the workloads or their traffic stopped. */
   readonly isCutShort?: boolean | undefined;
-  /** True if the workloads only feed those whose wait is being explained. */
+  /** True if the workloads only feed the workloads whose wait is being explained. */
   readonly isUpstream?: boolean | undefined;
   /** The number of messages that the workloads could not send. */
   readonly unsent?: number;

@@ -266,7 +266,7 @@ export class QueueObstacles {
     return getOrInsert(byTarget, target, () =>
       getWorkloadClients(publisher).flatMap(({ name }) =>
         waits.listFor('queue', target, name).map((wait) => {
-          // The wait is cut off at the next reconnect, because a channel that dies records no end of its wait.
+          // The wait ends at the next reconnect, because a channel that dies records no end of its wait.
           const loss = waits
             .list('client', name)
             .find(({ kind, fromUs }) => kind === 'reconnect' && fromUs >= wait.fromUs);

@@ -58,7 +58,10 @@ function findForgottenChannel(history: History, workload: Workload, period: Held
   return null;
 }
 
-/** The same for the shovels and federation links that read or feed the stream. A restarted link has new channels. */
+/**
+ * Lists the obstacles of the shovels and federation links that read or feed the stream, if it has forgotten their
+ * channels. A restarted link has new channels.
+ */
 function listForgottenLinks(history: History, period: HeldPeriod): readonly WaitObstacle[] {
   const { queue, wants, untilUs } = period;
   const stream = history.queue(queue);
