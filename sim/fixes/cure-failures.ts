@@ -99,8 +99,8 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
   const chooser = new StepChooser(searcher, { hardens: true });
   yield* perform(chooser.cure(limits));
   // A step for one failure can make another fail, so all are run again until none gets a further step.
-  for (let known = -1; known < chooser.steps.length;) {
-    known = chooser.steps.length;
+  for (let stepsBefore = -1; stepsBefore < chooser.steps.length;) {
+    stepsBefore = chooser.steps.length;
     yield* perform(chooser.cover(limits, [own, ...others]));
   }
   const choosing = new StepChooser(searcher, { base: chooser.plan, offer: listChoices });
@@ -144,11 +144,11 @@ function omitFaults(edits: Edits): Edits {
 
 /** Applies edits of the staged scenario to the setup itself, which may have more queues. */
 function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scenario | null {
-  const known = new Map<string, Scenario | null>([['', scenario]]);
+  const scenarioCache = new Map<string, Scenario | null>([['', scenario]]);
   const isGrouped = staged.scenario.source.text !== scenario.source.text;
   const extend = isGrouped ? createExtender(staged, { scenario, run: staged.run }) : (edits: Edits) => edits;
   return (edits) =>
-    getOrInsert(known, identifyEdits(edits), () =>
+    getOrInsert(scenarioCache, identifyEdits(edits), () =>
       tryIfValid(() => reread(scenario, listChanges(omitFaults(extend(edits))))),
     );
 }

@@ -27,8 +27,8 @@ export function* describeChoice(
   const base = listPatchedMoves(context.cure);
   const plan = [...base, ...listMoves(choices)];
   const [before, after] = [yield* searcher.run(base, each), yield* searcher.run(plan, each)];
-  const known = searcher.complete(base).map(identifyEdit);
-  const edits = searcher.complete(plan).filter((edit) => !known.includes(identifyEdit(edit)));
+  const baseEditIds = searcher.complete(base).map(identifyEdit);
+  const edits = searcher.complete(plan).filter((edit) => !baseEditIds.includes(identifyEdit(edit)));
   if (before === null || after === null || edits.length === 0) return undefined;
   const { worse } = compareScorecards([before.run.result.scorecard], [after.run.result.scorecard]);
   const contrasts = [...new Set([toStepMeasure(measure, before), ...worse])]

@@ -52,21 +52,21 @@ export class Completer {
 
   /** Returns the plan's edits with their companions. Of two edits of one setting, the later one wins. */
   complete(plan: Plan): Edits {
-    const own = mergeEdits(plan.flat().toReversed()).toReversed();
-    const companions = this.listCompanions(own);
-    const all = [...own, ...companions.flat()];
+    const plannedEdits = mergeEdits(plan.flat().toReversed()).toReversed();
+    const companions = this.listCompanions(plannedEdits);
+    const all = [...plannedEdits, ...companions.flat()];
     const converted = all
       .filter(({ key }) => QUEUE_TYPE_KEYS.includes(key))
       .map(({ entryName }) => entryName);
     // A conversion or one essential repair would hide the clients' other defects, so those are repaired too.
-    const hidesDefects = (this.meetsFailovers && converted.length > 0) || own.some(isEssential);
+    const hidesDefects = (this.meetsFailovers && converted.length > 0) || plannedEdits.some(isEssential);
     const edits = this.arrange(
-      this.addValid(own, [
+      this.addValid(plannedEdits, [
         ...companions,
         listPrefetchLimits(this.trials, all),
         listConfirms(this.trials, all),
         listDeadLetterQueues(this.trials, all),
-        hidesDefects ? this.listOtherEssentials(own) : [],
+        hidesDefects ? this.listOtherEssentials(plannedEdits) : [],
         this.listConfirmTimeouts(all),
       ]),
     );

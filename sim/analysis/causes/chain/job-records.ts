@@ -43,9 +43,9 @@ export class JobRecords {
   traceRetries(): Explanation | null {
     const { queue } = this.group;
     const record = this.findFailure(['uncounted', 'retried', 'republished']) ?? this.findRequeue();
-    const back = this.find([messages.deadLetterRouted], (fields) => fields['queue'] === queue);
-    if (record?.type !== messages.rejectSent || back === undefined) return this.endWith(record);
-    const { from } = this.history.records.read(back, messages.deadLetterRouted);
+    const returningLetter = this.find([messages.deadLetterRouted], (fields) => fields['queue'] === queue);
+    if (record?.type !== messages.rejectSent || returningLetter === undefined) return this.endWith(record);
+    const { from } = this.history.records.read(returningLetter, messages.deadLetterRouted);
     const away = this.find(
       [messages.deadLetterRouted],
       (fields) => fields['queue'] === from && fields['from'] === queue,

@@ -142,23 +142,26 @@ const followsStaleAnswer = (message: RepeatedCase): boolean => {
 
 /** The moment at which the copy was requeued. The queue may have lost its consumer then, for a reason of its own. */
 const atRequeue = (message: RepeatedCase): CitingMoment => {
-  const back = getBasis(message);
-  if (back === null) return atRedelivery(message);
-  if (back.because !== 0) {
-    if (!requeuedBy('BRK-36')(message)) return back;
-    return { ...back, provokedBy: findCauseAt(message.queue.staleAnswers, back.timeUs) };
+  const requeue = getBasis(message);
+  if (requeue === null) return atRedelivery(message);
+  if (requeue.because !== 0) {
+    if (!requeuedBy('BRK-36')(message)) return requeue;
+    return { ...requeue, provokedBy: findCauseAt(message.queue.staleAnswers, requeue.timeUs) };
   }
-  const lost = message.queue.consumersLost.findLast(({ timeUs }) => timeUs === back.timeUs);
+  const lost = message.queue.consumersLost.findLast(({ timeUs }) => timeUs === requeue.timeUs);
   const isClosedByError = !lost?.because && requeuedBy('MIR-40', 'BRK-36')(message);
-  const stale = isClosedByError ? findCauseAt(message.queue.staleAnswers, back.timeUs) : 0;
+  const stale = isClosedByError ? findCauseAt(message.queue.staleAnswers, requeue.timeUs) : 0;
   // A node that shuts down ends its channels without a reason of their own.
-  const [outage] = lost?.because ? [] : message.history.node(back.node).outages.at(back.timeUs);
-  return { ...back, because: stale || (outage ?? lost)?.number || 0 };
+  const [outage] = lost?.because ? [] : message.history.node(requeue.node).outages.at(requeue.timeUs);
+  return { ...requeue, because: stale || (outage ?? lost)?.number || 0 };
 };
 /** The moment at which a rejected copy was requeued. Its cause is what made the handler fail. */
 const atRejection = (message: RepeatedCase): DecisionMoment => {
-  const back = atRequeue(message);
-  return { ...back, because: findCauseAt(message.queue.failedAttempts, back.timeUs) || back.because };
+  const requeue = atRequeue(message);
+  return {
+    ...requeue,
+    because: findCauseAt(message.queue.failedAttempts, requeue.timeUs) || requeue.because,
+  };
 };
 const findCauseAt = (changes: readonly DecisionMoment[], timeUs: number): number =>
   changes.findLast((change) => change.timeUs <= timeUs)?.because ?? 0;
@@ -456,7 +459,7 @@ const tables = {
 
 export function findRepeatCause(message: RepeatedCase): Cause {
   const { again, forwarded, queue, history } = message;
-  const back = getBasis(message);
+  const requeue = getBasis(message);
   return lookUpCause(tables[queue.type], {
     outcome: 'duplicated',
     message,
@@ -465,12 +468,12 @@ export function findRepeatCause(message: RepeatedCase): Cause {
       node: again?.node ?? '',
       queue: queue.name,
       link: forwarded?.link ?? '',
-      source: back?.kind === 'sent_again' ? back.source : (forwarded?.queue ?? ''),
+      source: requeue?.kind === 'sent_again' ? requeue.source : (forwarded?.queue ?? ''),
       other: findGivenUp(message)?.node ?? findUnreachableHost(message) ?? again?.earlierNode ?? '',
       holders: again === null ? [] : [again.earlierNode, again.node].toSorted(),
       target: message.republished?.target ?? '',
       refusedBy:
-        (back && queue.failedAttempts.findLast(({ timeUs }) => timeUs <= back.timeUs)?.refusedBy) ?? '',
+        (requeue && queue.failedAttempts.findLast(({ timeUs }) => timeUs <= requeue.timeUs)?.refusedBy) ?? '',
       client: again?.consumer ?? '',
       offset: again?.offset ?? '',
       dialect: findDialect([message.publisherProtocol]),

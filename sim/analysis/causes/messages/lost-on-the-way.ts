@@ -44,9 +44,9 @@ const whileAway = (message: LostCase): DecisionMoment => {
   if (queue === null || (decision !== null && decision.because !== 0)) return atEnd(message);
   const leader = queue.leader ?? '';
   const leadership = queue.leaderships.get(leader);
-  const back =
+  const recovery =
     leadership?.how === 'recovered' ? (message.history.at(leadership.because) ?? leadership) : null;
-  return queue.ends.get(leader) ?? back ?? message.history.peers.lastOfPeer(leader) ?? atEnd(message);
+  return queue.ends.get(leader) ?? recovery ?? message.history.peers.lastOfPeer(leader) ?? atEnd(message);
 };
 
 /**

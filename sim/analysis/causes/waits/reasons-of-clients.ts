@@ -169,10 +169,10 @@ export class ReasonsOfClients {
   /** True if the broker nacked the publishes of this workload for most of this period. */
   wasNacked(workload: Workload, period: Span): boolean {
     return getWorkloadClients(workload).some(({ name }) => {
-      const own = this.history.records.selectSeries(nacked, { workload: name });
+      const nackRecords = this.history.records.selectSeries(nacked, { workload: name });
       const nacks = {
-        fromUs: own[0]?.timeUs ?? Infinity,
-        untilUs: Math.max(...own.map(({ untilUs }) => untilUs)),
+        fromUs: nackRecords[0]?.timeUs ?? Infinity,
+        untilUs: Math.max(...nackRecords.map(({ untilUs }) => untilUs)),
       };
       return measureOverlapUs(nacks, period) * 2 > period.untilUs - period.fromUs;
     });

@@ -98,10 +98,10 @@ export class Consumers {
   leftBehind(queues: readonly ServedQueue[], endUs: number): readonly QueueLeftBehind[] {
     return queues.flatMap(({ name, left, leftByLink, returned, counts }): readonly QueueLeftBehind[] => {
       const messages = left + returned - leftByLink - counts.unreachable;
-      const gone = messages > 0 ? this.stays.movedFrom(name) : [];
-      const [last] = gone.toSorted((a, b) => b.move.timeUs - a.move.timeUs);
+      const movedClients = messages > 0 ? this.stays.movedFrom(name) : [];
+      const [last] = movedClients.toSorted((a, b) => b.move.timeUs - a.move.timeUs);
       if (last === undefined || this.of(name, endUs).length > 0) return [];
-      const names = new Set(gone.map(({ client }) => client));
+      const names = new Set(movedClients.map(({ client }) => client));
       const moved = this.stays.possibleConsumers(name).filter(({ client }) => names.has(client));
       const consumers = [...new Set(moved.map(({ workload }) => workload.name))];
       return [{ queue: name, messages, move: last.move, consumers }];

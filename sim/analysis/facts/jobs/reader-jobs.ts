@@ -76,11 +76,11 @@ function followCopies(
   const isOwn = (stop: Stop): boolean => !isAstray(context, stream, stop);
   const stops = buildGraph(context, carrier).flatMap((root) => [...listReachable(root, isOwn)]);
   for (const stop of stops) stop.isSetAside = true;
-  const back = stops.find(({ queue, held }) => queue === stream.queue && held !== null);
+  const heldInStream = stops.find(({ queue, held }) => queue === stream.queue && held !== null);
   const elsewhere = stops.filter((stop) => stop.queue !== stream.queue && isOwn(stop));
   const job =
-    back !== undefined && successes === 0
-      ? judgeReading(context, back, client, findBook(back.copies))
+    heldInStream !== undefined && successes === 0
+      ? judgeReading(context, heldInStream, client, findBook(heldInStream.copies))
       : decideState(
           context,
           stream,

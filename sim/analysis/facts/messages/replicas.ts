@@ -159,8 +159,8 @@ function watchWaiting(journal: Journal, accounts: Accounts, history: History): v
     const rival = last?.node === journal.text(node) ? last.basis : last;
     const basis =
       rival?.kind === 'requeued' && history.queue(copies.queue.name).isLedBy(rival.node) ? rival.index : 0;
-    const back = decisions.add('requeued', { timeUs, node, queue, rule, because, basis });
-    copies.returnDecisions.set(sequence, back);
+    const requeue = decisions.add('requeued', { timeUs, node, queue, rule, because, basis });
+    copies.returnDecisions.set(sequence, requeue);
   });
 
   journal.on(copyLockedUp, ({ timeUs, publisher, sequence, queue, node, rule, because }) => {
@@ -188,8 +188,8 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
       (word & CopyFlag.acked) !== 0 &&
       decisions.at(copies.endDecisions.get(sequence))?.kind === 'delivery_lost';
     if (((word & HAD) === 0 || isUnanswered) && !isForwarded && !isForgotten) {
-      const back = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
-      const because = handOut?.interruption ?? decisions.at(back)?.because ?? 0;
+      const requeue = (word & CopyFlag.requeued) === 0 ? 0 : copies.returnDecisions.get(sequence);
+      const because = handOut?.interruption ?? decisions.at(requeue)?.because ?? 0;
       const details = handOut?.details;
       copies.endDecisions.set(sequence, decisions.add('finished', { timeUs, node, queue, because, details }));
     }
@@ -215,11 +215,19 @@ function watchFinishing(journal: Journal, accounts: Accounts, history: History):
     // A link that resumes after a freeze forwards what its successor has already forwarded, for the same reason.
     const forwardingCause =
       forwardedAgainFlag === 0 ? 0 : decisions.at(copies.endDecisions.get(sequence))!.because;
-    const back = decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || forwardingCause;
+    const requeueCause =
+      decisions.at(copies.returnDecisions.get(sequence))?.because || linkEnd || forwardingCause;
     ids.set(sequence, ids.get(sequence) | IdFlag.forwarded | forwardedAgainFlag);
     copies.endDecisions.set(
       sequence,
-      decisions.add('forwarded', { timeUs, node, queue, rule, because: back, details: { link, ackMode } }),
+      decisions.add('forwarded', {
+        timeUs,
+        node,
+        queue,
+        rule,
+        because: requeueCause,
+        details: { link, ackMode },
+      }),
     );
     copies.highestForwarded = Math.max(copies.highestForwarded, sequence);
     copies.queue.lastForwardedUs = timeUs;
