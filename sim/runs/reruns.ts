@@ -134,15 +134,15 @@ export class Reruns {
     const chaos = this.scenario.chaos.filter(
       ({ line, action }) => isStaging(action) || !without.includes(line),
     );
-    // Without any step the traffic is steady, so a large run can be computed in bulk.
-    const isSteady = chaos.length === 0 && this.original.events > EXACT_EVENTS_MAX;
+    // Most of a large run is steady traffic, which can be computed in bulk. Faults are still simulated.
+    const isLarge = this.original.events > EXACT_EVENTS_MAX;
     const varied: Scenario = {
       ...this.scenario,
       chaos,
       seed,
       expect: null,
       stopsAt: 'causes',
-      ...(isSteady && { fastForward: true }),
+      ...(isLarge && { fastForward: true }),
     };
     return fixEnd(varied, Math.round(this.original.result.duration * 1_000_000));
   }

@@ -90,6 +90,22 @@ chaos: [{ at: 1s, kill: rabbit1, for: 1s }, { at: 11.2s, reset: till }]
   expect(table!.rows.at(-1)!.run!.scorecard).toMatchObject({ lost: 0, duplicates: 0 });
 });
 
+test('an expectation that only the reduced run fails gets no step at full size', () => {
+  const text = `nodes: [rabbit1, rabbit2, rabbit3]
+queues: [{ name: orders, declare_on: rabbit1 }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: rabbit2, rate: 20/s, confirms: true, stop: 20m, republish_unconfirmed: true } }
+  - { name: till, consume: { queue: orders, via: rabbit2, resubscribe: false } }
+chaos: [{ at: 30s, kill: rabbit1 }, { at: 35s, start: rabbit1 }]
+expect:
+  messages: { drained: "> 5000" }
+`;
+  const { trials, advice } = searched(text, { events: 300_000 });
+  const atFullSize = trials.filter(({ workloads: [shop] }) => shop!.stopUs === 1_200_000_000);
+  expect(advice?.set).toContain('workloads.till.consume.resubscribe=true');
+  expect(atFullSize).toHaveLength(1);
+});
+
 test('a run that is larger than the budget gets no trial, but the first practice that it calls for', () => {
   const { trials, advice } = searched(restart('stop: 70s'), { events: 9_000_000, trialEvents: 9_000_000 });
   expect(trials).toHaveLength(0);

@@ -23,6 +23,8 @@ export interface FixCase {
   readonly withFullTraffic?: FixCase;
   /** Runs the case with these edits. Returns null if the run cannot be made. */
   readonly run: (edits: Edits) => Steps<Trial | null>;
+  /** The run without a fix, if the case has another scenario than the search, and so fails other expectations. */
+  readonly baseline?: Trial;
   /** For a caller that decides by itself what is damage. */
   readonly judge?: (trial: Trial) => Required<RunTotals>;
   readonly variation?: FaultVariation;

@@ -23,6 +23,7 @@ export function createFullSizeCase(
   return {
     subject: 'the run at full size',
     traffic: 'own',
+    baseline: trials.baseline,
     *run(edits) {
       if (edits.length === 0) return trials.baseline;
       if (made.size < most) made.add(identifyEdits(edits));

@@ -107,7 +107,9 @@ function listForms(
   const fastest = Math.max(0, ...listTotalRates(base));
   const mayCompute = computed === undefined && findScenarioObstacle(base) === null;
   const isBusy = messages.published >= FAST_FORWARD_MESSAGES;
-  const isLong = window === null && duration >= FAST_FORWARD_SECONDS;
+  const seconds = window === null ? duration : (window.untilUs - window.fromUs) / SECOND_US;
+  // Fast-forward simulates each message that a queue drops, and then costs more than it saves.
+  const isLong = seconds >= FAST_FORWARD_SECONDS && messages.expired + messages.dropped_by_limit === 0;
   return LOADS.filter(
     ({ ratePerSecond: rate }) => rate === Infinity || rate <= EVENTS_SHARE_MAX * fastest,
   ).flatMap(({ ratePerSecond: rate, lower }) => {

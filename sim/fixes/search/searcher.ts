@@ -79,7 +79,7 @@ export class FixSearcher {
     const trial = yield* this.run(plan, each);
     if (trial === null) return null;
     if (each.judge !== undefined) return each.judge(trial);
-    const sizes = measureTotals(trial.run.result, this.trials.baseline.run.result);
+    const sizes = measureTotals(trial.run.result, (each.baseline ?? this.trials.baseline).run.result);
     const isLuck = measure !== 'split' && hasLostRace(trial.run);
     if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
     if (isLuck) return { ...NO_PROBLEMS, lost: trial.run.result.scorecard.lost };

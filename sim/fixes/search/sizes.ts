@@ -31,8 +31,10 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
 
     parked: Math.max(0, work.parked_healthy - unread),
     shortages: listShortages(result).length + Number(crashes),
-    // A failed expectation counts once for each origin of its damage, because each may need its own change.
+    // A failed expectation counts once for each origin of its damage, because each may need its own change. No change
+    // of the setup closes a gap of the scenario, such as a missing version.
     expectations: failures
+      .filter(({ gap }) => gap === undefined)
       .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
     outage: Math.min(totals.outage, ENDLESS_S),
