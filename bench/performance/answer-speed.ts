@@ -6,6 +6,7 @@ import { findPackageRoot } from '../../sim/engine/package.ts';
 import { median } from './calibration.ts';
 import { type CommandUsage, measure, program, programIn } from '../shared/measure-command.ts';
 import type { BenchmarkRow } from './row.ts';
+import { SEVEN_SERVICES } from './seven-services.ts';
 import { agents } from './size-scenarios.ts';
 
 const ROUNDS = 3;
@@ -63,9 +64,7 @@ function createLimitRow(name: string, value: number, most: number, digits = 2): 
 /** `previous` is an earlier release, which then takes turns with this one. */
 export function listAnswerRows(previous: string | undefined): readonly (() => BenchmarkRow[])[] {
   const earlier = previous === undefined ? null : programIn(previous);
-  const read = (name: string): string =>
-    readFileSync(path.join(findPackageRoot(), `scenarios/${name}.yaml`), 'utf8');
-  const tour = read('tour/tour');
+  const tour = readFileSync(path.join(findPackageRoot(), 'scenarios/tour/tour.yaml'), 'utf8');
   /** The ratio is the speed of this build, as in the other parts: 0.5 of the time is 2. */
   const compare = (
     name: string,
@@ -133,11 +132,11 @@ export function listAnswerRows(previous: string | undefined): readonly (() => Be
       ),
     () =>
       compare(
-        'a system, the answer: CPU time, s',
+        'seven services, the answer: CPU time, s',
         ROUNDS,
         1 / SYSTEM_SHARE_MAX,
         (run) => run(ANSWER).cpuSeconds,
-        read('systems/split-brain-bookings'),
+        SEVEN_SERVICES,
       ),
   ];
 }
