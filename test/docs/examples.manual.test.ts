@@ -126,17 +126,11 @@ const madeUp = {
   'service.yaml': manifest('v1', 'Service', '{ clusterIP: None, publishNotReadyAddresses: true }'),
   'budget.yaml': manifest('policy/v1', 'PodDisruptionBudget', '{ maxUnavailable: 1 }'),
   ...Object.fromEntries(
-    [
-      'orders',
-      'shop',
-      'my-cluster',
-      'before',
-      'after',
-      'x',
-      'scenarios/orders-autoheal',
-      'scenarios/failover/leader',
-    ].map((name) => [`${name}.yaml`, scenarioText]),
+    ['orders', 'shop', 'my-cluster', 'before', 'after', 'x'].map((name) => [`${name}.yaml`, scenarioText]),
   ),
+  // `test` runs these, and fails a scenario that proves nothing.
+  'scenarios/orders-autoheal.yaml': `name: orders-autoheal\n${aroundChecks}`,
+  'scenarios/failover/leader.yaml': `name: leader\n${aroundChecks}`,
 };
 
 /** The reader of the page about Kubernetes has pods. */

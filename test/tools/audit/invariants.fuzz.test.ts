@@ -150,10 +150,12 @@ test('one mistake in several deployments is one finding, and only production fai
     'c/compose.yaml': compose(),
   });
   const findVolumes = async (...production: readonly string[]) => {
-    const { findings, passed } = await auditStatically(root, {
+    // An audit without simulations is incomplete and never passes, so only its findings are judged here.
+    const { findings } = await auditStatically(root, {
       production: production.map((each) => path.join(root, each)),
     });
     const own = findings.filter(({ kind }) => kind === 'no_data_volume');
+    const passed = !findings.some(({ fails }) => fails);
     return [passed, ...own.map(({ severity, fails, locations }) => [severity, fails, locations.length])];
   };
   expect(await findVolumes()).toEqual([false, ['warning', true, 2]]);
