@@ -25,6 +25,10 @@ function selectWorstOfEachKind(risks: readonly SetupRisk[]): readonly Configurat
   const ranked = risks.filter(({ severity }) => severity !== 'info').toSorted(compareRisks);
   return [...groupBy(ranked, ({ kind }) => kind).values()].map(([worst]) => {
     const { label, kind, severity, title, message } = worst!;
-    return { name: label, removedIn: null, finding: { kind, severity, message: `${title}. ${message}` } };
+    return {
+      name: label,
+      removedIn: null,
+      finding: { kind, severity, message: `${title}. ${message}`.trimEnd() },
+    };
   });
 }

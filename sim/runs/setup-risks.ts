@@ -20,7 +20,7 @@ export interface StoredRisk {
 /** `kind` is the id of its rule, and `queues` are those that it exposes. */
 export interface SetupRisk extends QueueRisk {
   readonly title: string;
-  /** What can happen. */
+  /** What can happen. Empty if the title says it all. */
   readonly message: string;
   readonly hazard: string | null;
   /** The columns in which it can show, whatever hazard a run records. */

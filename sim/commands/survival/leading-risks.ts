@@ -46,7 +46,9 @@ export function toLeadingRisk({ gaps, title, message, kind, location }: SetupRis
   const { subject, sentence, kind: gapKind } = gaps[0]!;
   return {
     subject,
-    ...(gapKind === 'risk' ? { text: `${title} (risk ${kind}).`, effect: message } : { text: sentence }),
+    ...(gapKind === 'risk'
+      ? { text: `${title} (risk ${kind}).`, effect: message || undefined }
+      : { text: sentence }),
     location: location && { file: location.file, line: location.line },
   };
 }

@@ -40,6 +40,8 @@ export interface RuleTrial {
 interface RiskDetail {
   /** What `check` returns for a single manifest or scenario. */
   readonly pod?: PodFinding | undefined;
+  /** What the message adds to the title, if it begins with the title. It may be empty. */
+  readonly beyondTitle?: string;
   readonly warning?: Warning | undefined;
   /** True if it is among the warnings about a scenario file. */
   readonly isWarning?: boolean;

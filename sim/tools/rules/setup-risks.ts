@@ -33,7 +33,7 @@ export function collectSetupRisks(cluster: Cluster): SetupRisks {
         severity,
         label: findRule(kind)?.label ?? kind.replaceAll('_', ' '),
         title,
-        message: risk.message,
+        message: detail?.beyondTitle ?? risk.message,
         hazard: risk.hazard,
         damages: findRule(kind)?.damages ?? [],
 

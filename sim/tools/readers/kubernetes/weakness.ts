@@ -20,3 +20,9 @@ export interface PodWeakness {
 export function formatWeakness({ headline, explanation, consequence }: PodWeakness): string {
   return headline + (explanation ? `: ${explanation}` : '') + (consequence ? `, so ${consequence}` : '');
 }
+
+/** The rest of that sentence, as a clause that can follow the headline as a sentence of its own. It may be empty. */
+export function formatBeyondHeadline({ explanation, consequence }: PodWeakness): string {
+  if (!explanation) return consequence ? `as a result, ${consequence}` : '';
+  return explanation + (consequence ? `, so ${consequence}` : '');
+}
