@@ -14,7 +14,7 @@ import type { RunStatistics, SweepCell, SweepOutcome, Exposure } from './sweep.t
 
 /** A configuration of a matrix, or one side of `compare`. */
 export type Contender = RunStatistics &
-  Pick<SweepCell, 'name' | 'liabilities' | 'fault' | 'ticktimeOffsetUs' | 'exposure'> & {
+  Pick<SweepCell, 'name' | 'liabilities' | 'fault' | 'ticktimeOffsetUs' | 'exposure' | 'exposedLengths'> & {
     /** Words that qualify "nothing lost", such as `as written`, if another length of the fault may lose messages. */
     readonly scope?: string;
   };
@@ -60,14 +60,21 @@ function countsOutage(own: Contender, rival: Contender, hasPrice: boolean): bool
 export const EXPOSURES: readonly Exposure[] = ['never', 'sometimes', 'always'];
 
 /** On a map, the worst problem to which the two are not equally exposed. */
-export function findExposureGap({ exposure: own }: Contender, { exposure: rival }: Contender) {
+export function findExposureGap(
+  { exposure: own, exposedLengths: ownLengths }: Contender,
+  { exposure: rival, exposedLengths: rivalLengths }: Contender,
+) {
   if (own === undefined || rival === undefined) return null;
   const nth = own.findIndex((each, at) => each !== rival[at]);
   if (nth === -1) return null;
+  const [ours, theirs] = [ownLengths?.[nth] ?? [], rivalLengths?.[nth] ?? []];
+  // One that has the problem at all lengths of its rival, and at more, has only been spared by some seeds.
+  const isWider =
+    theirs.length > 0 && ours.length > theirs.length && theirs.every((each) => ours.includes(each));
   return {
     column: seriousColumns[nth]!,
     isBetter: EXPOSURES.indexOf(own[nth]!) < EXPOSURES.indexOf(rival[nth]!),
-    isRace: ![own[nth], rival[nth]].includes('always'),
+    isRace: isWider || ![own[nth], rival[nth]].includes('always'),
   };
 }
 

@@ -162,6 +162,8 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   readonly worstCommand: string;
   /** For a contender on a map: one for each of `seriousColumns`. */
   readonly exposure?: readonly Exposure[];
+  /** For each of `exposure`: the lengths of the fault, in seconds, at which some run has the problem. */
+  readonly exposedLengths?: readonly (readonly number[])[] | undefined;
   /** The command that repeats the first run of the configuration. */
   readonly replayCommand: string;
 }

@@ -149,11 +149,11 @@ export function explainPassedOver(
   });
 }
 
-export function listPlacementCaveats({ placements = [] }: LengthMap): readonly string[] {
-  const findings = placements.map(
-    ({ fault, rows, weakRow, where }) =>
-      `${rows[weakRow]!.name} does worse in ${nameOneFault(fault)} ${where}`,
-  );
+export function listPlacementCaveats({ placements = [], rows: written }: LengthMap): readonly string[] {
+  const findings = placements.map(({ fault, rows, weakRow, where }) => {
+    const isCommon = rows.every((row, nth) => row.isFix || isWorseRow(row, written[nth]!));
+    return `${isCommon ? 'every configuration' : rows[weakRow]!.name} does worse in ${nameOneFault(fault)} ${where}`;
+  });
   return findings.length === 0
     ? []
     : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];

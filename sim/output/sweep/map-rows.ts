@@ -7,7 +7,7 @@ import { describePreference } from './recommendation-words.ts';
 import { EXPOSURES, weighStake } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import { pickLongerOutage } from '../../analysis/result/key-metrics.ts';
-import { mergeScorecards, hasProblem } from '../../analysis/scorecard/scorecard.ts';
+import { mergeScorecards, hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 
 /** The seeds of one configuration with one length. */
 export interface LengthSample {
@@ -73,14 +73,20 @@ export function toMapContender(
   const ranked = samples.filter((_, nth) => columns[nth]!.isRanked);
   const all = ranked.flatMap(({ runs }) => runs);
   const longest = ranked.at(-1)!.runs;
+  const shows = ({ scorecard }: RankedRun, column: ScorecardColumn): boolean =>
+    hasProblem(weighStake(scorecard), column);
   const exposure = seriousColumns.map((column): Exposure => {
-    const shows = ({ scorecard }: RankedRun): boolean => hasProblem(weighStake(scorecard), column);
-    if (!all.some(shows)) return 'never';
-    return longest.every(shows) ? 'always' : 'sometimes';
+    if (!all.some((run) => shows(run, column))) return 'never';
+    return longest.every((run) => shows(run, column)) ? 'always' : 'sometimes';
   });
+  const exposedLengths = seriousColumns.map((column) =>
+    columns.flatMap(({ seconds, isRanked }, nth) =>
+      isRanked && samples[nth]!.runs.some((run) => shows(run, column)) ? (seconds ?? []) : [],
+    ),
+  );
   const planned = columns.reduce((sum, { seeds, isRanked }) => sum + (isRanked ? seeds : 0), 0);
   const refused = planned - all.filter(({ scorecard }) => !scorecard.isIncomplete).length;
-  return { ...cell, ...computeStatistics(longest), exposure, refused, defects: 0 };
+  return { ...cell, ...computeStatistics(longest), exposure, exposedLengths, refused, defects: 0 };
 }
 
 /** One configuration in two placements: the amounts of the worse one, and each exposure that either has. */
@@ -92,7 +98,10 @@ export function pickWorstPlacement(a: SweepCell, b: SweepCell): SweepCell {
   const exposure = a.exposure!.map((own, nth) =>
     EXPOSURES.findLast((each) => each === own || each === b.exposure![nth])!,
   );
-  return { ...worse, exposure, refused: a.refused + b.refused };
+  const exposedLengths = a.exposedLengths?.map((own, nth) => [
+    ...new Set([...own, ...b.exposedLengths![nth]!]),
+  ]);
+  return { ...worse, exposure, exposedLengths, refused: a.refused + b.refused };
 }
 
 /** For each row of a map, the word before its name. */

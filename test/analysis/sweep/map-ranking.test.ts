@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { getHeading } from '../../../sim/output/words/create-answer.ts';
 import { createCell, range, sampleSweep } from '../../reports/sweep-sample.ts';
 import { recommend } from '../../../sim/analysis/sweep/recommendation.ts';
+import { findLead } from '../../../sim/analysis/sweep/measures.ts';
 import { seriousColumns } from '../../../sim/analysis/scorecard/run-order.ts';
 import type { Exposure, SweepCell } from '../../../sim/analysis/sweep/sweep.ts';
 import { parse } from '../../../sim/inputs/load.ts';
@@ -42,6 +43,19 @@ test.each([
   const cells = [createCell('best', best[0], best[1]), createCell('other', other[0], other[1])];
   for (const order of [cells, cells.toReversed()])
     expect(order[recommend(order)[0]!.cell]!.name).toBe('best');
+});
+
+test.each([
+  [10, [10, 60, 150], null],
+  [10, [10], 'lost'],
+  [60, [10, 60, 150], 'lost'],
+])('against a certain loss, a tick of %i s that can lose at %j s leads by %s', (ticktimeS, lengths, lead) => {
+  const at = (seconds: readonly number[]) => ({
+    exposedLengths: seriousColumns.map((column) => (column === 'lost' ? seconds : [])),
+  });
+  const own = createCell('own', {}, { ...expose('sometimes', ticktimeS), ...at(lengths) });
+  const rival = createCell('rival', { lost: 9 }, { ...expose('always'), ...at([60, 150]) });
+  expect(findLead(own, rival)).toBe(lead);
 });
 
 test.each([

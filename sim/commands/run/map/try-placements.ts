@@ -57,11 +57,11 @@ export function* tryPlacements(
     const losers = recommend(contend(map)).flatMap((each) => each.losers);
     return listChosen(choices).find((row) => losers.includes(row));
   };
-  // A draw promises nothing about a configuration.
-  const findWorse = (map: SampledMap): number | undefined =>
+  // A draw promises nothing about a configuration, so it is not worth further runs.
+  const findWorse = (map: SampledMap, includesDraws = false): number | undefined =>
     choices.find(
       ({ cell, losers }) =>
-        losers.length > 0 &&
+        (includesDraws || losers.length > 0) &&
         [written, ...sampled.values()].every((known) => isWorseRow(toRow(map, cell), toRow(known, cell))),
     )?.cell;
 
@@ -97,7 +97,7 @@ export function* tryPlacements(
     if (map === null) continue;
     maps.set(placement, map);
     const beaten = findBeaten(map);
-    const weakRow = beaten ?? findWorse(map);
+    const weakRow = beaten ?? findWorse(map, true);
     if (weakRow !== undefined) sampled.set(placement, { ...map, placement, weakRow });
     if (beaten === undefined) continue;
     contenders = contend(map).map((here, row) => pickWorstPlacement(contenders[row]!, here));
