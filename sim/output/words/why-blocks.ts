@@ -12,6 +12,7 @@ import {
   needsCause,
 } from '../../analysis/result/problems.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
+import { measureWait } from '../../analysis/result/waits.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
 import { NamedFaults } from './named-faults.ts';
 import { formatMoment, formatNumber, list } from './phrases.ts';
@@ -238,12 +239,27 @@ export function explainProblems(
     problems,
     titles: stateProblems(problems, format).map((title, nth) => (nth === 0 ? title + qualify(first) : title)),
     lines: [
-      ...faults.slice(0, FAULT_LINES_MAX).map(({ time, text }) => ({ moment: formatMoment(time), text })),
+      ...selectFaults(faults, first).map(({ time, text }) => ({ moment: formatMoment(time), text })),
       // A cause is left out if it only repeats the sentence of a step.
       ...lines.filter(({ text }) => !faults.some((fault) => fault.text === text)),
     ],
     wait: hasParts && !isAllPlanned(first) ? describeWaitParts(problems, named.timers) : undefined,
   };
+}
+
+/**
+ * Selects the faults with which a block opens. If there are any, they include the one behind most of its wait, even if
+ * an earlier block has named that. Otherwise a minor fault would seem to explain the whole wait.
+ */
+function selectFaults(unnamed: readonly DamageFault[], { parts = [] }: RunProblem): readonly DamageFault[] {
+  const shown = unnamed.slice(0, FAULT_LINES_MAX);
+  const isSame = (a: DamageFault, b: DamageFault | undefined): boolean =>
+    a.line === b?.line && (a.time === b.time || a.text === b.text);
+  const measure = (step: DamageFault): number =>
+    parts.reduce((sum, part) => sum + (isSame(step, part.fault) ? measureWait(part) : 0), 0);
+  const [main] = parts.flatMap(({ fault }) => fault ?? []).toSorted((a, b) => measure(b) - measure(a));
+  if (shown.length === 0 || main === undefined || shown.some((each) => isSame(each, main))) return shown;
+  return [main, ...shown].toSorted((a, b) => a.time - b.time);
 }
 
 /** The main cause, and further ones that are substantial by themselves. */

@@ -40,6 +40,27 @@ test('services that suffer alike share a block, and others get their own with th
   expect(blocks[1]!.lines).toEqual([{ moment: '0:20', text: 'Client "c" crashed.' }]);
 });
 
+test('a wait that names a minor fault also names the main one, although an earlier block has it', () => {
+  const { answer } = runPipelines('  - { at: 5s, freeze_client: a, for: 40s }');
+  const first = answer.problems!.find(({ key }) => key === 'wait:a')!;
+  const main = first.parts![0]!;
+  const listMoments = (...times: readonly number[]) => {
+    const minor = times.map((time) => ({
+      ...main,
+      from: time,
+      until: time + 5,
+      fault: { line: 90 + time, time, text: 'Another fault.' },
+    }));
+    const parts = [{ ...main, kind: 'node_started', text: 'until mq1 started' }, ...minor];
+    const { in_chain: _, ...rest } = first;
+    const second = { ...rest, key: 'wait:b', service: 'b', parts };
+    const { blocks } = arrangeWhy({ ...answer, problems: [first, second] }, 5, true);
+    return blocks[1]!.lines.map(({ moment }) => moment);
+  };
+  expect([listMoments(), listMoments(45)]).toEqual([[], ['0:05', '0:45']]);
+  expect(listMoments(1, 2)).toContain('0:05');
+});
+
 test('with several faults, one that no problem goes back to is named too', () => {
   const { otherFaults } = runPipelines(
     '  - { at: 5s, freeze_client: a, for: 20s }\n  - { at: 40s, reset: [b] }',
