@@ -113,6 +113,8 @@ class WaitLister {
     if (wait === null || measureWait(wait) <= 0) return [];
     const divided = this.facts.divideWait(name);
     const source = this.byWorkload.get(divided?.behind ?? '');
+    // A much shorter wait cannot stand for this one. A publisher without confirms may not notice that it is held up.
+    const isInherited = source?.wait && source !== node && 2 * measureWait(source.wait) >= measureWait(wait);
     const fails =
       workloads.some((each) => this.failedWaits.has(each)) ||
       (node === this.longest && this.failedWaits.has(undefined));
@@ -129,7 +131,7 @@ class WaitLister {
         ...(isUnrecovered && { is_unrecovered: true }),
         substantial: isLongWait(wait) || fails,
         ...(divided && isPlanned(wait, divided) && { planned: true }),
-        ...(source?.wait && source !== node && { follows: `wait:${source.name}` }),
+        ...(isInherited && { follows: `wait:${source.name}` }),
         ...(fails && { fails }),
         ...(divided && {
           parts: divided.parts.map((part) => nameFault(part, this.facts.faults)),

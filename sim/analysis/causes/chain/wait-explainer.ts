@@ -1,13 +1,23 @@
 /** Supplies a causal chain with the obstacles that a client had to wait for, each with its reason. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { History } from '../../facts/cluster/history.ts';
+import type { Span } from '../../facts/cluster/spans.ts';
+import { LONG_WAIT_US, SHORT_WAIT_US } from '../../facts/messages/accounts.ts';
 import { type Reason, listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
-import { createEnding, findTimerNode } from '../evidence/wait-ending.ts';
+import { createEnding, findTimerNode, type WaitEnding } from '../evidence/wait-ending.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
-import { type HeldPeriod, intersect } from '../waits/obstacles/obstacle.ts';
+import { follows, type HeldPeriod, intersect, measureSpansUs } from '../waits/obstacles/obstacle.ts';
 import type { ExplainedPiece, Obstacles } from '../waits/obstacles/obstacles.ts';
 import { resolveReason } from '../waits/resolve-reason.ts';
+
+/** The timers after which a client gives up a connection, or opens the next one. */
+const CONNECTION_TIMERS: ReadonlySet<WaitEnding['kind']> = new Set([
+  'heartbeat_timeout',
+  'proxy_idle_timeout',
+  'connect_timeout',
+  'reconnect_delay',
+]);
 
 export interface ResolvedPiece extends Omit<ExplainedPiece, 'reason'> {
   readonly reason: Reason | null;
@@ -21,7 +31,7 @@ export class WaitExplainer {
 
   divide(period: HeldPeriod): readonly ResolvedPiece[] {
     const resolved = new Map<WaitReason | null, Reason | null>();
-    const pieces = this.obstacles.divide(period).map((piece) => {
+    const pieces = absorbIdleTimers(this.obstacles.divide(period)).map((piece) => {
       const concurrent = explainConcurrent(piece);
       // A piece without an ending is described by its reason, which must then be the fault's.
       const reason = (piece.ending ? null : concurrent) ?? piece.reason;
@@ -68,6 +78,34 @@ export class WaitExplainer {
   private resolve(reason: WaitReason | null): Reason | null {
     return reason && resolveReason(this.history, reason);
   }
+}
+
+/**
+ * A consumer's timer has freed nothing if the consumer then waits long for a publisher that was already held up when
+ * the timer began. That time goes to the publisher's obstacle.
+ */
+function absorbIdleTimers(pieces: readonly ExplainedPiece[]): readonly ExplainedPiece[] {
+  const kept: ExplainedPiece[] = [];
+  for (const piece of pieces.toReversed()) {
+    const next = kept.at(-1);
+    if (next !== undefined && isIdleBefore(piece, next))
+      kept[kept.length - 1] = { ...next, fromUs: piece.fromUs };
+    else kept.push(piece);
+  }
+  return kept.toReversed();
+}
+
+function isIdleBefore(
+  { ending, upstream, reason, fromUs, untilUs }: ExplainedPiece,
+  next: ExplainedPiece,
+): boolean {
+  if (upstream !== undefined || next.upstream === undefined || measureSpansUs([next]) < LONG_WAIT_US)
+    return false;
+  const isTimed =
+    ending === undefined ? reason === null && follows(untilUs, fromUs) : CONNECTION_TIMERS.has(ending.kind);
+  const holdsThroughout = (span: Span): boolean =>
+    span.fromUs <= fromUs + SHORT_WAIT_US && span.untilUs > untilUs;
+  return isTimed && next.path.every(({ obstacle }) => obstacle.spans.some(holdsThroughout));
 }
 
 function explainConcurrent({ path }: ExplainedPiece): WaitReason | null {

@@ -27,6 +27,46 @@ chaos: [{ at: 10s, partition: [oak], for: 100s }]`);
   });
 });
 
+test.each([
+  ['a publisher that is stuck for longer', 60, false],
+  ['a publisher that recovers sooner', 5, true],
+])("beside %s, a consumer's heartbeat explains a part of its wait: %i s, %s", (_, heartbeat, explains) => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+queues: [{ name: orders, type: quorum, declare_on: ash }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: [oak, elm], heartbeat: ${heartbeat}s, rate: 1/s, stop: 200s, confirms: true } }
+  - { name: packer, consume: { queue: orders, via: [oak, elm], heartbeat: 15s } }
+chaos: [{ at: 10s, power_off: oak }]`);
+  const { parts } = findProblem(result, 'wait:packer');
+  expect(parts!.some(({ kind, behind }) => kind === 'heartbeat_timeout' && !behind)).toBe(explains);
+});
+
+test("a consumer's long wait does not follow a short one of a publisher that sends into the void", () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [oak, elm, ash]
+queues: [{ name: orders, type: quorum, declare_on: ash }]
+workloads:
+  - { name: till, publish: { routing_key: orders, via: [oak, elm], heartbeat: 40s, rate: 1/s, stop: 150s } }
+  - { name: packer, consume: { queue: orders, via: elm } }
+chaos: [{ at: 10s, power_off: oak }, { at: 120s, crash: till, for: 12s }]`);
+  expect(findProblem(result, 'wait:packer').follows).toBeUndefined();
+});
+
+test.each([
+  ['classic', false],
+  ['quorum', false],
+  ['quorum', true],
+])('a full %s queue ends a wait, although it fills again (republishing: %s)', (type, republishes) => {
+  const result = simulateResult(`nodes: [oak]
+queues: [{ name: orders, type: ${type}, arguments: { x-max-length: 5, x-overflow: reject-publish } }]
+workloads:
+  - { name: till, publish: { routing_key: orders, rate: 2/s, stop: 80s, confirms: true, republish_unconfirmed: ${republishes} } }
+  - { name: packer, consume: { queue: orders, prefetch: 1, processing_time: 200ms } }
+chaos: [{ at: 5s, crash: packer, for: 30s }, { at: 60s, crash: packer, for: 8s }]`);
+  expect(listKinds(findProblem(result, 'wait:till'))).toEqual(['refusals_ended']);
+});
+
 test('a reconnect delay explains only the time after a long outage', () => {
   const result = simulateResult(`nodes: [oak]
 queues: [{ name: orders }]

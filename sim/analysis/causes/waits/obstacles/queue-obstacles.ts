@@ -25,7 +25,15 @@ import { explainHeldLetters } from './held-letters.ts';
 import { listLostQuorums, type LostQuorum } from '../../../facts/cluster/lost-quorum.ts';
 import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { listOutagePhases } from './node-obstacles.ts';
-import { during, type HeldPeriod, type WaitObstacle, since, subtractSpans } from './obstacle.ts';
+import {
+  during,
+  hasResumed,
+  type HeldPeriod,
+  intersect,
+  type WaitObstacle,
+  since,
+  subtractSpans,
+} from './obstacle.ts';
 import { findRecords } from '../../evidence/trace.ts';
 import { citeCause, citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 import { listProtocols, type ReasonStatement, state } from '../../evidence/reason-statement.ts';
@@ -180,7 +188,8 @@ export class QueueObstacles {
   }
 
   /** The periods in which the queue, or the client's node on its behalf, refused publishes. */
-  listRefusals({ queue, workloads, wants, fromUs }: HeldPeriod): readonly WaitObstacle[] {
+  listRefusals(period: HeldPeriod): readonly WaitObstacle[] {
+    const { queue, workloads, wants, fromUs } = period;
     if (wants === 'delivery' || wants === 'declaration' || wants === 'relief') return [];
     const { history } = this;
     const { records } = history;
@@ -198,7 +207,8 @@ export class QueueObstacles {
       );
     // Pauses between refusals that began before the wait are left out, because a confirm came at the start of the wait.
     const refusing = (record: LoggedRecord, statement: ReasonStatement): WaitObstacle => {
-      const obstacle = this.whileRefusing(queue, record, statement);
+      const confirmed = wants === 'confirm' && hasResumed(period) ? period : undefined;
+      const obstacle = this.whileRefusing(queue, record, statement, confirmed);
       const over = record.pauses.filter((pause) => wants === 'confirm' && pause.fromUs < fromUs);
       return { ...obstacle, spans: subtractSpans(obstacle.spans, over) };
     };
@@ -338,10 +348,23 @@ export class QueueObstacles {
     );
   }
 
-  private whileRefusing(queue: string, record: LoggedRecord, statement: ReasonStatement): WaitObstacle {
+  /** `confirmed` is a wait that ended with a confirm. */
+  private whileRefusing(
+    queue: string,
+    record: LoggedRecord,
+    statement: ReasonStatement,
+    confirmed?: Span,
+  ): WaitObstacle {
     const span = { fromUs: record.timeUs, untilUs: record.untilUs };
+    // The queue also accepts messages at each pause, and when it confirms one amid the refusals that began the wait.
+    const bursts = subtractSpans([span], record.pauses).map((burst) =>
+      confirmed && burst.fromUs >= confirmed.fromUs - SHORT_WAIT_US && burst.fromUs < confirmed.untilUs
+        ? intersect(burst, confirmed)
+        : burst,
+    );
     return {
-      ...during([span], () => createEnding('refusals_ended', [this.identify(queue)])),
+      ...during([span, ...bursts], () => createEnding('refusals_ended', [this.identify(queue)])),
+      spans: [span],
       explain: () => citeRecord(this.history, record, statement),
     };
   }
