@@ -14,7 +14,7 @@ const OTHER_COSTS: readonly (readonly [ScorecardColumn, number, RegExp])[] = [
   ['stuck', 1, /more stuck/],
   ['not_recovered', 1, /more stalled/],
   ['unconfirmed', 5, /more unconfirmed/],
-  ['outage', 10, /longer outage/],
+  ['outage', 10, /longer (?:outage|backoff)/],
   ['refused', 5, /more unsent/],
   ['duplicates', 5, /more duplicates/],
 ];

@@ -171,6 +171,25 @@ test('a clean run whose other runs are clean gets no advice', () => {
   expect(advise(`${text}chaos: [{ at: 10s, kill_client: desk }]`, {}).advice).toBeNull();
 });
 
+test('independent choices are separate steps, each with its own gain', () => {
+  const setup = `nodes: 1
+exchanges: [{ name: dlx, type: direct }]
+queues: [{ name: orders, arguments: { x-message-ttl: 2000, x-dead-letter-exchange: dlx } }, { name: dead }]
+bindings: [{ source: dlx, destination: dead, routing_key: dead }]`;
+  const steps = advise(pair('messages: 9', 'start: 10s', setup)).advice!.choice_steps!;
+  expect(steps.map(({ set }) => set.map((change) => /([\w-]+)=/.exec(change)![1]!).toSorted())).toEqual([
+    ['x-dead-letter-routing-key'],
+    ['x-dead-letter-routing-key', 'x-message-ttl'],
+  ]);
+  expect(steps.map(({ effects }) => effects[0]!.gains[0]!.kind)).toEqual(['dropped', 'parked']);
+});
+
+test('a wait that the advised retry delay makes is marked as a backoff in the other runs', () => {
+  const text = pair(STEADY, 'failure_time: 10ms, requeue: true', QUORUM);
+  const { advice } = advise(`${text}chaos: [{ at: 10s, dependency_down: depot, for: 30s }]`, {});
+  expect(new Set(advice!.other_runs!.runs.map((run) => run.backs_off))).toEqual(new Set([true]));
+});
+
 test('a choice for a classic queue of an old release has no remark about quorum queues', () => {
   const setup = 'rabbitmq: "3.8"\nnodes: 1\nqueues: [{ name: orders, arguments: { x-message-ttl: 2000 } }]';
   const { advice } = advise(pair('messages: 9', 'start: 10s', setup));

@@ -188,8 +188,8 @@ export interface Advice {
    * patch has them. `set` includes the change itself, and `command` repeats the run behind the figures.
    */
   readonly choice?: { readonly sentence: string; readonly set: readonly string[]; readonly command: string };
-  /** `choice` as a step. */
-  readonly choice_step?: Pick<AdviceStep, 'instruction' | 'note' | 'effects'>;
+  /** `choice` as steps, which the user decides on one by one. */
+  readonly choice_steps?: readonly Pick<AdviceStep, 'instruction' | 'note' | 'effects' | 'set'>[];
   /** For the kind `choice`: the untested procedure with which `sentence` begins, if it has one. */
   readonly procedure?: string;
   /** False if the budget ran out while the search still had changes to try. */

@@ -41,6 +41,8 @@ export interface OtherRun extends BeforeAndAfter {
   readonly is_elsewhere?: true;
   /** True if the run has less traffic than the scenario. */
   readonly is_light?: true;
+  /** True if, with the fix, the longest wait consists of a consumer's delays between retries. */
+  readonly backs_off?: true;
 }
 
 /** A variation of the user's fault that does a worse kind of damage than the user's own run. */

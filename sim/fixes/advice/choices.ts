@@ -2,8 +2,9 @@
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { list, capitalise } from '../../output/words/phrases.ts';
+import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
-import { listMoves } from '../search/choose-steps.ts';
+import { type CureStep, listMoves } from '../search/choose-steps.ts';
 import type { Steps } from '../trials/trials.ts';
 import {
   type CureContext,
@@ -20,11 +21,44 @@ import { hasLightTraffic } from './worse-run.ts';
 
 export function* describeChoice(
   context: CureContext,
-): Steps<Required<Pick<Advice, 'choice' | 'choice_step'>> | undefined> {
-  const { searcher, choices } = context.cure;
-  if (choices.length === 0) return undefined;
+): Steps<Required<Pick<Advice, 'choice' | 'choice_steps'>> | undefined> {
+  let base = listPatchedMoves(context.cure);
+  const described = [];
+  for (const choices of groupByIntent(context.cure.choices)) {
+    described.push(yield* describeStep(context, base, choices));
+    base = [...base, ...listMoves(choices)];
+  }
+  const shown = described.filter((each) => each !== undefined);
+  if (shown.length === 0) return undefined;
+  const { command, step } = shown.at(-1)!;
+  return {
+    choice: { sentence: shown.map(({ sentence }) => sentence).join(' '), set: step.set, command },
+    choice_steps: shown.map((each) => each.step),
+  };
+}
+
+/**
+ * Neighbouring steps that change the same intent, such as two TTLs, are one decision. The order is kept, so that the
+ * search has already made the runs before and after each group.
+ */
+function groupByIntent(choices: readonly CureStep[]): readonly (readonly CureStep[])[] {
+  const groups: CureStep[][] = [];
+  for (const step of choices) {
+    const last = groups.at(-1);
+    if (last !== undefined && nameIntents(last) === nameIntents([step])) last.push(step);
+    else groups.push([step]);
+  }
+  return groups;
+}
+
+function nameIntents(choices: readonly CureStep[]): string {
+  return list([...new Set(listMoves(choices).flatMap((move) => findIntent(move) ?? []))]);
+}
+
+/** Describes one decision, with what it gains over `base`. */
+function* describeStep(context: CureContext, base: Plan, choices: readonly CureStep[]) {
+  const { searcher } = context.cure;
   const { each, measure } = choices[0]!.need!;
-  const base = listPatchedMoves(context.cure);
   const plan = [...base, ...listMoves(choices)];
   const [before, after] = [yield* searcher.run(base, each), yield* searcher.run(plan, each)];
   const baseEditIds = searcher.complete(base).map(identifyEdit);
@@ -36,11 +70,10 @@ export function* describeChoice(
     .filter(Boolean);
   const isOwn = each.check === 'same_fault' && !each.judge;
   const place = isOwn ? (context.reduced?.words ?? 'in this run') : `with ${each.subject}`;
-  const intents = list([...new Set(listMoves(choices).flatMap((move) => findIntent(move) ?? []))]);
   // The chosen values come before their companions, because the sentence opens with what they replace.
   const chosen = new Set(listMoves(choices).flatMap((move) => move.map(({ target }) => target)));
   const ordered = edits.toSorted((a, b) => Number(chosen.has(b.target)) - Number(chosen.has(a.target)));
-  const instruction = `Unless you need the current ${intents}, ${toClause(instruct(context, ordered))}`;
+  const instruction = `Unless you need the current ${nameIntents(choices)}, ${toClause(instruct(context, ordered))}`;
   const figures = `${place}: ${contrasts.join(', ')}`;
   const effect = each.judge ? undefined : compareRuns(context, before, after, true);
   const effects = effect?.gains.length
@@ -54,15 +87,13 @@ export function* describeChoice(
       ]
     : [];
   return {
-    choice: {
-      sentence: `${instruction} (${figures}).`,
-      set: formatEdits(context, after.edits).set,
-      command: recordRun(context, after).command,
-    },
-    choice_step: {
+    sentence: `${instruction} (${figures}).`,
+    command: recordRun(context, after).command,
+    step: {
       instruction: `${instruction}.`,
       note: effects.length === 0 ? `${capitalise(figures)}.` : '',
       effects,
+      set: formatEdits(context, after.edits).set,
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Builds the table that compares the fix with the original over other seeds, fault lengths and nodes. */
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
+import { findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
@@ -43,10 +44,16 @@ export function tabulateEvidence(
     fault_seconds: describeOwnRun(before.scenario).faultSeconds,
     ...(each.check === 'other_node' && ({ is_elsewhere: true } as const)),
     ...((each.traffic === 'light' || context.reduced) && ({ is_light: true } as const)),
+    ...(backsOff(after) && ({ backs_off: true } as const)),
     before: recordRun(context, before),
     after: recordRun(context, after),
   }));
   return tabulateOtherRuns(runs, parksHealthy);
+}
+
+function backsOff({ run }: Trial): boolean {
+  const { parts = [], end } = findLongestWaitProblem(run.result.answer.problems ?? []) ?? {};
+  return end === undefined && parts.length > 0 && parts.every(({ kind }) => kind === 'retry_delay');
 }
 
 /** True if `main`, the damage that the fix is for, comes back with the same fault or a longer one. */

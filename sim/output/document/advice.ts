@@ -85,7 +85,7 @@ function describeWithoutTable(advice: Advice, remains = listRemains(advice)): Bl
     'Do this',
     first,
     only('brief', describeLines(toCopy, CHANGED_LINES_MAX)),
-    choices.map((step) => describeStep(step, first.length)),
+    choices.map((step, nth) => describeStep(step, first.length + nth)),
     describeOpen(remains),
   );
 }

@@ -119,16 +119,17 @@ export function wordAdvice(
   };
 }
 
-/** The value that is left to the user, as a step. Empty if there is none. */
+/** The values that are left to the user, as steps. */
 export function wordChoice(
-  { choice, choice_step: step }: Advice,
+  { choice_steps: steps = [] }: Advice,
   words = AMQP_091_WORDS,
 ): readonly WordedStep[] {
-  if (choice === undefined || step === undefined) return [];
-  const action = { text: step.instruction.slice(0, -1), mark: 'your choice, not in the patch', lines: [] };
-  return [
-    { actions: [action], note: step.note, changes: listChangeLines(step.effects, words), set: choice.set },
-  ];
+  return steps.map(({ instruction, note, effects, set }) => ({
+    actions: [{ text: instruction.slice(0, -1), mark: 'your choice, not in the patch', lines: [] }],
+    note,
+    changes: listChangeLines(effects, words),
+    set,
+  }));
 }
 
 /** States the changes of the user's run whose final size no step shows. */

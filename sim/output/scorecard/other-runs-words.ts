@@ -1,4 +1,5 @@
 /** Sums up the other runs of a fix: what it cures there, what it leaves, and what it makes worse. */
+import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { OtherRun, OtherRuns, OtherRunsRow } from '../../analysis/result/other-runs.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
@@ -45,6 +46,10 @@ export function summariseOtherRuns(others: OtherRuns, left: readonly string[] = 
 }
 
 function describeRow({ columns: [column], before, after }: OtherRunsRow): string {
+  const isUnchanged = before.text === after.text;
+  if (isUnchanged && column === 'outage')
+    return `the longest outage is ${after.text}, with or without the fix`;
+  if (isUnchanged) return `${before.text} ${WORDS[column as WordedColumn][0]}, with or without the fix`;
   if (column === 'outage') return `the longest outage was ${before.text}, and is now ${after.text}`;
   const now = ['none does', '1 does'][after.value!] ?? `${after.text} do`;
   return `${before.text} ${WORDS[column as WordedColumn][0]}, and now ${now}`;
@@ -59,8 +64,11 @@ function describeCost({ runs, rows }: OtherRuns, column: WordedColumn): readonly
     (spreads && hasProblem(after, column) && !hasProblem(before, column)) ||
     (isSubstantial(column, readMeasure(after, column)) &&
       compareScorecards([before], [after]).worse.includes(column));
-  const worse = runs.filter(isWorse).map(({ after }) => after.scorecard);
-  if (worse.length === 0) return [];
-  const size = column === 'outage' ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})` : '';
-  return [`${WORDS[column][1]} in ${formatNumber(worse.length)}${size}`];
+  const nameCost = (run: OtherRun): string =>
+    column === 'outage' && run.backs_off ? 'a longer backoff' : WORDS[column][1];
+  return [...groupBy(runs.filter(isWorse), nameCost)].map(([cost, alike]) => {
+    const worse = alike.map(({ after }) => after.scorecard);
+    const size = column === 'outage' ? ` (${formatScorecardCell(worse, column, formatInSeconds).text})` : '';
+    return `${cost} in ${formatNumber(worse.length)}${size}`;
+  });
 }

@@ -4,6 +4,7 @@ import { checkShownAdvice } from '../../../bench/checker/check-shown-advice.ts';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
 import { tabulateOtherRuns } from '../../../sim/output/scorecard/other-runs-table.ts';
+import { summariseOtherRuns } from '../../../sim/output/scorecard/other-runs-words.ts';
 import { createAnswer } from '../../../sim/output/words/create-answer.ts';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/output/scorecard/scorecard-table.ts';
@@ -210,11 +211,27 @@ test('the other runs get a sentence on the worst damage, and one on what the fix
   );
 });
 
+test.each([
+  [{ parked: 2 }, { parked: 2 }, false, '2 parked messages, with or without the fix.'],
+  [wait(124), wait(124), false, 'the longest outage is 124 s, with or without the fix.'],
+  [
+    { lost: 2 },
+    wait(31),
+    true,
+    '2 lost messages, and now none does. The fix brings a longer backoff in 2 (31 s).',
+  ],
+])('other runs that go from %j to %j are summed up in few words', (from, to, backsOff, sentence) => {
+  const [written, fixed] = createRuns(from, to).map((scorecard) => ({ seed: 1, command: '', scorecard }));
+  const run = { fault: '', fault_seconds: 60, before: written!, after: fixed! };
+  const marked = { ...run, ...(backsOff && { backs_off: true as const }) };
+  expect(summariseOtherRuns(tabulateOtherRuns([marked, marked], true))).toBe(`Of 2 other runs, ${sentence}`);
+});
+
 test('a value that is left to the user is the last step, with its own figures', () => {
   const choice = { sentence: 'Raise the TTL.', set: ['ttl=60'], command: '' };
   const effects = [createEffect([createChange('dropped', 'depot', 7, 0)])];
-  const step = { instruction: choice.sentence, note: '', effects };
-  expect(show({ do_this: { ...advice, choice, choice_step: step } })).toMatch(
+  const step = { instruction: choice.sentence, note: '', effects, set: choice.set };
+  expect(show({ do_this: { ...advice, choice, choice_steps: [step] } })).toMatch(
     /3\. Raise the TTL \(.*not in the patch\)\.\n +\+ "depot" has 7 → 0 dropped/,
   );
 });
