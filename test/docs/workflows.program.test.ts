@@ -109,8 +109,16 @@ describe('the commands of the example workflows', () => {
     );
     chmodSync(path.join(folder, 'bin/npx'), 0o755);
     writeFileSync(
-      path.join(folder, 'scenarios/idle.yaml'),
-      'name: idle\nnodes: [a, b]\nmatrix: { net_ticktime: [8s, 12s] }\nexpect: { messages: { published: 0 } }\n',
+      path.join(folder, 'scenarios/quiet.yaml'),
+      `name: quiet
+rabbitmq: "4.2"
+nodes: [a, b]
+matrix: { net_ticktime: [8s, 12s] }
+queues: [{ name: orders }]
+workloads:
+  - { name: shop, publish: { routing_key: orders, messages: 3 } }
+  - { name: till, consume: { queue: orders } }
+`,
     );
     return folder;
   }

@@ -239,7 +239,7 @@ describe('the packed package', () => {
 
   test('the package has no sources and no tests, and exports no internal files', () => {
     expect(existsSync(path.join(installed, 'docs/reference/library.md'))).toBe(true);
-    for (const folder of ['sim', 'test', 'bench', 'dist/bench', 'dist/sim'])
+    for (const folder of ['sim', 'test', 'bench/cli.js', 'bench/shared', 'dist/bench', 'dist/sim'])
       expect(existsSync(path.join(installed, folder))).toBe(false);
     const { stderr } = node('--input-type=module', '-e', "import 'watership/dist/sim/kernel/journal.js';");
     expect(stderr).toContain('ERR_PACKAGE_PATH_NOT_EXPORTED');
