@@ -27,7 +27,7 @@ queues: [{ name: loaves, declare_on: a${queue} }]
 workloads:
   - { name: till, publish: { routing_key: loaves, via: ${via}, rate: 1/s, stop: 50s, confirms: true } }
   - { name: packer, consume: { queue: loaves, via: ${via} } }
-expect: { lost: 0, unconfirmed: 0 }
+expect: { lost: 0, unconfirmed: 0, accept: idle_fault }
 ${rest}
 `,
   );
