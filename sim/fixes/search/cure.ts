@@ -3,7 +3,7 @@
  * other faults. `choose-steps.ts` finds each step.
  */
 import { practices, standardPractices } from '../../catalog/rules/practices.ts';
-import { failureMeasures } from '../../analysis/result/problem-order.ts';
+import { type Measure, failureMeasures } from '../../analysis/result/problem-order.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Edits } from '../edits/edit.ts';
@@ -58,10 +58,8 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   for (const some of [unlike, others]) yield* chooser.cover(selectForOtherRuns(limits), some);
   yield* cureCosts(searcher, chooser, limits, others);
   yield* chooser.cure(limits);
-  // Step 4: fix what only shows at full size. Splits are skipped, because one run cannot judge a race. So are
-  // waits, which do not depend on the rate.
-  const ofFullSize =
-    fullSize?.limits.filter(({ measure }) => !['split', 'outage', 'latency'].includes(measure)) ?? [];
+  // Step 4: fix what only shows at full size.
+  const ofFullSize = fullSize ? yield* selectForFullSize(searcher, chooser.plan, limits, fullSize) : [];
   if (fullSize) yield* chooser.cure(ofFullSize, fullSize.each);
   const further = yield* omitHarmful(searcher, listMoves(ofOwnRun), chooser.steps.slice(ofOwnRun.length));
   const weighed = yield* weighSteps(searcher, [...ofOwnRun, ...further], limits, others);
@@ -71,7 +69,8 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
   // Choices are not offered against waits, because a shorter wait does not justify changing the application.
   const choosing = new StepChooser(searcher, { base: listMoves(steps), offer: listChoices });
   yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
-  if (fullSize) yield* choosing.cure(ofFullSize, fullSize.each);
+  if (fullSize)
+    yield* choosing.cure(yield* selectForFullSize(searcher, choosing.plan, limits, fullSize), fullSize.each);
 
   // Hardening is skipped if the user's fault needs no fix, because its steps would read as that fix.
   const isDamaged = steps.length > 0 || cases.failsElsewhere;
@@ -83,6 +82,21 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
     : null;
 
   return { searcher, cases, limits, fullSize, steps, hardening, choices: choosing.steps };
+}
+
+/**
+ * The damage to search for at full size. Splits are left out, because one run cannot judge a race, and waits, because
+ * they do not depend on the rate. So is what the reduced run still has, where the same offers have already failed.
+ */
+function* selectForFullSize(
+  searcher: FixSearcher,
+  plan: Plan,
+  limits: readonly DamageLimit[],
+  fullSize: FullSize,
+): Steps<readonly DamageLimit[]> {
+  const skipped = new Set<Measure>(['split', 'outage', 'latency']);
+  for (const limit of limits) if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.measure);
+  return fullSize.limits.filter(({ measure }) => !skipped.has(measure));
 }
 
 /** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */

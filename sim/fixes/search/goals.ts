@@ -67,10 +67,11 @@ export function listDamageLimits(
   const { result, judgement } = run;
   const sizes = measureTotals(result);
   const failed = judgement?.checked.flatMap(({ held, column }) => (held ? [] : (column ?? []))) ?? [];
-  const isNarrow = name === 'expectations' && sizes.expectations > 0;
+  const hasFailure = result.failures.some(({ gap }) => gap === undefined);
+  const isNarrow = name === 'expectations' && hasFailure;
   const hasFault = listFaults(scenario).length > 0;
   // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
-  const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && sizes.expectations === 0;
+  const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && !hasFailure;
   // A planned retry delay is not lateness. It is not subtracted from a backlog, which makes first attempts late too.
   const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
   const isLate =

@@ -9,7 +9,7 @@ import { selectStepFaults } from '../../faults/selections/fixes.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
-import { isSmallRun } from '../measures/needs-fix.ts';
+import { isLargeRun, isSmallRun } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
 import { nameVariedFault, nameOwnFault } from '../trials/fault-names.ts';
 import {
@@ -63,8 +63,9 @@ export function* prepareRunCases(
     Math.min(most, affordable, hasLoss ? VARIATIONS.compared : VARIATIONS.most),
   );
   const isLight = yield* showsDamageWhenLight(trials, limits);
-  // Variations keep the full rate until one loses messages. A damaged system of services skips that, as too slow.
-  const seeksLoss = !isSystem(result.services) || !limits.some(({ isPresent }) => isPresent);
+  // Variations keep the full rate until one loses messages. That is too slow for a damaged system or large run.
+  const isCostly = isSystem(result.services) || isLargeRun(baseline.run);
+  const seeksLoss = !isCostly || !limits.some(({ isPresent }) => isPresent);
   const varied: FixCase[] = [];
   const worse: FixCase[] = [];
   const others: FixCase[] = [];

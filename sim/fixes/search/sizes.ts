@@ -1,7 +1,7 @@
 /** Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out. */
 import { type Measure, measures } from '../../analysis/result/problem-order.ts';
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { Failure, RunResult } from '../../analysis/result/result.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
 import { sumScorecard, type RunTotals } from '../../analysis/result/totals.ts';
@@ -31,10 +31,9 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
 
     parked: Math.max(0, work.parked_healthy - unread),
     shortages: listShortages(result).length + Number(crashes),
-    // A failed expectation counts once for each origin of its damage, because each may need its own change. No change
-    // of the setup closes a gap of the scenario, such as a missing version.
+    // A failed expectation counts once for each origin of its damage, because each may need its own change.
     expectations: failures
-      .filter(({ gap }) => gap === undefined)
+      .filter(needsOwnSearch)
       .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
     outage: Math.min(totals.outage, ENDLESS_S),
@@ -43,6 +42,14 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
 
     redelivered: messages.redelivered,
   };
+}
+
+/**
+ * False for a gap of the scenario, such as a missing version, which no change of the setup closes. Also false for damage
+ * that only fails by default, since its own measure is searched anyway.
+ */
+function needsOwnSearch({ gap, by_default: isByDefault, columns }: Failure): boolean {
+  return gap === undefined && !(isByDefault && columns !== undefined);
 }
 
 /** The size of a problem, with an endless wait capped at `ENDLESS_S`, so that sizes can be added up. */
