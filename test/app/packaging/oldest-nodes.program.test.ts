@@ -56,7 +56,7 @@ const STARTS: Readonly<Record<string, Start>> = {
   incident: { words: 'EXAMPLES/incident/failed-start.txt' },
   upgrade: { words: 'small.yaml --to 4.3 --no-rehearsal' },
   capacity: { words: 'small.yaml --consumers-away 1m --memory 4GiB --disk 50GiB --jobs 1', status: 1 },
-  alerts: { words: 'rules.yml small.yaml --jobs 1' },
+  alerts: { words: 'rules.yml small.yaml --jobs 1', status: 1 },
   drill: { words: '--only node-killed -- NODE EXAMPLES/failover/amqplib.mjs' },
   serve: { words: '--port 0 -- NODE PROGRAM break kill rabbit1' },
   explain: { words: 'poison message' },
