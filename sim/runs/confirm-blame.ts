@@ -158,7 +158,9 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   const otherCauses = new Map<ProblemCause, readonly number[]>();
   for (const other of scorecardColumns.filter((each) => each !== column && isMeasured(result, each))) {
     const cause = findMainCause(result.answer, other);
-    if (cause === undefined || cause.in_chain) continue;
+    // A cause that only sums up the chain has been confirmed with it.
+    if (cause === undefined || !result.answer.problems!.some(({ causes }) => causes.includes(cause)))
+      continue;
     const steps = new ColumnSteps(reruns, rows, result, other);
     const corrected = yield* steps.correct(cause.faults.map(({ line }) => line));
     otherCauses.set(cause, corrected.length > 0 ? corrected : yield* steps.findContributing());

@@ -1,6 +1,6 @@
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Chain } from '../../analysis/result/chain.ts';
-import type { ProblemCause } from '../../analysis/result/problems.ts';
+import { type ProblemCause, isBadEnding } from '../../analysis/result/problems.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { findProblemColumn, findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
@@ -22,7 +22,11 @@ type ExplainedAnswer = Pick<Answer, 'problems' | 'chain' | 'lead' | 'hazard' | '
 export function findMainCause(answer: ExplainedAnswer, column: ScorecardColumn): ProblemCause | undefined {
   const { problems = [], chain, lead, hazard, rule } = answer;
   const own = problems.filter(({ kind }) => findProblemColumn(kind) === column);
-  const problem = column === 'outage' ? findLongestWaitProblem(own) : own[0];
+  // An outage in which no client is left to wait is that of the bad ending.
+  const problem =
+    column === 'outage'
+      ? (findLongestWaitProblem(own) ?? problems.find(({ kind }) => isBadEnding(kind)))
+      : own[0];
   const [cause] = problem?.causes.filter(({ text }) => text !== '') ?? [];
   const isOfChain =
     column === (chain?.column ?? lead?.column)

@@ -84,7 +84,12 @@ export function arrangeWhy(
   const blocks = [...lead, ...groups.slice(0, count).map((each) => explainProblems(each, format, named))];
   const rest = groups.slice(count).map((each) => explainProblems(each, format, named));
   const hasSeveral = blocks.length > 0 && new Set(faults.map(({ line, text }) => `${line} ${text}`)).size > 1;
-  return { blocks, rest, otherFaults: hasSeveral ? named.listUnnamed(faults) : [] };
+  // A problem that is too small for a block can still be in the headline, so its faults are not called unrelated.
+  const minorFaults = problems
+    .filter((each) => !shown.includes(each) && each.kind !== 'redelivered')
+    .flatMap(({ causes }) => causes.flatMap((cause) => cause.faults));
+  const unrelated = faults.filter(({ line }) => minorFaults.every((each) => each.line !== line));
+  return { blocks, rest, otherFaults: hasSeveral ? named.listUnnamed(unrelated) : [] };
 }
 
 /**

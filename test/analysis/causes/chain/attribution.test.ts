@@ -124,3 +124,26 @@ test('a large run is repeated without its only step in fast-forward, and gets th
     confirm(writeScenario('', cap(2))).answer.chain,
   );
 });
+
+test('each column has the steps that it needs, also one that the chain of the headline covers', () => {
+  const { answer } = confirm(`rabbitmq: "4.2"
+nodes: [mq1, mq2]
+queues: [{ name: jobs, declare_on: mq1 }]
+workloads:
+  - { name: app, publish: { routing_key: jobs, via: mq2, rate: 1/s, stop: 50s, confirms: true } }
+  - { name: worker, consume: { queue: jobs, via: mq1 } }
+chaos:
+  - { at: 10s, fill_memory: mq1, for: 30s }
+  - { at: 22s, power_off: mq2, for: 4s }`);
+  expect(findMainCause(answer, 'refused')!.faults.map(({ line }) => line)).toContain(10);
+});
+
+test('an outage without a waiting client has the cause of the bad ending', () => {
+  const { answer, scorecard } = confirm(`rabbitmq: "4.2"
+nodes: [mq1, mq2, mq3]
+queues: [{ name: jobs, declare_on: mq1 }]
+workloads: [{ name: app, publish: { routing_key: jobs, via: mq2, messages: 5, confirms: true } }]
+chaos: [{ at: 10s, kill: mq1 }]`);
+  expect(scorecard.ends).toContain('queue_down');
+  expect(findMainCause(answer, 'outage')!.faults).toMatchObject([{ line: 6 }]);
+});
