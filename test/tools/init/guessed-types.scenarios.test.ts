@@ -13,7 +13,7 @@ test.each([
     const root = repository({
       'compose.yaml': `services: { mq1: { image: "rabbitmq:${version}", hostname: mq1, volumes: ["data:/var/lib/rabbitmq", "./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf"] } }`,
       'rabbitmq.conf': version === '3.10' ? 'cluster_partition_handling = autoheal\n' : 'heartbeat = 60\n',
-      'main.ts': `NestFactory.createMicroservice(App, { transport: Transport.RMQ, options: { queue: 'tiles', noAck: ${noAck}, queueOptions: load() } });`,
+      'main.ts': `NestFactory.createMicroservice(App, { transport: Transport.RMQ, options: { queue: 'tiles', noAck: ${noAck}, prefetchCount: 10, queueOptions: load() } });`,
     });
     const { scenario } = await init({ sources: [root], nodes: nodes.join() });
     expect(scenario).toContain('until the queue types are known');

@@ -126,16 +126,16 @@ test('a large run is repeated without its only step in fast-forward, and gets th
 });
 
 test('each column has the steps that it needs, also one that the chain of the headline covers', () => {
-  const { answer } = confirm(`rabbitmq: "4.2"
-nodes: [mq1, mq2]
+  const { answer } = confirm(`rabbitmq: "3.13"
+nodes: [mq1, mq2, mq3]
 queues: [{ name: jobs, declare_on: mq1 }]
 workloads:
-  - { name: app, publish: { routing_key: jobs, via: mq2, rate: 1/s, stop: 50s, confirms: true } }
-  - { name: worker, consume: { queue: jobs, via: mq1 } }
+  - { name: app, publish: { routing_key: jobs, via: [mq2, mq1], rate: 1/s, stop: 60s, confirms: true, republish_unconfirmed: true } }
+  - { name: worker, consume: { queue: jobs, via: mq3 } }
 chaos:
   - { at: 10s, fill_memory: mq1, for: 30s }
   - { at: 22s, power_off: mq2, for: 4s }`);
-  expect(findMainCause(answer, 'refused')!.faults.map(({ line }) => line)).toContain(10);
+  expect(findMainCause(answer, 'refused')!.faults.map(({ line }) => line)).toEqual([10]);
 });
 
 test('an outage without a waiting client has the cause of the bad ending', () => {
