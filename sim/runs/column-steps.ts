@@ -87,7 +87,10 @@ export class ColumnSteps {
     const { seed } = this.result;
     const before = yield* this.reruns.run({ without: absent, seed });
     const after = yield* this.reruns.run({ without: [...absent, ...step], seed });
-    const explained = Math.min(this.result.answer.chain?.share?.messages ?? Infinity, this.size);
+    const { chain, lead } = this.result.answer;
+    // The chain may explain only a part of its own column.
+    const share = lead?.column === this.column ? chain?.share : undefined;
+    const explained = Math.min(share?.messages ?? Infinity, this.size);
     return before && after && this.measure(before) - this.measure(after) >= explained * KEPT_SHARE_MIN;
   }
 
