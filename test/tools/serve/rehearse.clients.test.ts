@@ -12,6 +12,7 @@ import { type RehearsalCluster, rehearse } from '../../../sim/tools/serve/rehear
 const [scenario] = parse(
   `
 name: shop
+rabbitmq: "3.10"
 nodes: [rabbit1, rabbit2, rabbit3]
 queues:
   - { name: orders, declare_on: rabbit1, durable: false }
