@@ -88,9 +88,10 @@ test('`test` reports a failed expectation and a wrong file, and skips the rest w
   const wrong = fileWith('wrong.yaml', 'name: wrong\nnodes: []\n');
   const { passed, files } = await commands.test({ files: [wrong, failing, shop], bail: 2 });
   expect(passed).toBe(false);
+  const written = expect.objectContaining({ line: 8, message: expect.stringContaining('published = 0') });
   expect(files).toMatchObject([
     { problems: [{ line: 2 }], cases: [] },
-    { cases: [{ status: 'failed', findings: [{ line: 8 }] }] },
+    { cases: [{ status: 'failed', findings: expect.arrayContaining([written]) }] },
     { cases: [{ status: 'skipped' }] },
   ]);
 });

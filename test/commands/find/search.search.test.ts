@@ -85,7 +85,7 @@ test('the search keeps the planned maintenance of a scenario, but not its faults
     { verb: 'start', nodes: ['rabbit3'] },
   ]);
   expect(leftOut.map(({ line }) => line)).toEqual([11, 12]);
-  expect(scenario.expect).toMatchObject({ messages: [], availability: [] });
+  expect(scenario.expect).toBeNull();
   const [planned] = parse(clusterWith({ queues: quorumQueue, more: expecting }));
   expect(separateOwnFaults(planned!).scenario).toBe(planned);
 });

@@ -78,7 +78,9 @@ test('a limit under faults fails its cell, also against a baseline, until it is 
   const merged = await perform(['merge', fileWith('shard.json', out), ...baseline, '--junit', junit]);
   expect(merged.code).toBe(1);
   expect(merged.out).toContain('✗ ledger: 2 unprocessed');
-  expect(readFileSync(junit, 'utf8')).toMatch(/ledger: unprocessed = 0, observed 2 .*began at/);
+  expect(readFileSync(junit, 'utf8')).toMatch(
+    /Why: For consumer &quot;biller[^]*ledger: unprocessed = 0, observed 2 /,
+  );
 });
 
 test('no identical workload stands in for one that has a limit', () => {
