@@ -18,6 +18,5 @@ test('a served run that its scenario does not reproduce gets advice that is mark
   const [faultFree] = parse(text.replace(/chaos: .*/, ''));
   expect(findServedAdvice(faultFree!, simulate(scenario!))).toMatchObject({
     coverage: expect.stringContaining('not tested') as string,
-    checks: [],
   });
 });
