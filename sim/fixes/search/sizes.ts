@@ -45,8 +45,8 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
 }
 
 /**
- * False for a gap of the scenario, such as a missing version, which no change of the setup closes. Also false for damage
- * that only fails by default, since its own measure is searched anyway.
+ * False for a gap of the scenario, such as a missing version, which no change of the setup closes. Also false for
+ * damage that only fails by default, since its own measure is searched anyway.
  */
 function needsOwnSearch({ gap, by_default: isByDefault, columns }: Failure): boolean {
   return gap === undefined && !(isByDefault && columns !== undefined);
