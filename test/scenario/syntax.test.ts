@@ -2,6 +2,7 @@
 // notices it.
 import { expect, test } from 'vitest';
 import { loadFile } from '../../sim/scenario/load.ts';
+import { readYaml } from '../../sim/scenario/text/document.ts';
 import { base, loaded, reported } from './a-file.ts';
 
 const cases: readonly (readonly [what: string, addition: string, reported: RegExp])[] = [
@@ -114,6 +115,21 @@ test('texts of several lines have no indentation of their own', () => {
 
 test('one wrong quote is one error', () => {
   expect(reported(`${base}chaos: [{ rabbitmqctl: "set_policy "a" '{"b": 1}'", on: a }]\n`)).toHaveLength(1);
+});
+
+test.each([
+  ['exchanges: [{ name: a, arguments: { x-message-ttl: 60,000 } }]', '60000'],
+  ['limits: { events: 1,000,000, time: 1h }', '1000000'],
+  ['workloads: [{ name: p, publish: { headers: { x-delay: 15, 000 } } }]', '15000'],
+  ['workloads: [{ name: p, publish: { rate: 1,500/s } }]', '1500/s'],
+  ['config: { vm_memory_high_watermark.relative: 0,4 }', '0.4'],
+  ['expect: { outage: < 1,500ms }', '< 1500ms'],
+])('a comma in a number is refused in %s', (line, meant) => {
+  expect(reported(`${base}${line}\n`).map((each) => each.split(' | ')[1])).toEqual([`write ${meant}`]);
+});
+
+test('commas between numbers are valid in a list, and before a key that has a value', () => {
+  expect(readYaml('', '{ a: [15,100], b: 15,404: x }')).toEqual({ a: [15, 100], b: 15, 404: 'x' });
 });
 
 test('typographic marks inside a text are part of the text', () => {

@@ -23,6 +23,7 @@ import {
   type Warning,
 } from '../problem.ts';
 import { findMisleadingText, listSyntaxFaults } from './syntax.ts';
+import { findSplitNumber } from './split-number.ts';
 import { formatThousands } from './format-thousands.ts';
 
 /** Maximum length of a text: about 20,000 queues, each with a publisher and a consumer. */
@@ -224,7 +225,12 @@ export function toData(document: SourceDocument): Data {
     if (isMap(node)) {
       const object: Record<string, Data> = {};
       const ownKeys = new Set<string>();
-      for (const pair of node.items) {
+      for (const [index, pair] of node.items.entries()) {
+        const split = findSplitNumber(node, index);
+        if (split) {
+          report(split.node, split.message, split.hint);
+          break;
+        }
         const key = readKeyText(pair);
         const trap = findTrap(pair.key, 'key');
         if (trap) report(pair.key as Node, trap.message, trap.hint);

@@ -1,0 +1,42 @@
+/** Finds a number that YAML has split at its comma: `{ x-delay: 15,000 }` is read as 15, and a key `000`. */
+import { isScalar, type Node, type Pair, type YAMLMap } from 'yaml';
+import { isSecretName } from '../redaction/secret-mask.ts';
+
+interface SplitNumber {
+  /** The part before the first comma. */
+  readonly node: Node;
+  readonly message: string;
+  readonly hint: string;
+}
+
+/** The number may be part of a bound, as in `< 1,500ms`. */
+const FIRST_PART = /^[<>= ]*[+-]?\d+$/;
+const LATER_PART = /^\d[\w./% ]{0,20}$/;
+
+/** Looks at the value of the pair with this index, and at the keys without a value that follow it. */
+export function findSplitNumber({ flow, items }: YAMLMap, index: number): SplitNumber | undefined {
+  if (flow !== true || items[index + 1]?.value !== null) return undefined;
+  const { key, value } = items[index]!;
+  const first = readPlainText(value);
+  if (!FIRST_PART.test(first)) return undefined;
+  const parts = [first];
+  for (let at = index + 1; isLaterPart(items[at]); at++) parts.push(readPlainText(items[at]!.key));
+  if (parts.length === 1) return undefined;
+  const node = value as Node;
+  if (isSecretName(readPlainText(key)))
+    return { node, message: 'in braces, a comma ends the value', hint: 'put the value in quotes' };
+  const hasThousands = parts.length > 2 || /^\d{3}(?!\d)/.test(parts[1]!);
+  return {
+    node,
+    message: `in braces, a comma ends the value, so YAML reads ${parts.join(',')} as ${first}`,
+    hint: `write ${parts.join(hasThousands ? '' : '.')}`,
+  };
+}
+
+function isLaterPart(pair: Pair | undefined): boolean {
+  return pair?.value === null && LATER_PART.test(readPlainText(pair.key));
+}
+
+function readPlainText(node: unknown): string {
+  return isScalar(node) && node.type === 'PLAIN' ? (node.source ?? '') : '';
+}
