@@ -1,5 +1,5 @@
 /** Problems of a scenario file with their positions. They are thrown together, to be corrected at once. */
-import { maskHeaderBlocks } from './redaction/header-blocks.ts';
+import { maskSecretBlocks } from './redaction/secret-blocks.ts';
 import { maskExcerpt } from './redaction/passwords.ts';
 
 /** A position in a source text. Line and column count from 1; columns are UTF-16 units. `excerpt` is the whole line. */
@@ -67,7 +67,7 @@ const quotableTexts = new WeakMap<object, string>();
  * The text from which excerpts are taken. Headers are masked first, because a line alone does not show that it is one.
  */
 export function toQuotableText(source: { readonly text: string }): string {
-  const text = quotableTexts.get(source) ?? maskHeaderBlocks(source.text);
+  const text = quotableTexts.get(source) ?? maskSecretBlocks(source.text);
   quotableTexts.set(source, text);
   return text;
 }

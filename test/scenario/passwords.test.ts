@@ -201,6 +201,16 @@ test.each(['x-ref: hush', 'x-sig: hush: hush', 'x-sig: [hush, .inf]'])(
   },
 );
 
+test.each([
+  ['a comment', 'name: t\n# password: |\n#   hush\nnodes: [a]\n'],
+  ['a text that is not valid', 'users:\n  - password: |\n      hush\n    name: [a\nnodes: [a]\n'],
+  ['a number with a tag', 'users: [{ password: !!int 4711 }]\nnodes: [a]\n'],
+  ['JSON with escaped slashes', '{ "uri": "amqp:\\/\\/app:hush@mq1",\nnodes: [a]\n}'],
+])('a password is removed from %s', (_, text) => {
+  expect(redactScenarioText(text)).not.toMatch(/hush|4711|!!int/);
+  expect(redactScenarioText(text)).toContain('\nnodes: [a]\n');
+});
+
 test('headers that are commented out lose their values, and other comments stay', () => {
   const text = HEADER_BLOCK.replace('LAST', 'n: 1');
   expect(redactScenarioText(text)).toBe(text.replace('hush', 'REDACTED-1').replaceAll('hush', '****'));

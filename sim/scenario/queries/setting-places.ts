@@ -14,6 +14,10 @@ import {
 import type { Scenario, ScenarioSource, Workload } from '../model.ts';
 import { applyOverride } from '../settings/overrides.ts';
 import { ScenarioError } from '../problem.ts';
+import { isSecretPath, maskSetting, type SecretTest } from '../redaction/passwords.ts';
+import { ReadHeaders } from '../redaction/read-headers.ts';
+import { findHeaderName } from '../redaction/table-entries.ts';
+import { formatFlowValue } from '../text/flow-text.ts';
 import { ScenarioQueueSettings } from './queue-settings.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../workload-clients.ts';
 import { readScenarioDocument } from '../spelling/normalise.ts';
@@ -73,6 +77,7 @@ function listSpellings(parts: readonly string[]): readonly (readonly string[])[]
 
 class SettingPlaces {
   private readonly source: ReadSource;
+  private knownHeaders: ReadHeaders | undefined;
   private knownQueueSettings: ScenarioQueueSettings | undefined;
 
   constructor(private readonly scenario: Scenario) {
@@ -96,7 +101,7 @@ class SettingPlaces {
     const unwritten = {
       key,
       path: path ? this.format(path) : null,
-      value: cited.value,
+      value: maskSetting(cited.key, cited.value),
       file: null,
       line: null,
     };
@@ -105,12 +110,25 @@ class SettingPlaces {
     if (isVaried) return unwritten;
     const { file, line } = locatePath(document, written, 'value');
     if (file !== document.file) return unwritten;
-    const value = this.read(written);
-    const text =
-      typeof value === 'object' && value !== null ? readSourceText(document, written) : String(value);
-    // The cited value replaces the file's text for a block list or a pasted text, which are too long to quote.
-    return { ...unwritten, value: /^(?:- |[|>])/.test(text) ? cited.value : text, file, line };
+    return { ...unwritten, value: this.quote(written) ?? unwritten.value, file, line };
   }
+
+  /** The value without its secrets. Null for a block list or a pasted text, which are too long to quote. */
+  private quote(path: Path): string | null {
+    const value = this.read(path) ?? null;
+    const shown = maskSetting(path.join('.'), value, this.isSecret);
+    if (typeof shown !== 'object' || shown === null) return String(shown);
+    const text = readSourceText(this.source.document, path);
+    if (/^(?:- |[|>])/.test(text)) return null;
+    return /^[[{]/.test(text) && JSON.stringify(shown) === JSON.stringify(value)
+      ? text
+      : formatFlowValue(shown);
+  }
+
+  private readonly isSecret: SecretTest = (path, value) =>
+    findHeaderName(path) === undefined
+      ? isSecretPath(path)
+      : (this.knownHeaders ??= new ReadHeaders(this.scenario.source)).isSecret(path, value);
 
   /** A queue cites its arguments, but a step may have set the value as a key of a policy. */
   private findInCommands({ scope, key, value }: CitedSetting): { readonly key: string } | undefined {

@@ -28,8 +28,9 @@ import {
 import { UNSET } from '../settings/setting.ts';
 import { ANCHOR_HOLDER } from '../values/spellings.ts';
 import { concealCellCookies, isSecretCookie } from './cookies.ts';
-import { maskHeaderBlocks } from './header-blocks.ts';
 import { type HeaderSource, ReadHeaders } from './read-headers.ts';
+import { rewriteYaml, type ScalarValue } from './rewrite-yaml.ts';
+import { maskSecretBlocks } from './secret-blocks.ts';
 import { findArgumentName, findHeaderName, isSecretEntry } from './table-entries.ts';
 import { WITHHELD } from './values.ts';
 
@@ -39,9 +40,6 @@ interface ScenarioTexts extends HeaderSource {
   readonly stored?: string;
   readonly matrix?: object;
 }
-
-/** What a scalar shows. Only a placeholder is a number. */
-type ShownScalar = string | number;
 
 export function redactSource<Source extends ScenarioTexts>(source: Source): Source {
   const headers = new ReadHeaders(source);
@@ -96,8 +94,8 @@ export function redactSetOptions(words: readonly string[], source?: HeaderSource
 
 const PLACEHOLDER = /^REDACTED-\d+$/;
 
-/** Matches the texts that may have a secret without a telling word in its own key. */
-const SECRET_SECTION = /headers|arg(?:ument)?s|ssl|tls|options|signing/i;
+/** Matches the texts that may have a secret without a telling word in its own key, or with escapes in that word. */
+const MAY_HIDE_SECRETS = /headers|arg(?:ument)?s|ssl|tls|options|signing|\\/i;
 
 /** Redacts the texts of one scenario, which share their placeholders. */
 class Redactor {
@@ -110,35 +108,29 @@ class Redactor {
   ) {}
 
   /** `root` is the path of the text within a scenario. */
-  redactYaml(given: string, root: string): string {
-    if (given === UNSET || !(mayHavePasswords(root + given) || SECRET_SECTION.test(root + given)))
-      return given;
-    const text = maskHeaderBlocks(given, 'comments');
+  redactYaml(text: string, root: string): string {
+    if (text === UNSET || !(mayHavePasswords(root + text) || MAY_HIDE_SECRETS.test(root + text))) return text;
     const document = tryParse(text);
     if (document === undefined)
       return isSecretPath(root)
-        ? this.substitute(text)
-        : maskYamlFragment(maskHeaderBlocks(text), this.substitute);
-    const anchors = new Map<string, { readonly scalar: Scalar; readonly shown: ShownScalar }>();
-    const parts: string[] = [];
-    let copied = 0;
+        ? this.substituteWord(text)
+        : maskYamlFragment(maskSecretBlocks(text), this.substituteWord);
+    const shownScalars = new Map<Scalar, ScalarValue>();
+    const changes = new Map<number, ScalarValue>();
     for (const [node, path] of this.locateLeaves(document, root)) {
-      const anchor = isAlias(node) ? anchors.get(node.source) : undefined;
-      const scalar = isAlias(node) ? anchor?.scalar : node;
-      if (scalar === undefined || !node.range || node.range[0] < copied) continue;
-      const shown = this.redactScalar(scalar, path);
-      if (isScalar(node) && node.anchor !== undefined) anchors.set(node.anchor, { scalar, shown });
-      const [from, to] = node.range;
-      const written = text.slice(from, to);
+      const scalar = isAlias(node) ? node.resolve(document.yaml) : node;
+      if (!isScalar(scalar) || !node.range) continue;
+      const shown = this.redactScalar(scalar.value as ScalarValue, path);
+      if (isScalar(node)) shownScalars.set(node, shown);
       // An alias is written out if only one of it and its anchor is a secret.
-      const value = anchor?.shown ?? String(scalar.value);
-      parts.push(
-        maskComments(text.slice(copied, from)),
-        shown === value ? written : rewriteScalar(written, isAlias(node) ? null : String(value), shown),
-      );
-      copied = to;
+      if (shown !== (isAlias(node) ? shownScalars.get(scalar) : scalar.value))
+        changes.set(node.range[0], shown);
     }
-    return parts.join('') + maskComments(text.slice(copied));
+    if (changes.size === 0 && !text.includes('#')) return text;
+    const masked = maskSecretBlocks(text, 'comments');
+    return rewriteYaml(text, changes, ({ offset, source }) =>
+      maskYamlFragment(masked.slice(offset, offset + source.length)),
+    );
   }
 
   /** The scalars and their aliases in the order of the text. One that has several paths gets a secret one, if any. */
@@ -156,31 +148,35 @@ class Redactor {
     return paths;
   }
 
-  private redactScalar({ value }: Scalar, path: string): ShownScalar {
+  private redactScalar(value: ScalarValue, path: string): ScalarValue {
     const text = String(value);
-    if (value === null || typeof value === 'boolean' || text === WITHHELD) return text;
+    if (value === null || typeof value === 'boolean' || text === WITHHELD) return value;
     if (isErlangCookie(path)) return isSecretCookie(text) ? this.substitute(text) : text;
-    if (!this.isSecret(path, toTested(value)))
-      // A URI that is invalid because of its password must stay invalid.
-      return replacePasswords(text, this.substitute, (password) =>
-        /[@/?]/.test(password)
-          ? `${this.substitute(password.replace(/@$/, ''))}@`
-          : this.substitute(password),
-      );
+    if (!this.isSecret(path, value))
+      return typeof value === 'number'
+        ? value
+        : replacePasswords(text, this.substituteWord, this.substituteInUri);
     const entry = findHeaderName(path) ?? findArgumentName(path);
     if (entry === undefined) return this.substitute(text);
     // The exchange takes a number as the hash itself, so the message keeps its queue however the ring changes.
-    if (this.hashed.has(entry)) return typeof value === 'number' ? text : hashKey(text);
+    if (this.hashed.has(entry)) return typeof value === 'number' ? value : hashKey(text);
     // A number in a binding does not match the same digits in quotes.
     return this.substitute(typeof value === 'number' ? `the number ${text}` : text);
   }
 
   /** A placeholder counts as a secret like any other, so that it never collides with a new one. */
-  private readonly substitute = (written: string): string => {
-    const secret = written.replace(/^(["'])(.*)\1$/s, '$2');
-    if (secret === '') return written;
+  private substitute(secret: string): string {
+    if (secret === '') return secret;
     return getOrInsert(this.placeholders, secret, () => `REDACTED-${this.placeholders.size + 1}`);
-  };
+  }
+
+  /** For a word of a command line or of unparsed YAML, whose quotes are not part of the secret. */
+  private readonly substituteWord = (written: string): string =>
+    this.substitute(written.replace(/^(["'])(.*)\1$/s, '$2')) || written;
+
+  /** A URI that is invalid because of its password must stay invalid. */
+  private readonly substituteInUri = (password: string): string =>
+    /[@/?]/.test(password) ? `${this.substitute(password.replace(/@$/, ''))}@` : this.substitute(password);
 }
 
 function toTested(value: unknown): string | number {
@@ -219,15 +215,4 @@ function* listLeaves(
         pair.value,
         isMergePair(pair) ? path : `${path}.${readKeyText(pair) ?? ''}`,
       );
-}
-
-/** Keeps the style of a scalar if its value is written literally, and otherwise its number of lines. */
-function rewriteScalar(written: string, value: string | null, shown: ShownScalar): string {
-  if (typeof shown === 'string' && value !== null && written.includes(value))
-    return written.replace(value, () => shown);
-  return JSON.stringify(shown) + (written.match(/\r?\n */g) ?? []).join('');
-}
-
-function maskComments(text: string): string {
-  return text.replaceAll(/(?<!\S)#.*/g, (comment) => maskYamlFragment(comment));
 }

@@ -23,12 +23,13 @@ import { loadText } from '../../../sim/scenario/load.ts';
 import { exportFormats } from '../../../sim/tools/conform/export/export-run.ts';
 import { needPosix } from '../../posix.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
-import { BROKERS, PODS } from './planted-secrets.ts';
+import { BROKERS, LOST_QUORUM, PODS } from './planted-secrets.ts';
 
 const withoutConfig = BROKERS.replace(/^config:\n(?: .*\n)+/m, '').replace(/, config: \{.*?\}/, '');
 const WORDS: Readonly<Record<string, string>> = {
   BROKERS: fileWith('shop.yaml', BROKERS),
   PODS: fileWith('pods.yaml', PODS),
+  CITING: fileWith('citing.yaml', LOST_QUORUM),
   MODELLED: fileWith('modelled.yaml', withoutConfig),
   OTHER: fileWith('other.yaml', BROKERS.replaceAll('PLANTED', 'PLANTED-other')),
   OTHER_PODS: fileWith('other-pods.yaml', PODS.replaceAll('PLANTED', 'PLANTED-other')),
@@ -75,6 +76,8 @@ const LINES = [
   `run BROKERS ${SET} --details --report OUT/r.html --trace OUT/trace --picture OUT/p.svg`,
   `run BROKERS ${SET} --no-remedies --json --report static=OUT/r.html`,
   'run PODS --no-remedies --details --report OUT/r.html --trace OUT/trace',
+  'run CITING --allow-unmodelled --no-remedies --json --report OUT/r.html && ' +
+    'test CITING --allow-unmodelled --no-remedies --seeds 1 --details --reporter json=OUT/r --junit OUT/j',
   `run MATRIX ${SET} --no-remedies --json`,
   `run MATRIX ${SET} --matrix --seeds 2 --report OUT/r.html`,
   `run BROKERS ${SET} --no-remedies --sweep --seeds 2 --report OUT/r.html`,
@@ -158,14 +161,22 @@ test('the search sees what a page has compressed', async () => {
   expect(unpacked.join()).toContain('PLANTED');
 });
 
-test('what the cache stores has no secret either', async () => {
-  const [scenario] = loadText('shop.yaml', BROKERS, { allowUnmodelled: true });
-  const { report, ...run } = (await importEngine())(scenario!, { seed: 1, forReport: true });
-  const data = [{ ...run, history: undefined }, report!('')];
-  expect(findPlanted(inspect(data, { depth: null, maxArrayLength: null, maxStringLength: null }))).toEqual(
-    [],
-  );
+test('a cause cites the setting that holds the cookies, without them', async () => {
+  const { out } = await perform(['run', WORDS.CITING!, '--allow-unmodelled', '--no-remedies', '--json']);
+  expect(out).toContain('mq2: { cookie: \\"***\\" }');
 });
+
+test.each(Object.entries({ BROKERS, LOST_QUORUM }))(
+  'what the cache stores of %s has no secret',
+  async (_, text) => {
+    const [scenario] = loadText('shop.yaml', text, { allowUnmodelled: true });
+    const { report, ...run } = (await importEngine())(scenario!, { seed: 1, forReport: true });
+    const data = [{ ...run, history: undefined }, report!('')];
+    expect(findPlanted(inspect(data, { depth: null, maxArrayLength: null, maxStringLength: null }))).toEqual(
+      [],
+    );
+  },
+);
 
 describe('a file that must hold a password', () => {
   const readMode = (file: string): number => statSync(file).mode & 0o777;

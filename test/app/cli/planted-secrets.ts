@@ -89,3 +89,15 @@ chaos:
   - { at: 1s, kubectl: exec rabbitmq-0 -- rabbitmqctl change_password guest PLANTED-kubectl }
   - { at: 2s, kubectl: delete pod rabbitmq-0 }
 `;
+
+/** The queue loses its majority, so the cause of the outage cites `nodes`, which has the cookies. */
+export const LOST_QUORUM = `name: pair
+rabbitmq: "4.2"
+nodes: { mq1: { cookie: PLANTED-cookie, config: { default_pass: PLANTED-node } }, mq2: { cookie: PLANTED-cookie } }
+queues: [{ name: jobs, type: quorum }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: mq2, rate: 1/s, stop: 25s, confirms: true } }
+  - { name: worker, consume: { queue: jobs, via: mq2, prefetch: 10 } }
+chaos: [{ at: 5s, kill: mq1, for: 15s }]
+expect: { outage: "< 5s" }
+`;
