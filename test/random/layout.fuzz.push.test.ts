@@ -29,23 +29,18 @@ const layouts = randomScenario.chain((drawn) => {
   });
 });
 
-/** Every record of the journal, without the lines that steps cite. */
-function listRecords(file: string, text: string): readonly string[] {
-  const records: string[] = [];
-  simulate(loadText(file, text)[0]!, {
-    onTraceLine: (line) => records.push(line.replace(/"line":-?\d+/, '')),
-  });
-  return records;
+function readTraceHash(file: string, text: string): string {
+  return simulate(loadText(file, text)[0]!).result.trace_hash;
 }
 
-test('layout leaves every record of a run as it is', () => {
+test('layout leaves the trace hash as it is', () => {
   fc.assert(
     fc.property(layouts, ({ data, shuffled, fillers, file }) => {
       const text = stringify(Object.fromEntries(shuffled), { lineWidth: 0, aliasDuplicateObjects: false })
         .split('\n')
         .map((line, index) => line + fillers[index % fillers.length])
         .join('\n');
-      expect(listRecords(file, text)).toEqual(listRecords('plain.json', JSON.stringify(data)));
+      expect(readTraceHash(file, text)).toBe(readTraceHash('plain.json', JSON.stringify(data)));
     }),
     { seed: 1, numRuns: 15, endOnFailure: true },
   );

@@ -233,7 +233,8 @@ export class Chaos {
     const text = describeStep(action, forUs);
     // The number of a step is the number of its record in the journal.
     const because: RecordNumber = this.journal.recordsWritten + 1;
-    this.journal.record(records.faultBegan, { fault: because, label: text.began, line });
+    this.journal.announce(records.stepLocated, { line });
+    this.journal.record(records.faultBegan, { fault: because, label: text.began });
     const end = ending === null ? text.ended : describeStep(ending, null).began;
     let isOver = false;
     const ended = (): void => {

@@ -291,12 +291,16 @@ export const alarmCleared = record('alarm_cleared', 'node resource');
 export const operator = record('operator', 'command on exit output', takes<{ on: NodeName }>());
 export const amqpReply = record('amqp_reply', 'method node code text');
 /**
- * A row of `chaos` has begun or ended. `line` is its line in the scenario. The number is negative for a step that the
- * nemesis in that line has drawn. The labels are texts for people: the fault, and its end. The second label is empty if
- * the fault was over at once.
+ * A row of `chaos` has begun or ended. The labels are texts for people: the fault, and its end. The second label is
+ * empty if the fault was over at once.
  */
-export const faultBegan = record('fault_began', 'fault label line');
+export const faultBegan = record('fault_began', 'fault label');
 export const faultEnded = record('fault_ended', 'fault label');
+/**
+ * The line of the step that begins next, negative if a nemesis drew the step. It is only announced, so that the layout
+ * of the file does not change the hash.
+ */
+export const stepLocated = record('step_located', 'line');
 export type ExperimentPhase = 'workload' | 'settle' | 'drain' | 'end';
 /** The run has entered a phase. */
 export const phase = record('phase', 'phase', takes<{ phase: ExperimentPhase }>());

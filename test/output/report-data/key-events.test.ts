@@ -29,7 +29,7 @@ describe('the story', () => {
 
   test('a kill is one line in the story, without the death of the node and the short gap of its queue', () => {
     const lines = timeline((script) => {
-      script.at(5).write(cluster.faultBegan, { fault: 1, label: 'kill rabbit1', line: 1 });
+      script.at(5).write(cluster.faultBegan, { fault: 1, label: 'kill rabbit1' });
       script.write(cluster.nodeKilled, { node: 'rabbit1' });
       script.write(cluster.queueDown, { queue: 'q', node: 'rabbit1', why: 'vm_died' });
       script.write(cluster.faultEnded, { fault: 1, label: '' });
@@ -59,7 +59,7 @@ describe('the story', () => {
 
   test('a heal and the partition that ends by it are one line', () => {
     const lines = timeline((script) => {
-      script.at(9).write(cluster.faultBegan, { fault: 2, label: 'heal every link', line: 2 });
+      script.at(9).write(cluster.faultBegan, { fault: 2, label: 'heal every link' });
       script.write(cluster.faultEnded, { fault: 1, label: 'the partition a | b ends' });
       script.write(cluster.faultEnded, { fault: 2, label: '' });
     });
@@ -138,7 +138,7 @@ describe('the story', () => {
   test('a repeated event is one line with its number', () => {
     const lines = timeline((script) => {
       for (let n = 1; n <= 8; n += 1) {
-        script.at(n * 10).write(cluster.faultBegan, { fault: n, label: 'cut the link', line: 1 });
+        script.at(n * 10).write(cluster.faultBegan, { fault: n, label: 'cut the link' });
       }
     });
     expect(lines).toEqual(['10 cut the link (8 times, last at 1:20)']);
@@ -147,9 +147,9 @@ describe('the story', () => {
 
 test('the story keeps a line for each fault, and sums up many promotions', () => {
   const lines = timeline((script) => {
-    script.at(5).write(cluster.faultBegan, { fault: 1, label: 'first fault', line: 1 });
+    script.at(5).write(cluster.faultBegan, { fault: 1, label: 'first fault' });
     for (let nth = 0; nth < 40; nth += 1) script.at(10 + nth).promote(`q${nth}`, `rabbit${nth}`, true);
-    script.at(80).write(cluster.faultBegan, { fault: 2, label: 'last fault', line: 2 });
+    script.at(80).write(cluster.faultBegan, { fault: 2, label: 'last fault' });
   });
   expect(lines).toEqual([
     '5 first fault',

@@ -248,7 +248,9 @@ export class History extends FactLog {
   private watchSteps(): void {
     const { journal } = this;
     const open = new Map<number, StepFact>();
-    journal.on(records.faultBegan, ({ timeUs, fault, label, line }) => {
+    let line = 0;
+    journal.on(records.stepLocated, (located) => (line = located.line));
+    journal.on(records.faultBegan, ({ timeUs, fault, label }) => {
       const step = this.keep({
         kind: 'step',
         line: Math.abs(line),
