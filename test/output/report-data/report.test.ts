@@ -30,6 +30,7 @@ function autoheal(script: Script): void {
   script.write(cluster.queueDeclared, { queue: 'q', node: 'rabbit1', type: 'classic', durable: true });
   const mirror = { queue: 'q', node: 'rabbit2', by: 'rabbit2', leader: 'rabbit1' };
   script.write(cluster.mirrorAdded, mirror).write(cluster.mirrorSynchronised, mirror);
+  script.journal.announce(cluster.stepLocated, { line: 12 });
   script.at(8).write(cluster.faultBegan, { fault: 1, label: 'partition: rabbit1 | rabbit2' });
   script.at(13).write(cluster.nodedown, { node: 'rabbit2', peer: 'rabbit1', reason: 'net_tick_timeout' });
   script.at(13.1).promote('q', 'rabbit2', true);
