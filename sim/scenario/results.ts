@@ -179,6 +179,7 @@ export const proofGapKinds = [
   'idle_policy',
   'refused_definition',
   'idle_expectation',
+  'unsettled',
   'no_version',
 ] as const;
 export type ProofGapKind = (typeof proofGapKinds)[number];
