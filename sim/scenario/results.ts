@@ -179,7 +179,6 @@ export const proofGapKinds = [
   'idle_policy',
   'refused_definition',
   'idle_expectation',
-  'unsettled',
   'no_version',
 ] as const;
 export type ProofGapKind = (typeof proofGapKinds)[number];

@@ -57,14 +57,14 @@ export function describeRemovedSubscribers({
   explainer: { history },
   metrics,
 }: GapFacts): readonly string[] {
-  // Messages that reached no queue at all are counted without one.
-  const counted = new Set(metrics.work.groups.flatMap(({ reason, queue }) => (reason === 'unroutable' || reason === 'returned' ? queue : [])));
-  if (counted.has('')) return [];
+  // No warning if the run already reports lost or returned messages, which include unroutable ones.
+  if (metrics.messages.confirmed_lost + metrics.messages.unconfirmed_lost + metrics.messages.returned > 0)
+    return [];
   for (const { source, destination } of scenario.topology.bindings) {
     const removal = history.queues
       .find(destination)
       ?.deletions.find(({ why }) => why === 'home_reset' || why === 'forget_cluster_node');
-    if (removal === undefined || counted.has(destination)) continue;
+    if (removal === undefined) continue;
     const routed = metrics.byQueue.get(destination)?.published ?? 0;
     const publisher = scenario.workloads
       .filter(isPublisher)

@@ -67,8 +67,7 @@ export function judgeBacklogs(
   };
 
   for (const group of waiting) {
-    const { reason, poison, sources } = group;
-    if (sources.lineageBreak?.kind === 'endless_loop') continue;
+    const { reason, poison } = group;
     if (reason === 'circling' && isWorkedOff(group))
       Object.assign(group, { reason: 'draining', isOnlySlow: true });
     const mayBeLate = reason === 'no_reply' || reason === 'stalled' || (reason === 'circling' && !poison);

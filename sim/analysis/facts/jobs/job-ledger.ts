@@ -41,7 +41,6 @@ import { ProcessedSeries } from './processed-series.ts';
 import type { MissedJobs } from './missed-jobs.ts';
 import { listUntracedTargets } from './missed-targets.ts';
 import { OutcomeClock } from './outcome-clock.ts';
-import { type TrafficPeriod, TrafficPeriods } from './traffic-periods.ts';
 import { OutcomeTable } from './outcome-table.ts';
 
 /** Jobs of one group within one bin of a series. */
@@ -65,13 +64,11 @@ export interface WorkMetrics {
   readonly untracedQueues: readonly string[];
   /** Queues that redeliver messages repeatedly, but whose consumers are working them off. */
   readonly slowQueues: ReadonlySet<string>;
-  /** When each queue and client had messages. */
-  readonly listTraffic: () => readonly TrafficPeriod[];
   /** When a job was last processed, or moved on to another queue; -1 if none was. */
   readonly lastProgressUs: number;
   /** How many of the confirmed messages are copies for retries and error queues. */
   readonly confirmedCopies: number;
-  /** The number of messages that a client should have sent, and did not, apart from those that its buffer lost. */
+  /** The number of messages that a client should have sent, and did not. */
   readonly countUnsent: (client: string) => number;
   readonly unsentByWorkload: ReadonlyMap<string, readonly UnsentBatch[]>;
   /** The number of messages that have a job in any of these groups. */
@@ -99,7 +96,6 @@ export class JobLedger {
   readonly roles: Roles;
   readonly processed: ProcessedSeries;
   private readonly unsent: Unsent;
-  private readonly traffic: TrafficPeriods;
 
   /** Subscribe before the other watchers of the ledger, and call `watch` after them. */
   constructor(
@@ -113,7 +109,6 @@ export class JobLedger {
     this.roles = new Roles(journal, scenario.workloads);
     this.processed = new ProcessedSeries(this.jobs, this.roles, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles);
-    this.traffic = new TrafficPeriods(this.jobs);
     watchMoves(journal, this.jobs, this.roles, history);
     watchDelayedJobs(journal, this.jobs, history);
     watchChosenRoutes(journal, this.jobs, scenario);
@@ -122,7 +117,6 @@ export class JobLedger {
 
   watch(): void {
     watchJobs(this.journal, this.jobs, this.roles, this.history, this.processed);
-    this.traffic.watch(this.journal);
   }
 
   /** Whatever becomes of a job from now on is an artefact of closing the clients and draining the queues. */
@@ -151,7 +145,6 @@ export class JobLedger {
     const clock = new OutcomeClock(jobs, lossClock);
     const routing = jobs.accounts.totals();
     const unsent = this.unsent.list(scenario.workloads, endUs, history);
-    const listRefused = (client: string) => (unsent.get(client) ?? []).filter(({ lostUs }) => lostUs === undefined);
     const isBound = (exchange: string): boolean =>
       scenario.topology?.bindings.some(
         ({ source, vhost }) => formatDisplayName(vhost, source) === exchange,
@@ -223,7 +216,6 @@ export class JobLedger {
         },
       }),
       interruptions: jobs.interruptions,
-      listTraffic: () => this.traffic.list(context, scenario.workloads, metrics.work.groups),
       lastProgressUs: jobs.lastProgressUs,
       confirmedCopies: tally.confirmedCopies,
       work: {
@@ -253,11 +245,11 @@ export class JobLedger {
       untracedQueues: listUntracedTargets(context),
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
       measureFlow: (queue) => jobs.measureFlow(queue),
-      countUnsent: (client) => listRefused(client).reduce((sum, { messages }) => sum + messages, 0),
+      countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),
       unsentByWorkload: new Map(
         [...groupBy([...unsent], ([client]) => roles.find(client).workload)].map(([workload, own]) => [
           workload,
-          own.flatMap(([client]) => listRefused(client)),
+          own.flatMap(([, batches]) => batches),
         ]),
       ),
       countMessages: createMessageCounter(classes, closed),
