@@ -1,5 +1,5 @@
 /**
- * The pace and the buffer of a publishing application. Turn n comes at start + n/rate, independently of the other
+ * The pace and the buffer of a publishing application. Each turn comes at its time, independently of the other
  * turns. Without an open channel the turn is skipped. If a fixed number of messages must be published, the turn waits
  * instead. Without a rate, all turns are due at once, and the application writes as fast as such a program can and its
  * socket accepts the data.
@@ -44,7 +44,7 @@ export abstract class PacedClient extends Client {
     this.hasBuffer =
       spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
     this.inFlightLimit = spec.maxInFlight;
-    this.turns = new Turns(this.simulation, options.startUs, spec, () => {
+    this.turns = new Turns(this.simulation, options, spec, () => {
       if (!this.isFrozen) this.pump();
     });
   }

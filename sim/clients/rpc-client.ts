@@ -63,7 +63,7 @@ export class RpcClient extends Subscriber {
       ack: 'auto',
     });
     this.requests = spec;
-    this.turns = new Turns(this.simulation, options.startUs, spec, () => {
+    this.turns = new Turns(this.simulation, options, spec, () => {
       if (!this.isFrozen) this.pump();
     });
   }

@@ -1,11 +1,13 @@
 /**
- * The pace of an application that begins jobs by itself. Turn n is due at start + n/rate, independently of the other
+ * The pace of an application that begins jobs by itself. Each turn is due by its timetable, independently of the other
  * turns and also while the application is frozen. Without a rate, all turns are due at once.
  */
 import { type EventHandle, Priority, type Simulation } from '../kernel/virtual-clock.ts';
+import { createTimetable, type Timetable } from '../kernel/timetable.ts';
 
 interface TurnPlan {
   readonly ratePerSecond: number | null;
+  readonly arrivals?: 'random';
   /** The number of turns. Null: they go on until `end`. */
   readonly messages: number | null;
 }
@@ -13,7 +15,9 @@ interface TurnPlan {
 export class Turns {
   /** The number of turns that were due and have not been taken. */
   owed = 0;
-  private readonly perSecond: number;
+  /** Null without a rate. */
+  private readonly timetable: Timetable | null = null;
+  private readonly startUs: number;
   private readonly operation: number = 0;
   private count: number;
   /** The number of turns that have come. */
@@ -24,16 +28,17 @@ export class Turns {
 
   constructor(
     private readonly simulation: Simulation,
-    private readonly startUs: number,
-    { ratePerSecond, messages }: TurnPlan,
+    { name, startUs }: { readonly name: string; readonly startUs: number },
+    { ratePerSecond, arrivals, messages }: TurnPlan,
     onDue: () => void,
   ) {
-    this.perSecond = ratePerSecond ?? 0;
+    this.startUs = startUs;
     this.count = messages ?? Infinity;
     if (ratePerSecond === null) {
       this.owed = this.count;
       return;
     }
+    this.timetable = createTimetable({ startUs, ratePerSecond, arrivals }, name, simulation.random);
     this.operation = simulation.operation(() => {
       this.past += 1;
       this.resume();
@@ -46,12 +51,17 @@ export class Turns {
   /** True from the first turn until the last has been taken. */
   get areUnderWay(): boolean {
     if (this.simulation.nowUs <= this.startUs) return false;
-    return this.owed > 0 || (this.perSecond > 0 && this.past < this.count);
+    return this.owed > 0 || this.hasMore;
+  }
+
+  /** True if further turns will become due. */
+  get hasMore(): boolean {
+    return this.timetable !== null && this.past < this.count;
   }
 
   /** The virtual time of the last turn; Infinity without a number of turns. */
   get lastUs(): number {
-    return this.perSecond > 0 ? this.findDueUs(this.count - 1) : Infinity;
+    return this.timetable !== null ? this.findDueUs(this.count - 1) : Infinity;
   }
 
   /** The virtual time at which the oldest owed turn was due. */
@@ -66,7 +76,7 @@ export class Turns {
   take(ahead = 0): number {
     const { nowUs } = this.simulation;
     const plannedUs =
-      this.perSecond > 0
+      this.timetable !== null
         ? this.findDueUs(Math.min(this.past - this.owed + ahead, this.count - 1))
         : this.lastTakenUs;
     this.owed -= 1;
@@ -76,7 +86,7 @@ export class Turns {
 
   /** Gives up the oldest owed turn, and returns for how long it has been due. */
   skip(): number {
-    const dueUs = this.perSecond > 0 ? this.oldestUs : this.simulation.nowUs;
+    const dueUs = this.timetable !== null ? this.oldestUs : this.simulation.nowUs;
     this.owed -= 1;
     return Math.max(0, this.simulation.nowUs - dueUs);
   }
@@ -95,12 +105,9 @@ export class Turns {
 
   /** Skips the held turns that were due before now, and returns their number. */
   pass(): number {
-    const { nowUs } = this.simulation;
     const before = this.past;
-    const about = Math.floor(((nowUs - this.startUs) * this.perSecond) / 1_000_000) - 1;
-    this.past = Math.max(before, about);
-    while (this.findDueUs(this.past) < nowUs) this.past += 1;
-    this.past = Math.min(this.past, this.count);
+    const due = this.timetable?.countBefore(this.simulation.nowUs) ?? 0;
+    this.past = Math.min(Math.max(before, due), this.count);
     return this.past - before;
   }
 
@@ -117,6 +124,6 @@ export class Turns {
   }
 
   private findDueUs(turn: number): number {
-    return this.startUs + Math.round((turn * 1_000_000) / this.perSecond);
+    return this.timetable?.findDueUs(turn) ?? Infinity;
   }
 }

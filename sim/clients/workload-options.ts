@@ -11,6 +11,8 @@ export interface PublishOptions {
   readonly routingKeys: readonly string[];
   /** Turn n happens at start + n/rate. Null: as fast as the connection accepts messages (`messages` is then set). */
   readonly ratePerSecond: number | null;
+  /** Present if the turns come at random, as a Poisson process with that rate. */
+  readonly arrivals?: 'random';
   /** The total number of messages. Null: the application publishes until `stop`. */
   readonly messages: number | null;
   readonly confirms: boolean;

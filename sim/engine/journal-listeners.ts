@@ -30,9 +30,9 @@ export class JournalListeners {
   readonly handlerLog: HandlerLogLine[] = [];
   private ofEvents: Timeline | null = null;
 
-  constructor({ journal }: Simulation, scenario: Scenario, options: RunOptions) {
+  constructor({ journal, random }: Simulation, scenario: Scenario, options: RunOptions) {
     const { forReport, isSketch, onTraceLine, onJournal } = options;
-    this.ledger = new Ledger(journal, scenario, listWindowEdgesUs(scenario.expect));
+    this.ledger = new Ledger(journal, scenario, listWindowEdgesUs(scenario.expect), random);
     this.keyEvents =
       scenario.stopsAt === undefined ? new TimelineBuilder(journal, this.ledger.history) : null;
     this.noteMoments = new NoteMoments(journal);

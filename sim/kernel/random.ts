@@ -87,9 +87,14 @@ export class RandomStreams {
   stream(name: string): RandomStream {
     let stream = this.streams.get(name);
     if (stream === undefined) {
-      stream = new RandomStream(`${this.seed}/${name}`);
+      stream = this.replay(name);
       this.streams.set(name, stream);
     }
     return stream;
+  }
+
+  /** A new object that makes the draws of the stream with that name from the first on. */
+  replay(name: string): RandomStream {
+    return new RandomStream(`${this.seed}/${name}`);
   }
 }

@@ -596,6 +596,8 @@ interface DefinedWorkloadsPublish {
   readonly settings?: { readonly [key: string]: DefinedValue };
   /** the publishing rate; by default, all `messages` are published as fast as possible */
   readonly rate?: string;
+  /** how messages are spaced at that `rate`: evenly, or at random (a Poisson process), with the bursts and lulls of independent users (default: even) */
+  readonly arrivals?: 'even' | 'random';
   /** the number of messages to publish; at least one of `rate` and `messages` is required */
   readonly messages?: number | string;
   /** ends the process after the last of its `messages`, as a script does. It waits for its confirms or its commit, if it uses any, but does not close its connection (default: false) */

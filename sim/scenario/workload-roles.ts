@@ -221,3 +221,7 @@ export function hasUnconfirmedCopies(workload: Workload): boolean {
   const { retry, redelivery, errorTarget } = workload;
   return (redelivery ?? errorTarget) !== undefined || (retry !== undefined && retry.mode !== 'in_process');
 }
+
+export function hasRandomArrivals(workload: Workload): boolean {
+  return isPublisher(workload) && workload.arrivals === 'random';
+}

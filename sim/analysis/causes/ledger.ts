@@ -63,6 +63,8 @@ import { breakDownOutcomes, countOverTime, listOutcomeCells } from '../facts/job
 import { ExplainedTable } from './messages/explained-table.ts';
 import { type LedgerScenario, WaitLedger, type SettledWaits } from './wait-ledger.ts';
 import type { OutcomeBreakdown } from '../result/outcome-breakdown.ts';
+import { createTimetables } from '../facts/messages/timetables.ts';
+import { RandomStreams } from '../../kernel/random.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &
@@ -156,13 +158,16 @@ export class Ledger {
 
   /**
    * Subscribes to the journal; nothing may have been written yet. No bin of the series reaches across one of
-   * `seriesEdgesUs`, so counts between two of these times are exact.
+   * `seriesEdgesUs`, so counts between two of these times are exact. `random` are the streams of the run, which give
+   * the times of random arrivals.
    */
   constructor(
     journal: Journal,
     private readonly scenario: LedgerScenario,
     private readonly seriesEdgesUs: readonly number[] = [],
+    random = new RandomStreams(''),
   ) {
+    const timetables = createTimetables(scenario.workloads, random);
     this.history = new History(journal);
     this.stays = new Stays(this.history, scenario);
     const owners = scenario.workloads.flatMap((each) =>
@@ -170,7 +175,7 @@ export class Ledger {
     );
     this.traffic = new Traffic(journal, new Map(owners));
     this.accounts = new Accounts(journal, this.history, this.traffic);
-    this.jobs = new JobLedger(journal, this.accounts, this.history, scenario, seriesEdgesUs);
+    this.jobs = new JobLedger(journal, this.accounts, this.history, scenario, timetables, seriesEdgesUs);
     this.readers = new StreamReaders(journal, this.accounts);
     this.series = new MessageSeries(
       journal,
@@ -179,7 +184,7 @@ export class Ledger {
       seriesEdgesUs,
       (publisher, sequence) => this.jobs.estimatePublishUs(publisher, sequence),
     );
-    this.availability = new Availability(journal, scenario.workloads);
+    this.availability = new Availability(journal, scenario.workloads, timetables);
     this.disorder = new Disorder(this.accounts, this.history);
     this.applications = new Applications(journal, this.accounts.pool);
     watchPublishing(journal, this.accounts, this.history, (timeUs, publisher, sequence, latencyUs) => {

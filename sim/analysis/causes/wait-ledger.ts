@@ -99,7 +99,7 @@ export class WaitLedger {
           listPublishers: () => accounts.publishers,
         })
       : null;
-    this.pace = new PublisherPace(journal, jobs.roles);
+    this.pace = new PublisherPace(journal, jobs.roles, jobs.timetables);
     this.meter = new WaitMeter(journal, jobs.jobs, stays, jobs.roles, scenario.workloads);
   }
 

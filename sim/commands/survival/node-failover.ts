@@ -3,7 +3,7 @@
  * addresses, connections and queues, because these do not depend on the message rate. The length of a wait does.
  */
 import { toDisplayName } from '../../world/records/resource-name.ts';
-import { computeTurnUs } from '../../analysis/facts/messages/availability.ts';
+import { computeLongestTurnUs } from '../../analysis/facts/messages/availability.ts';
 import type { ConsumerFlows, FaultEffect, MeasuredFailover } from '../../analysis/result/flows.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
@@ -102,7 +102,8 @@ function listUntriedPublishers(
   { fromUs, untilUs, queues }: MeasuredFailover,
 ): readonly string[] {
   const slow = running.filter(
-    (each) => isPublisher(each) && each.confirms && computeTurnUs(each) > untilUs - fromUs - LONG_DELAY_US,
+    (each) =>
+      isPublisher(each) && each.confirms && computeLongestTurnUs(each) > untilUs - fromUs - LONG_DELAY_US,
   );
   if (slow.length === 0 || queues.length === 0) return [];
   const graph = new BindingGraph(scenario);

@@ -16,7 +16,7 @@ import {
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { formatTime } from '../../scenario/units.ts';
-import { isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { hasRandomArrivals, isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
 import { nameOneFault } from '../../output/words/fault-nouns.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
@@ -73,7 +73,8 @@ export function alignWithPublish(
   const hit = 'workloads' in fault.action ? fault.action.workloads : listHitNodes(fault.action);
   const turns = scenario.workloads.filter(isOriginator).flatMap((client) => {
     const { name, startUs, ratePerSecond: rate, via } = client;
-    if (rate === null || startUs > atUs) return [];
+    // Random arrivals meet the fault at another instant with each seed.
+    if (rate === null || startUs > atUs || hasRandomArrivals(client)) return [];
     const turnUs =
       startUs + Math.round((Math.ceil(((atUs - startUs) * rate) / 1_000_000) * 1_000_000) / rate);
     if (turnUs >= (findTrafficEndUs(client) || Infinity)) return [];

@@ -32,6 +32,8 @@ export function buildPublisher(
   knownIn(place, given.vhost, ['exchange'], exchange, 'exchange');
   if (given.rate === undefined && given.messages === undefined)
     at.key.problem('a publisher needs rate, messages or both');
+  if (given.arrivals === 'random' && given.rate === undefined)
+    at.in('arrivals').problem('random arrivals require rate', 'without it, all messages are due at once');
   if (confirms && transaction !== undefined)
     at.in('transaction').key.problem('a channel cannot use both publisher confirms and transactions');
   const ofConfirms = {
@@ -61,6 +63,7 @@ export function buildPublisher(
     exchange,
     routingKeys: given.routing_key,
     ratePerSecond: given.rate ?? null,
+    ...(given.arrivals === 'random' && { arrivals: given.arrivals }),
     messages: given.messages ?? null,
     confirms,
     persistent: given.persistent ?? parts.persistent ?? true,

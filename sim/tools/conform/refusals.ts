@@ -6,7 +6,7 @@
  */
 import { findExternalObstacle } from '../adapters/clients/external-target.ts';
 import { createProblem, ScenarioError } from '../../scenario/problem.ts';
-import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { hasRandomArrivals, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { LinkProperties, Scenario } from '../../scenario/model.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { refuseDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
@@ -49,6 +49,8 @@ export function refuseUndoable(scenario: Scenario): void {
       refuse(line, `workload "${name}": handler, retry, error_queue and ack: early are not supported`);
     if (isPublisher(workload) && workload.countdownUs !== undefined)
       refuse(line, `workload "${name}": countdown is not supported`);
+    // The seeds would each publish other messages than the real run, so no count could be compared.
+    if (hasRandomArrivals(workload)) refuse(line, `workload "${name}": arrivals: random is not supported`);
     if (isPublisher(workload) && workload.exit !== undefined)
       refuse(line, `workload "${name}": exit is not supported`);
   }

@@ -1,7 +1,7 @@
 /** Finds what held up publishers or consumers during a period, from the waits that they recorded. */
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { computeTurnUs, listClientNames } from '../../facts/messages/availability.ts';
+import { computeLongestTurnUs, computeTurnUs, listClientNames } from '../../facts/messages/availability.ts';
 import type { Span } from '../../facts/cluster/spans.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import { findBinEndUs } from '../../facts/jobs/publish-clock.ts';
@@ -45,15 +45,16 @@ export class HoldUpTracer {
 
   /** The period in which most of the messages were due that their publishers could not send. */
   findLargestEpisode({ publishers }: JobGroup, batches: readonly UnsentBatch[]): UnsentEpisode | undefined {
-    const turnsUs = this.workloads.filter(({ name }) => publishers.includes(name)).map(computeTurnUs);
-    const turnUs = Math.max(0, ...turnsUs);
+    const workloads = this.workloads.filter(({ name }) => publishers.includes(name));
+    const turnUs = Math.max(0, ...workloads.map(computeTurnUs));
+    const longestTurnUs = Math.max(0, ...workloads.map(computeLongestTurnUs));
     const episodes: UnsentEpisode[] = [];
     for (const { timeUs, messages: count } of batches.toSorted((a, b) => a.timeUs - b.timeUs)) {
       // Without a rate, a message has no turn: it stays due until the run ends.
       const dueUntilUs = turnUs === 0 ? Infinity : timeUs + count * turnUs;
       const untilUs = Math.min(this.endUs, Math.max(findBinEndUs(timeUs), dueUntilUs));
       const last = episodes.at(-1);
-      if (last === undefined || timeUs > last.untilUs + turnUs)
+      if (last === undefined || timeUs > last.untilUs + longestTurnUs)
         episodes.push({ fromUs: timeUs, untilUs, messages: count });
       else Object.assign(last, { untilUs: Math.max(last.untilUs, untilUs), messages: last.messages + count });
     }

@@ -42,6 +42,7 @@ import type { MissedJobs } from './missed-jobs.ts';
 import { listUntracedTargets } from './missed-targets.ts';
 import { OutcomeClock } from './outcome-clock.ts';
 import { OutcomeTable } from './outcome-table.ts';
+import type { Timetables } from '../messages/timetables.ts';
 
 /** Jobs of one group within one bin of a series. */
 export interface WorkCell extends Omit<CellSubject, 'group'> {
@@ -103,12 +104,13 @@ export class JobLedger {
     accounts: Accounts,
     private readonly history: History,
     private readonly scenario: WorkScenario,
+    readonly timetables: Timetables,
     edgesUs: readonly number[],
   ) {
     this.jobs = new JobAccounts(accounts, edgesUs);
     this.roles = new Roles(journal, scenario.workloads);
     this.processed = new ProcessedSeries(this.jobs, this.roles, scenario.workloads);
-    this.unsent = new Unsent(journal, accounts, this.roles);
+    this.unsent = new Unsent(journal, accounts, this.roles, timetables);
     watchMoves(journal, this.jobs, this.roles, history);
     watchDelayedJobs(journal, this.jobs, history);
     watchChosenRoutes(journal, this.jobs, scenario);

@@ -10,6 +10,8 @@ import type { Span } from '../cluster/spans.ts';
 import { type Accounts, LONG_WAIT_US } from '../messages/accounts.ts';
 import { findBinEndUs } from './publish-clock.ts';
 import type { Roles } from './roles.ts';
+import type { Timetable } from '../../../kernel/timetable.ts';
+import type { Timetables } from '../messages/timetables.ts';
 
 /** A fast publisher skips a few turns while it first connects. A real one would begin to publish after that. */
 const CONNECTING_US = 1_000_000;
@@ -55,6 +57,7 @@ export class Unsent {
     journal: Journal,
     private readonly accounts: Accounts,
     roles: Roles,
+    private readonly timetables: Timetables,
   ) {
     journal.on(publishSkipped, ({ timeUs, workload: client, durationUs }) => {
       const { name, lastPublishUs } = accounts.workload(client);
@@ -89,7 +92,8 @@ export class Unsent {
       const taken = skipped.reduce((sum, { messages }) => sum + messages, published + excused);
       const fromUs = Math.max(spec.startUs, account?.lastPublishUs ?? 0);
       const idle = { fromUs, untilUs: Math.min(spec.stopUs ?? endUs, endUs) };
-      const owed = isBetweenCalls(spec, idle, workloads) ? 0 : countPlanned(spec, endUs) - taken;
+      const timetable = this.timetables.get(name);
+      const owed = isBetweenCalls(spec, idle, workloads) ? 0 : countPlanned(spec, timetable, endUs) - taken;
       const batches =
         owed > 0
           ? [...skipped, ...findMissedTurnTimes(owed, spec, idle, history.client(name).blocks())]
@@ -140,13 +144,11 @@ function isBetweenCalls(workload: Workload, { fromUs, untilUs }: Span, all: read
 }
 
 /** The number of messages that one client of a workload should have sent by the end. */
-function countPlanned(workload: Workload, endUs: number): number {
+function countPlanned(workload: Workload, timetable: Timetable | undefined, endUs: number): number {
   if (!isOriginator(workload)) return 0;
-  const { ratePerSecond, messages, startUs, stopUs } = workload;
-  if (ratePerSecond === null) return startUs < endUs ? (messages ?? 0) : 0;
-  // Turns are rounded to microseconds, and none is due at the very end.
-  const activeUs = Math.min(stopUs ?? endUs, endUs) - startUs - 0.5;
-  const due = Math.ceil((activeUs * ratePerSecond) / 1_000_000);
+  const { messages, startUs, stopUs } = workload;
+  if (timetable === undefined) return startUs < endUs ? (messages ?? 0) : 0;
+  const due = timetable.countBefore(Math.min(stopUs ?? endUs, endUs));
   // The first publish is due before the connection is open, so it only counts if there is a buffer.
   const turns = Math.max(0, hasBuffer(workload) ? due : due - 1);
   return Math.min(turns, messages ?? turns);

@@ -23,6 +23,7 @@ import type { ClientWait } from '../../result/wait.ts';
 import { pickLongest } from '../../result/waits.ts';
 import {
   describeRole,
+  hasRandomArrivals,
   isCaller,
   isPublisher,
   isReceiver,
@@ -30,6 +31,8 @@ import {
 } from '../../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../../time.ts';
 import { isMqtt } from '../../../world/records/protocols.ts';
+import type { Timetable } from '../../../kernel/timetable.ts';
+import type { Timetables } from './timetables.ts';
 
 const FOREVER_US = Number.MAX_SAFE_INTEGER;
 
@@ -190,12 +193,12 @@ class ClientAvailability {
   private longestConfirm: GapSpan = { fromUs: 0, untilUs: 0 };
   private lastConfirmUs: number;
   private readonly patienceUs: number;
-  private readonly commitUs: number;
   private readonly publishPatienceUs: number;
 
   constructor(
     readonly name: string,
     readonly workload: Workload,
+    private readonly timetable: Timetable | undefined,
     firstPublishUs: number,
   ) {
     this.stopUs = workload.stopUs ?? FOREVER_US;
@@ -203,8 +206,7 @@ class ClientAvailability {
     this.lastPublishUs = workload.startUs;
     this.patienceUs = WAIT_MIN_US + computeSlackUs(workload);
     this.publishPatienceUs = LONG_WAIT_US + computeSlackUs(workload);
-    this.commitUs = computeCommitUs(workload);
-    this.slow = isSlowPublisher(workload) ? new SlowPublisher(workload, computeTurnUs(workload)) : null;
+    this.slow = isSlowPublisher(workload) ? new SlowPublisher(workload, timetable!) : null;
     this.meters = new Meters(
       wantsConfirms(workload) ? [findActiveWindow(workload)] : [],
       isReceiver(workload) ? [findActiveWindow(workload, firstPublishUs)] : [],
@@ -256,7 +258,9 @@ class ClientAvailability {
     if (timeUs > this.stopUs) this.meters.awaitConfirm({ fromUs: this.stopUs, untilUs: timeUs });
     this.meters.confirm(timeUs, latencyUs);
     const wait = this.slow?.confirm(timeUs, latencyUs);
-    this.awaitConfirm((wait?.fromUs ?? this.lastConfirmUs) + this.commitUs, wait?.untilUs ?? timeUs, false);
+    const fromUs = wait?.fromUs ?? this.lastConfirmUs;
+    const commitUs = this.timetable?.shiftUs(fromUs, countTurnsToCommit(this.workload)) ?? fromUs;
+    this.awaitConfirm(Math.round(commitUs), wait?.untilUs ?? timeUs, false);
     this.lastConfirmUs = timeUs;
   }
 
@@ -293,6 +297,7 @@ export class Availability {
   constructor(
     private readonly journal: Journal,
     workloads: readonly Workload[],
+    timetables: Timetables,
   ) {
     this.consumers = workloads.filter(isReceiver);
     const firstPublishUs = Math.min(
@@ -305,7 +310,7 @@ export class Availability {
     this.total = new Meters(confirmWindows, [...attended, ...late]);
     for (const workload of workloads)
       for (const name of listClientNames(workload))
-        this.clients.set(name, new ClientAvailability(name, workload, firstPublishUs));
+        this.clients.set(name, new ClientAvailability(name, workload, timetables.get(name), firstPublishUs));
     journal.on(published, ({ timeUs, workload, attempt }) => this.client(workload)?.publish(timeUs, attempt));
     journal.on(delivered, ({ timeUs, workload }) => {
       this.total.delivery(timeUs);
@@ -504,21 +509,32 @@ export function storesUnsent(workload: Workload): boolean {
   );
 }
 
-/** The planned time from one publish to the next; 0 if the workload has no rate. */
+/** The planned time from one publish to the next, on average; 0 if the workload has no rate. */
 export function computeTurnUs(workload: Workload): number {
   const rate = 'ratePerSecond' in workload ? workload.ratePerSecond : null;
   return rate === null ? 0 : SECOND_US / rate;
 }
 
-/** The planned time from the first publish of a transaction to its commit. */
-export function computeCommitUs(workload: Workload): number {
-  const messages = isPublisher(workload) ? (workload.transaction?.messages ?? 1) : 1;
-  return Math.round((messages - 1) * computeTurnUs(workload));
+/** Fewer than one in a thousand gaps between random arrivals is longer than so many times their mean. */
+const RANDOM_GAP_TURNS = 7;
+
+/** The longest time from one publish to the next that is no sign of a pause. */
+export function computeLongestTurnUs(workload: Workload): number {
+  return computeTurnUs(workload) * (hasRandomArrivals(workload) ? RANDOM_GAP_TURNS : 1);
 }
 
-/** True if the publish interval exceeds `SHORT_WAIT_US`, so that idle time could be mistaken for a wait. */
+function countTurnsToCommit(workload: Workload): number {
+  return isPublisher(workload) ? (workload.transaction?.messages ?? 1) - 1 : 0;
+}
+
+/** The planned time from the first publish of a transaction to its commit. */
+export function computeCommitUs(workload: Workload): number {
+  return Math.round(countTurnsToCommit(workload) * computeTurnUs(workload));
+}
+
+/** True if the publish interval can exceed `SHORT_WAIT_US`, so that idle time could be mistaken for a wait. */
 function isSlowPublisher(workload: Workload): boolean {
-  return publishes(workload) && computeTurnUs(workload) > SHORT_WAIT_US;
+  return hasRandomArrivals(workload) || (publishes(workload) && computeTurnUs(workload) > SHORT_WAIT_US);
 }
 
 /** The idle time that a wait may include: one publish interval, or none for a slow publisher. */

@@ -5,6 +5,7 @@
 import type { Workload } from '../../../scenario/model.ts';
 import { SHORT_WAIT_US } from './accounts.ts';
 import type { GapSpan } from './gap-meter.ts';
+import type { Timetable } from '../../../kernel/timetable.ts';
 
 export class SlowPublisher {
   private publishDueUs: number;
@@ -18,10 +19,10 @@ export class SlowPublisher {
 
   constructor(
     private readonly workload: Workload,
-    private readonly turnUs: number,
+    private readonly timetable: Timetable,
   ) {
     // The first publish is due before the connection is open, so it only counts if there is a buffer.
-    this.publishDueUs = workload.startUs + (this.hasBuffer ? 0 : Math.round(turnUs));
+    this.publishDueUs = timetable.findDueUs(this.hasBuffer ? 0 : 1);
     this.confirmDueUs = this.publishDueUs;
   }
 
@@ -81,10 +82,8 @@ export class SlowPublisher {
     return this.workload.kind === 'publish' && this.workload.buffer !== undefined;
   }
 
-  /** Turns are rounded to microseconds. */
   private findNextTurnUs(timeUs: number): number {
-    const { startUs } = this.workload;
-    return startUs + Math.round((Math.floor((timeUs + 1 - startUs) / this.turnUs) + 1) * this.turnUs);
+    return timeUs === Infinity ? Infinity : this.timetable.findDueUs(this.timetable.countBefore(timeUs + 1));
   }
 }
 

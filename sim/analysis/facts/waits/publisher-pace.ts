@@ -9,14 +9,14 @@ import type { OutboxWait } from '../../result/outage.ts';
 import type { Span } from '../cluster/spans.ts';
 import type { Roles } from '../jobs/roles.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../messages/accounts.ts';
-import { computeTurnUs } from '../messages/availability.ts';
 import type { GapSpan } from '../messages/gap-meter.ts';
+import type { Timetable } from '../../../kernel/timetable.ts';
+import type { Timetables } from '../messages/timetables.ts';
 
 const PAUSES_MAX = 1_000;
 
 class PublisherSchedule {
   private readonly pauses: GapSpan[] = [];
-  private readonly turnUs: number;
   private readonly hasOutbox: boolean;
   private sent = 0;
   private lastSentUs: number;
@@ -29,8 +29,10 @@ class PublisherSchedule {
   /** The due time of the message since which the wait in the outbox has kept growing. */
   private growingSinceUs = 0;
 
-  constructor(private readonly spec: Extract<Workload, { readonly kind: 'publish' | 'rpc' }>) {
-    this.turnUs = computeTurnUs(spec);
+  constructor(
+    private readonly spec: Extract<Workload, { readonly kind: 'publish' | 'rpc' }>,
+    private readonly timetable: Timetable,
+  ) {
     this.hasOutbox = isPublisher(spec) && spec.buffer === 'outbox';
     this.lastSentUs = spec.startUs;
     this.oldestUs = spec.startUs;
@@ -46,25 +48,28 @@ class PublisherSchedule {
   sendInBulk(timeUs: number, messages: number): void {
     this.lastSentUs = timeUs;
     this.sent += messages;
-    this.oldestUs += messages * this.turnUs;
+    this.oldestUs = this.timetable.shiftUs(this.oldestUs, messages);
   }
 
   skip(dueUs: number): void {
     this.lastSkippedUs = dueUs;
     if (!this.hasOutbox) return;
     const last = this.skipped.at(-1);
-    if (last !== undefined && dueUs - last.untilUs < this.turnUs / 2) last.untilUs = dueUs + this.turnUs;
-    else this.skipped.push({ fromUs: dueUs, untilUs: dueUs + this.turnUs });
+    const untilUs = this.timetable.shiftUs(dueUs, 1);
+    if (last !== undefined && dueUs < this.addHalfTurn(last.untilUs)) last.untilUs = untilUs;
+    else this.skipped.push({ fromUs: dueUs, untilUs });
   }
 
   /** Call once. Returns the periods in which messages were due, and none was sent. */
   close(endUs: number): readonly GapSpan[] {
     const { startUs, stopUs, messages } = this.spec;
     const planned = messages ?? Infinity;
-    const untilUs = Math.min(endUs, stopUs ?? endUs, startUs + planned * this.turnUs);
-    if (this.sent < planned) this.pauseUntil(untilUs - this.turnUs);
+    const lastUs = Math.min(endUs, stopUs ?? endUs);
+    const untilUs =
+      this.timetable.countBefore(lastUs) > planned ? this.timetable.shiftUs(startUs, planned) : lastUs;
+    if (this.sent < planned) this.pauseUntil(this.timetable.shiftUs(untilUs, -1));
     this.passSkipped();
-    if (this.hasOutbox && this.oldestUs < untilUs - this.turnUs / 2)
+    if (this.hasOutbox && this.addHalfTurn(this.oldestUs) < untilUs)
       this.longestUs = Math.max(this.longestUs, endUs - this.oldestUs);
     return this.pauses;
   }
@@ -73,12 +78,18 @@ class PublisherSchedule {
     if (this.longestUs < SHORT_WAIT_US) return [];
     // After an outage, the wait jumps once and then falls.
     const hasKeptGrowing =
-      this.latestUs >= LONG_WAIT_US && this.oldestUs - this.growingSinceUs > SHORT_WAIT_US + 2 * this.turnUs;
+      this.latestUs >= LONG_WAIT_US &&
+      this.oldestUs > this.timetable.shiftUs(this.growingSinceUs, 2) + SHORT_WAIT_US;
     return [{ client, seconds: Math.round(this.longestUs) / SECOND_US, growing: hasKeptGrowing }];
   }
 
+  /** Due times are rounded, so two of them are compared with half a turn to spare. */
+  private addHalfTurn(dueUs: number): number {
+    return (dueUs + this.timetable.shiftUs(dueUs, 1)) / 2;
+  }
+
   private pauseUntil(untilUs: number): void {
-    const fromUs = Math.min(this.lastSentUs + this.turnUs, untilUs);
+    const fromUs = Math.min(this.timetable.shiftUs(this.lastSentUs, 1), untilUs);
     const hasSkipped = this.lastSkippedUs > this.lastSentUs;
     if ((hasSkipped || untilUs - fromUs >= SHORT_WAIT_US / 2) && this.pauses.length < PAUSES_MAX)
       this.pauses.push({ fromUs: Math.round(fromUs), untilUs: Math.round(untilUs) });
@@ -96,7 +107,7 @@ class PublisherSchedule {
   }
 
   private passSkipped(): void {
-    while (this.skipped.length > 0 && this.skipped[0]!.fromUs < this.oldestUs + this.turnUs / 2)
+    while (this.skipped.length > 0 && this.skipped[0]!.fromUs < this.addHalfTurn(this.oldestUs))
       this.oldestUs = Math.max(this.oldestUs, this.skipped.shift()!.untilUs);
   }
 }
@@ -108,6 +119,7 @@ export class PublisherPace {
   constructor(
     private readonly journal: Journal,
     private readonly roles: Roles,
+    private readonly timetables: Timetables,
   ) {
     journal.on(published, ({ timeUs, workload, attempt }) => {
       if (attempt === 1) this.getSchedule(workload)?.send(timeUs);
@@ -140,8 +152,8 @@ export class PublisherPace {
     let schedule = this.schedules.get(client);
     if (schedule === undefined) {
       const { spec } = this.roles.get(client);
-      const hasRate = spec !== null && isOriginator(spec) && spec.ratePerSecond !== null;
-      schedule = hasRate ? new PublisherSchedule(spec) : null;
+      const timetable = this.timetables.get(this.journal.text(client));
+      schedule = timetable && spec && isOriginator(spec) ? new PublisherSchedule(spec, timetable) : null;
       this.schedules.set(client, schedule);
     }
     return schedule;

@@ -21,7 +21,7 @@ import { measureOverlapUs } from '../cluster/spans.ts';
 import type { MissedJobs } from '../jobs/missed-jobs.ts';
 import type { WorkScenario } from '../jobs/queue-purposes.ts';
 import { LONG_WAIT_US, type PublisherAccount, SHORT_WAIT_US } from '../messages/accounts.ts';
-import { computeTurnUs } from '../messages/availability.ts';
+import { computeLongestTurnUs } from '../messages/availability.ts';
 import { hasFlag } from '../messages/flags.ts';
 import { type GapSpan, mergeWindows } from '../messages/gap-meter.ts';
 import { IdFlag } from '../messages/message-flags.ts';
@@ -450,7 +450,8 @@ class WaitSettlement {
       const routes = describeRole(sender).publishes?.routingKeys.length ?? 1;
       intervalUs = Math.max(
         intervalUs,
-        routes * Math.max(computeTurnUs(sender), ...upstreamSubscribers.map((each) => each.intervalUs)),
+        routes *
+          Math.max(computeLongestTurnUs(sender), ...upstreamSubscribers.map((each) => each.intervalUs)),
       );
     }
     return { workloads: [...workloads], queues: [...queues], intervalUs };

@@ -35,6 +35,7 @@ function findWorkloadObstacle(workload: Workload, workloads: readonly Workload[]
   if (workload.protocol !== undefined) return `uses ${PROTOCOL_TITLES[workload.protocol.name]}`;
   if (isPublisher(workload)) {
     if (workload.transaction !== undefined) return 'uses transactions';
+    if (workload.arrivals === 'random') return 'publishes at random times';
     if (workload.exit !== undefined) return 'exits after its last message';
     return workload.countdownUs === undefined ? null : 'delays its messages';
   }

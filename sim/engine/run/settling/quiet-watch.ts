@@ -21,6 +21,7 @@ import { RetryWatch } from './retry-watch.ts';
 import { SyncWatch } from './sync-watch.ts';
 import { SECOND_US } from '../../../time.ts';
 import { findLongTaskUs } from './timeouts.ts';
+import { PacedClient } from '../../../clients/paced-client.ts';
 
 /** The time between two looks. It is also how long the cluster must go without a change. */
 export const LOOK_INTERVAL_US = 5 * SECOND_US;
@@ -132,6 +133,7 @@ export class QuietWatch {
     const retriedUs = this.backlogs.hasEndlessTraffic ? 0 : this.retries.retriedUs;
     const awaited: readonly AwaitedChange[] = [
       ...workloads.map((workload) => awaitWorkload(workload, nowUs)),
+      ...this.listLateArrivals(nowUs),
       ...this.listNodes(observation, nowUs, changedUs),
       ...[...this.rolledUs].map(
         ([subject, timeUs]) => ({ kind: 'rollout', subject, untilUs: timeUs + ROLLOUT_PROGRESS_US }) as const,
@@ -173,6 +175,14 @@ export class QuietWatch {
       ),
       hasEndlessTraffic: this.backlogs.hasEndlessTraffic,
     };
+  }
+
+  /** With random arrivals, a fixed number of messages can take longer than its rate implies. */
+  private listLateArrivals(nowUs: number): readonly AwaitedChange[] {
+    return this.clients
+      .filter((client) => client instanceof PacedClient)
+      .filter(({ spec, turns }) => spec.arrivals === 'random' && spec.messages !== null && turns.hasMore)
+      .map(({ name }) => ({ kind: 'publishing', subject: name, untilUs: nowUs + 1 }));
   }
 
   private listNodes({ nodes }: Observation, nowUs: number, changedUs: number): readonly AwaitedChange[] {

@@ -52,6 +52,7 @@ export class Settling {
     const busyUs = Math.max(
       schedule.settlingFromUs,
       computePlannedBusyUs(scenario),
+      awaited.some(({ kind }) => kind === 'publishing') ? nowUs : 0,
       this.watch.countedRetryUs,
       this.watch.synchronisingUs,
     );

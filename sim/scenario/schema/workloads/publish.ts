@@ -67,6 +67,14 @@ export const publish = z.strictObject({
       .optional()
       .describe('the publishing rate; by default, all `messages` are published as fast as possible'),
   ),
+  arrivals: fact(
+    z
+      .enum(['even', 'random'])
+      .default('even')
+      .describe(
+        'how messages are spaced at that `rate`: evenly, or at random (a Poisson process), with the bursts and lulls of independent users',
+      ),
+  ),
   messages: fact(
     count(1)
       .optional()

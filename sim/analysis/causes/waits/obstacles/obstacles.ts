@@ -10,7 +10,7 @@ import type { History } from '../../../facts/cluster/history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
 import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
-import { computeTurnUs } from '../../../facts/messages/availability.ts';
+import { computeLongestTurnUs, computeTurnUs } from '../../../facts/messages/availability.ts';
 import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { listRecords } from '../../evidence/explanation.ts';
 import { findStep, listAncestors } from '../../evidence/trace.ts';
@@ -311,7 +311,7 @@ function limitToPieces(
 
 /** True if the work was held up from its first turn in the period, and by more than a moment. */
 function beginsWait(pieces: readonly Span[], { fromUs, workloads }: HeldPeriod): boolean {
-  const dueUs = fromUs + SHORT_WAIT_US + Math.max(0, ...workloads.map(computeTurnUs));
+  const dueUs = fromUs + SHORT_WAIT_US + Math.max(0, ...workloads.map(computeLongestTurnUs));
   return measureSpansUs(pieces) > SHORT_WAIT_US && pieces.some((piece) => piece.fromUs <= dueUs);
 }
 
