@@ -34,6 +34,7 @@ const LAYERS = [
   'problems', // the one list of what went wrong, which answers and features read
   'sweep', // statistics of many runs
   'setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
+  'known-gaps', // the limits of the model that a run has met, and whether they leave its check open
   'reach-verdict.ts',
 ];
 

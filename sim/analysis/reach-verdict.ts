@@ -19,6 +19,8 @@ import { listFailovers } from './setup-notes/failovers.ts';
 import type { BrokenOff } from './result/broken-off.ts';
 import type { ChaosRow } from '../scenario/chaos/row-model.ts';
 import { type JudgedStep, judgeStep } from './setup-notes/step-outcomes.ts';
+import { findKnownGaps, selectDecidingGaps, withholdPass } from './known-gaps/known-gaps.ts';
+import type { KnownGap } from './notes/known-gap.ts';
 
 /**
  * A failure that does not come from `expect`: a limit aborted the run, a fault waited for an event that never came, or
@@ -35,6 +37,8 @@ export interface RunVerdict {
   readonly moreFailures: readonly OtherFailure[];
   /** How many messages the run processed, and its gaps. A pass means little if nothing was tested. */
   readonly proof: ReturnType<typeof measureProof>;
+  /** The limits of the model that the run has met. Those that can decide its check are among the gaps of `proof`. */
+  readonly knownGaps: readonly KnownGap[];
   /** What each step of `chaos` achieved. */
   readonly stepOutcomes: readonly JudgedStep[];
   /** Remarks for the reader, for example on a setting that had no effect. */
@@ -62,12 +66,16 @@ export function reachVerdict(
     exercisedRules: listExercisedRules(facts.model, facts.coverage.exercised(), []),
   });
   const hasCoverage = scenario.expect !== null && facts.brokenOff === null;
-  const judgement = judge(scenario.expect, evidence);
+  const { resources, exercisedRules: rules } = evidence;
+  const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, rules });
+  const deciding = hasCoverage ? selectDecidingGaps(scenario.expect, knownGaps) : [];
+  const judgement = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
 
   return {
     judgement,
     moreFailures: listOtherFailures(facts),
-    proof,
+    proof: { ...proof, gaps: [...proof.gaps, ...deciding] },
+    knownGaps,
     stepOutcomes: facts.steps.map((step) => judgeStep(step, scenario)),
     notes: [...notes, ...noteMissedSteps(facts)],
     ...(hasCoverage && {

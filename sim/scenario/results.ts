@@ -170,6 +170,28 @@ export type OutcomeCount =
   | 'poison'
   | 'intended';
 
+/** The limits of the model that can hide damage. They leave a check inconclusive until `accept` names them. */
+export const knownGapNames = [
+  'messages_in_flight',
+  'connection_retries',
+  'framework_recovery',
+  'extra_duplicates',
+  'saturated_link',
+  'late_rejoin',
+  'federation_at_heal',
+  'autoheal_dead_letters',
+  'recovery_time',
+  'feature_flag_pause',
+  'broker_cpu',
+  'memory_estimate',
+  'unknown_probe',
+] as const;
+export type KnownGapName = (typeof knownGapNames)[number];
+
+export function isKnownGap(kind: string | undefined): kind is KnownGapName {
+  return knownGapNames.some((name) => name === kind);
+}
+
 /** The ways in which a run can prove less than it seems to. */
 export const proofGapKinds = [
   'nothing_published',
@@ -180,6 +202,7 @@ export const proofGapKinds = [
   'refused_definition',
   'idle_expectation',
   'no_version',
+  ...knownGapNames,
 ] as const;
 export type ProofGapKind = (typeof proofGapKinds)[number];
 

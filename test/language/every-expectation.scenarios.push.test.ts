@@ -10,6 +10,7 @@ import {
   serviceMeasures,
   workMetrics,
   coverageGapKinds,
+  isKnownGap,
   proofGapKinds,
 } from '../../sim/scenario/results.ts';
 import { LanguageSection } from '../../sim/scenario/spelling/section.ts';
@@ -123,7 +124,10 @@ test('every other key has an example', () => {
   const ofMetrics = [...COLUMNS, 'messages', 'availability', 'workloads', 'queues', 'work', 'resources'];
   const wanted = [
     ...below('', [], [...ofMetrics, 'at', 'timeline', 'series', 'causes', 'hazard']),
-    ...[...proofGapKinds, ...coverageGapKinds].map((kind) => `accept.${kind}`),
+    // The known gaps of the model have tests of their own.
+    ...[...proofGapKinds, ...coverageGapKinds]
+      .filter((kind) => !isKnownGap(kind))
+      .map((kind) => `accept.${kind}`),
     ...below('at.', ['at', 0]),
     ...below('at.queues.', ['at', 0, 'queues', 'QUEUE'], SECTIONS.at),
     // The test of every event has their fields.

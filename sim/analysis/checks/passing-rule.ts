@@ -17,7 +17,7 @@
  * run, `failed` if anything failed, and otherwise `passed`.
  */
 import type { ColumnExpectation, ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
-import { type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../scenario/results.ts';
+import { isKnownGap, type ProofGapKind, proofGapKinds, scopedOutcomes } from '../../scenario/results.ts';
 import {
   type CountColumn,
   countColumns,
@@ -235,14 +235,17 @@ function checkMemory(
 
 /**
  * Adapts the rule to a run whose fault has another length. Exact counts are dropped, because they were written for the
- * original length. All gaps are allowed, because it is not the author's mistake if the varied fault misses the traffic.
+ * original length. Gaps in the test are allowed, because it is not the author's mistake if the varied fault misses the
+ * traffic. Known gaps of the model still have to be accepted.
  */
 export function keepRule({
   written,
   otherDamage,
   scorecard = [],
   openColumns = [],
+  allowedGaps: accepted = [],
 }: Expectations): Pick<Expectations, 'written' | 'otherDamage' | 'openColumns' | 'allowedGaps'> {
   const exact = scorecard.filter((each) => !isUpperLimit(each)).map(({ column }) => column);
-  return { written, otherDamage, openColumns: [...openColumns, ...exact], allowedGaps: proofGapKinds };
+  const allowedGaps = proofGapKinds.filter((kind) => !isKnownGap(kind) || accepted.includes(kind));
+  return { written, otherDamage, openColumns: [...openColumns, ...exact], allowedGaps };
 }

@@ -6,9 +6,11 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { GraphBinding } from '../../scenario/queries/binding-graph.ts';
 import { defineStatements, type Statement } from '../result/statement.ts';
 import type { ProofGap } from '../result/proof.ts';
+import type { KnownGap } from './known-gap.ts';
 
 export interface GapSubjects {
   noted: [note: Note];
+  knownGap: [gap: KnownGap];
   nothingPublished: [];
   silentPublisher: [publisher: string];
   nothingConsumed: [];

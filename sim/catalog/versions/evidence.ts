@@ -83,10 +83,7 @@ export const unrecorded: Readonly<Partial<Record<BrokerVersion, readonly BrokerV
 };
 
 /** Real behaviour whose cause is unknown, and the versions that have shown it. Runs that could meet it get a note. */
-export const UNEXPLAINED: Readonly<
-  Record<'lateRejoin' | 'linkLossAtHeal' | 'expiredSegments', readonly string[]>
-> = {
+export const UNEXPLAINED: Readonly<Record<'lateRejoin' | 'linkLossAtHeal', readonly string[]>> = {
   lateRejoin: ['4.2'],
   linkLossAtHeal: ['3.13'],
-  expiredSegments: ['4.1'],
 };

@@ -14,6 +14,7 @@ import { type SetupEvidence, type SurvivalCheck, toSetupEvidence } from '../surv
 import { DrawableRuns, toDrawnRun } from '../../output/sweep/endings.ts';
 import { describeSeedChecks } from '../../output/checks/describe-check.ts';
 import { type CheckedRunSummary, summariseChecks } from '../../output/checks/accepting-line.ts';
+import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;
@@ -102,7 +103,8 @@ export class SeedSet {
   }
 
   private judge(run: ScenarioRun): void {
-    const { seed, verdict, failures } = run.result;
+    const { seed, failures } = run.result;
+    const verdict = getCheckVerdict(run.result);
     this.counts[verdict] += 1;
     this.firstRun ??= run;
     this.judgements.push(keepForSeeds(run.judgement));

@@ -6,6 +6,7 @@ import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { listDamageColumns } from '../../output/checks/describe-pass.ts';
 import { formatNumber, formatShortList } from '../../output/words/phrases.ts';
 import type { ReportedCheck } from './report.ts';
+import { isKnownGap } from '../../scenario/results.ts';
 
 const VALUES_MAX = 3;
 
@@ -43,7 +44,7 @@ export class CaseChecks {
       tally.seeds += 1;
       tally.values.set(observed, scorecard.outage.seconds);
       // A run that a limit stopped may have ended before the check could hold, or fail.
-      if (verdict === 'unknown') tally.isUndecided = true;
+      if (verdict === 'unknown' || isKnownGap(check.gap)) tally.isUndecided = true;
       else if (held) tally.isAccepted ||= acceptsProblem(check, scorecard);
       else {
         tally.failedSeeds += 1;

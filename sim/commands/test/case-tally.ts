@@ -69,6 +69,7 @@ import { type CheckedRunSummary, summariseChecks } from '../../output/checks/acc
 import { listUnmodelledNames } from '../../output/caveats/ignored-settings.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
+import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -395,7 +396,7 @@ export class CaseTally {
 
     if (verdict === 'passed') return;
     this.keepFirstFailure(run, this.planned.plan.scenario);
-    this.worsen(verdict);
+    this.worsen(getCheckVerdict(result));
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
     const failures =
       verdict === 'unknown' ? result.failures.filter(({ limit }) => limit !== undefined) : result.failures;
@@ -428,7 +429,7 @@ export class CaseTally {
     this.variedRuns.push({
       seed,
       fault: changes.length === 0 ? null : { name: fault, seconds: faultSeconds! },
-      verdict: result.verdict === 'failed' && broken.length === 0 ? 'unknown' : result.verdict,
+      verdict: result.verdict === 'failed' && broken.length === 0 ? 'unknown' : getCheckVerdict(result),
       trace_hash: result.trace_hash,
       scorecard: storeScorecard(scorecard),
       ...(accepted.length > 0 && { accepted }),
@@ -439,14 +440,16 @@ export class CaseTally {
       this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: judgement.failures }, judgement));
     if (broken.length === 0) return;
     this.keepFirstFailure(run, varied.scenario);
-    this.worsen('failed');
+    this.worsen(isLeftOpen(broken) ? 'unknown' : 'failed');
     const stated = new Set(omitRepetitions(judgement.failures).map(({ expected }) => expected));
     for (const check of broken.filter(({ expected }) => stated.has(expected)))
       this.findings.addFailure(check, check, varied);
   }
 
   private keepFirstFailure(run: ScenarioRun, scenario: Scenario): void {
-    if (this.summary !== null) return;
+    // A run that has failed says more than one that is only inconclusive.
+    const isOpen = (each: ScenarioRun): boolean => isLeftOpen(each.judgement.failures);
+    if (this.failed !== null && (isOpen(run) || !isOpen(this.failed.run))) return;
     this.summary = summariseRun(run);
     // Its report would keep the whole history in memory.
     this.failed = { run: { ...run, report: null }, scenario };

@@ -9,12 +9,13 @@ import { countFaults } from './shortfalls.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import { trackedWorkMetrics } from './tolerance.ts';
 import { buildProblemsField } from './stored-problems.ts';
+import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
 
 export function toRunMetrics(scenario: Scenario, result: RunResult, scorecard: Scorecard): RunMetrics {
-  const { seed, verdict, trace_hash } = result;
+  const { seed, trace_hash } = result;
   return {
     seed,
-    verdict,
+    verdict: getCheckVerdict(result),
     headline: result.headline.kind,
     trace_hash,
     figures: pickMetrics(result),

@@ -24,6 +24,7 @@ import type {
 } from './report.ts';
 import { isOfBaseline } from './report.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
+import { isKnownGap } from '../../scenario/results.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);
@@ -191,6 +192,8 @@ function remarkOnSeeds(report: CaseReport): string {
   const { status, seeds, expects } = report;
   if (status === 'skipped') return 'skipped';
   const bad = countSeedsNotPassed(report);
+  const isOpen = status === 'unknown' && report.findings.some(({ gap }) => isKnownGap(gap));
+  if (isOpen) return 'inconclusive: it depends on a limit of the model';
   const verb = badSeedVerbs[status] ?? 'failed';
   const varied = report.varied_runs ?? [];
   const failed = varied.filter(({ verdict }) => verdict === 'failed').length;

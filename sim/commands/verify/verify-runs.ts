@@ -11,6 +11,7 @@ import { checkSurvival, SeedSet } from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
+import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
 
 export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 
@@ -40,7 +41,10 @@ export class VerifiedSet {
     this.seeds.release();
     for (const { path } of listRefutations(run)) this.refutedKeys.add(path[1]);
     const order = ['passed', 'unknown', 'failed'];
-    if (this.shown === null || order.indexOf(result.verdict) > order.indexOf(this.shown.verdict))
+    if (
+      this.shown === null ||
+      order.indexOf(getCheckVerdict(result)) > order.indexOf(getCheckVerdict(this.shown))
+    )
       this.shown = result;
     this.stepRemarks.add(result);
   }
@@ -65,7 +69,10 @@ export class VerifiedSet {
 
   /** Why the runs prove nothing; null if they do. */
   get obstacle(): string | null {
-    if (this.seeds.counts.unknown > 0) return 'a run hit a limit before it ended';
+    if (this.seeds.counts.unknown > 0)
+      return isLeftOpen(this.shown!.failures)
+        ? 'a run met a limit of the model'
+        : 'a run hit a limit before it ended';
     if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
     return this.seeds.notJudged().length > 0 ? 'an expectation across seeds needs more than one seed' : null;
   }

@@ -1,139 +1,87 @@
-/**
- * The known gaps of the model that can hide damage. Each gives a note in the runs that meet its condition, so that none
- * ends in a silent all-clear. A gap that only overstates damage, or that no scenario can express, needs no entry.
- */
-import type { Scenario } from '../../scenario/model.ts';
-import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
-import type { Explainer } from '../../analysis/causes/chain/explainer.ts';
-import * as clients from './unmodelled-defaults.ts';
-import * as cluster from './cluster-gaps.ts';
-import * as connections from './connection-gaps.ts';
-import * as deadLetters from './dead-letter-gaps.ts';
-import * as libraries from './library-gaps.ts';
-import * as replication from './replication-gaps.ts';
-import * as topology from './topology-gaps.ts';
-import { markAsLimits, type RunCaveat } from './run-caveat.ts';
-import { listProbeCaveats } from '../../scenario/predictions/probes.ts';
-import { isSubscriber } from '../../scenario/workload-roles.ts';
+/** Words the known gaps of the model that a run has met. */
+import type { KnownGap, KnownGapSubjects } from '../../analysis/notes/known-gap.ts';
+import type { KnownGapName } from '../../scenario/results.ts';
+import { formatBytes } from '../words/bytes.ts';
+import { nameLink } from '../words/names.ts';
+import { formatNounWithNames, formatNumber } from '../words/phrases.ts';
+import { createDescriber } from '../words/statement-texts.ts';
+import type { RunCaveat } from './run-caveat.ts';
 
-export interface GapFacts {
-  readonly scenario: Pick<
-    Scenario,
-    'workloads' | 'nodes' | 'rabbitmq' | 'statedRelease' | 'topology' | 'netTicktimeUs' | 'statefulSet'
-  >;
-  readonly explainer: Explainer;
-  readonly metrics: LedgerMetrics;
-  readonly resources: RunResult['resources'];
-  /** The ids of the rules that the run used. A gap whose condition only the model sees can mark a rule. */
-  readonly rules: readonly string[];
+/** What each gap leaves unchecked, in a few words. */
+export const KNOWN_GAP_TOPICS: Readonly<Record<KnownGapName, string>> = {
+  messages_in_flight: 'unconfirmed messages in flight',
+  connection_retries: 'how soon retries run out',
+  framework_recovery: 'how the real framework recovers',
+  extra_duplicates: 'duplicates after a crash or an alarm',
+  saturated_link: 'resends on a saturated link',
+  late_rejoin: 'how soon a former leader rejoins',
+  federation_at_heal: 'federation when a partition heals',
+  autoheal_dead_letters: 'dead letters during autoheal',
+  recovery_time: 'the time to recover a backlog',
+  feature_flag_pause: 'the pause for feature flags',
+  broker_cpu: "the brokers' CPU",
+  memory_estimate: 'memory beyond the estimate',
+  unknown_probe: 'what a probe does',
+};
+
+const MEMORY_HOLDERS = {
+  mailboxes: 'publishes that wait for another node',
+  delayed_messages: 'delayed messages',
+  shovel: 'messages that a link holds for a blocked destination',
+};
+
+const describeStatement = createDescriber<KnownGapSubjects>({
+  bunnyRecovery: (names) =>
+    `Not modelled: while Bunny recovers its connection, a publish of ${formatNounWithNames('publisher', names)} can return normally and be lost.`,
+  libraryBuffer: (names) =>
+    `Not modelled: the loss of what ${formatNounWithNames('publisher', names)} still had in the client library's buffer when the process ended.`,
+  qos0AtCrash: (names) =>
+    `With QoS 0, ${formatNounWithNames('subscriber', names)} can lose a few messages when a real node crashes.`,
+  addressResolution: (names) =>
+    `Not modelled: ARP. On one subnet, connecting to a host without power fails after 3 s, so ${formatNounWithNames('client', names)} can run out of retries sooner.`,
+  detachedConsumer: (names, framework) =>
+    `With the real ${framework}, ${formatNounWithNames('consumer', names)} can stop consuming after reconnecting while the queue is down.`,
+  prefetchReduction: (names) =>
+    `Not modelled: if tasks are still running at a reconnect, Celery lowers the prefetch of ${formatNounWithNames('worker', names)} (worker_enable_prefetch_count_reduction). On a quorum queue it stays that low, which can leave most of the pool idle.`,
+  readsAfterClose: (names) =>
+    `A real node can publish more from the blocked connection that ${formatNounWithNames('publisher', names)} left, which causes duplicates.`,
+  lostAcknowledgements: () =>
+    'At this rate, a real node that crashes often loses a few acknowledgements, which causes duplicates.',
+  slowFragments: (from, to) =>
+    `Not modelled: TCP retransmissions on the saturated link from ${from} to ${to}. It is so slow that real nodes can exceed net_ticktime and declare each other down.`,
+  slowReplication: (from, to) =>
+    `Real quorum queues can resend more on the saturated link from ${from} to ${to}, which delays confirms and the catch-up of a member.`,
+  lateRejoin: (node) =>
+    `Not modelled: a real former leader of a quorum queue can rejoin over 20 s after a partition heals. MQTT subscribers on ${node} would receive nothing until then.`,
+  linkLossAtHeal: (link) =>
+    `On a real cluster, ${nameLink(link)} can lose a confirmed message when the partition heals. The model rarely shows that.`,
+  autohealDeadLetters: (names) =>
+    `While real autoheal restarts nodes, at-most-once dead-lettering can lose messages of ${formatNounWithNames('queue', names)}.`,
+  recoveryTime: (node, bytes) =>
+    `Not modelled: the time that ${node} needs to recover up to ${formatBytes(bytes)} when it boots. Set "timings" to that of a real boot.`,
+  flagPause: () => 'While feature flags are enabled, real publishers can wait up to 5 s for confirms.',
+  processorLoad: (rate) =>
+    `Not modelled: the brokers' CPU. At up to ${formatNumber(Math.round(rate))} messages a second, a real cluster can fall behind and time out.`,
+  uncountedMemory: (node, holder, bytes) =>
+    `Not modelled: the memory of ${MEMORY_HOLDERS[holder]}. Up to ${formatBytes(bytes)} could raise an alarm on ${node}.`,
+  nearMemoryLimit: (node) =>
+    `The estimated memory of ${node} is so near its limit that a real node can be killed.`,
+  probe: (sentence) => sentence,
+});
+
+export function describeKnownGap({ statement }: KnownGap): string {
+  return describeStatement(statement);
 }
 
-interface KnownGap {
-  /** No sentence unless the run meets the gap's condition. */
-  readonly describe: (facts: GapFacts) => readonly string[];
-  /** For a gap that common runs meet: it shares the closing note of a run that looks safe, under this name. */
-  readonly topic?: string;
-}
-
-const CLIENT_RECOVERY = 'how the real client library recovers';
-const CATCH_UP = 'how fast a replica catches up';
-
-export const KNOWN_GAPS = {
-  prefetch_reduction: {
-    describe: (facts) => clients.describePrefetchReduction(listReconnected(facts)),
-    topic: CLIENT_RECOVERY,
-  },
-  resubscription: {
-    describe: (facts) => clients.describeResubscription(listReconnected(facts), facts.explainer),
-    topic: CLIENT_RECOVERY,
-  },
-  assumed_recovery: {
-    describe: (facts) => clients.describeAssumedRecovery(listConsumers(facts), facts.explainer),
-    topic: CLIENT_RECOVERY,
-  },
-  recovery_race: { describe: libraries.describeRecoveryRace, topic: CLIENT_RECOVERY },
-  idle_publisher: { describe: libraries.describeIdlePublishers },
-  overflowed_session: { describe: libraries.describeOverflowedSessions },
-  ignored_settling: { describe: (facts) => clients.describeIgnoredSettling(listConsumers(facts)) },
-  retained_by_node: {
-    describe: ({ scenario, explainer }) =>
-      clients.describeRetainedByNode(scenario.workloads, explainer.history),
-  },
-  unbounded_link: {
-    describe: ({ scenario, explainer }) => clients.describeUnboundedLinks(scenario, explainer.history),
-  },
-  slow_qos0_subscriber: { describe: cluster.describeSlowSubscribers },
-  late_rejoin: { describe: cluster.describeLateRejoin },
-  refused_exchange_link: { describe: cluster.describeRefusedLinks },
-  partitioned_exchange_link: { describe: cluster.describePartitionedLinks },
-  minority_link: { describe: cluster.describeMinorityLinks },
-  missed_takeover: { describe: cluster.describeMissedTakeover },
-  exceeded_hops: { describe: cluster.describeExceededHops },
-  slow_fragments: { describe: cluster.describeSlowFragments },
-  expired_segments: { describe: cluster.describeExpiredSegments },
-  unmodelled_probe: { describe: ({ scenario }) => listProbeCaveats(scenario) },
-  binding_cleanup_race: { describe: topology.describeBindingCleanupRace },
-  forgotten_bucket: { describe: topology.describeForgottenBuckets },
-  removed_subscriber: { describe: topology.describeRemovedSubscribers },
-  false_cycle: { describe: deadLetters.describeFalseCycles },
-  slow_catch_up: { describe: replication.describeSlowCatchUp, topic: CATCH_UP },
-  raft_resends: { describe: replication.describeRaftResends, topic: CATCH_UP },
-  stalled_stream_reader: {
-    describe: replication.describeStalledStreamReaders,
-    topic: 'whether stream consumers stall',
-  },
-  hanging_autoheal: { describe: cluster.describeHangingAutoheal, topic: 'whether autoheal hangs' },
-  recovery_time: { describe: cluster.describeRecoveryTime, topic: 'the time to recover a backlog' },
-  lost_acknowledgements: {
-    describe: cluster.describeLostAcknowledgements,
-    topic: 'duplicates after a crash',
-  },
-  processor_load: { describe: cluster.describeProcessorLoad, topic: "the brokers' CPU" },
-  autoheal_dead_letters: {
-    describe: deadLetters.describeAutohealDeadLetters,
-    topic: 'dead letters during autoheal',
-  },
-  lingering_member: {
-    describe: replication.describeLingeringMembers,
-    topic: 'whether a dropped mirror lingers',
-  },
-  crashed_leader: {
-    describe: replication.describeCrashedLeaders,
-    topic: 'whether a crashed leader fails over',
-  },
-  metadata_timeout: {
-    describe: cluster.describeMetadataTimeouts,
-    topic: 'side effects of metadata timeouts',
-  },
-  flag_pause: { describe: cluster.describeFlagPause, topic: 'the pause for feature flags' },
-  mailbox_memory: { describe: cluster.describeMailboxMemory, topic: 'the memory of waiting publishes' },
-  delay_memory: { describe: cluster.describeDelayMemory, topic: 'the memory of delayed messages' },
-  library_buffer: { describe: connections.describeLibraryBuffers, topic: "a killed publisher's buffer" },
-  reads_after_close: { describe: connections.describeReadsAfterClose, topic: 'duplicates after an alarm' },
-  qos0_at_crash: { describe: connections.describeQos0AtCrash, topic: 'QoS 0 during a crash' },
-  address_resolution: { describe: connections.describeAddressResolution, topic: 'how soon retries run out' },
-  redeclaration_race: {
-    describe: connections.describeRedeclarationRace,
-    topic: 'consumers of a redeclared queue',
-  },
-} as const satisfies Record<string, KnownGap>;
-
-export function listGapCaveats(facts: GapFacts): readonly RunCaveat[] {
-  return Object.values<KnownGap>(KNOWN_GAPS).flatMap<RunCaveat>(({ describe, topic }) =>
-    topic === undefined ? describe(facts) : markAsLimits(topic, describe(facts)),
-  );
-}
-
-function listConsumers({ scenario }: GapFacts) {
-  return scenario.workloads.filter(isSubscriber);
-}
-
-function listReconnected(facts: GapFacts) {
-  const { history } = facts.explainer;
-  return listConsumers(facts).filter(
-    ({ name, count, ownConnection }) =>
-      history.client(name).connections.all.length > count &&
-      (ownConnection === undefined || history.client(name).disconnections.size > 0),
+/** A gap that can hide lasting damage is always shown. The others share the closing note of a run that looks safe. */
+export function listGapCaveats(gaps: readonly KnownGap[]): readonly RunCaveat[] {
+  return (
+    gaps
+      // The caveats about resources state this one with its figures.
+      .filter(({ statement }) => statement.kind !== 'nearMemoryLimit')
+      .map((gap) => {
+        const text = describeKnownGap(gap);
+        return gap.damage === 'lasting' ? text : { topic: KNOWN_GAP_TOPICS[gap.name], text };
+      })
   );
 }

@@ -1,11 +1,12 @@
 /** What each kind of check demands, on one line and in the terms of the scenario. */
-import type { ProofGapKind } from '../../scenario/results.ts';
+import { isKnownGap, type KnownGapName, type ProofGapKind } from '../../scenario/results.ts';
 import type { FlowPattern, Bound } from '../../scenario/expect-model.ts';
 import { formatConfiguredBytes } from '../words/bytes.ts';
 import { quote } from '../words/phrases.ts';
 import type { CheckedMoment, DemandSubjects } from '../../analysis/checks/judged-check.ts';
 import { SECOND_US } from '../../time.ts';
 import { createDescriber } from '../words/statement-texts.ts';
+import { KNOWN_GAP_TOPICS } from '../caveats/known-gaps.ts';
 
 function formatBounds(bounds: readonly Bound[], unit: string): string {
   return bounds.map(({ comparison, than }) => `${comparison} ${Number(than)}${unit}`).join(' and ');
@@ -17,7 +18,7 @@ function formatPattern({ exchange, key }: FlowPattern): string {
 }
 
 /** What a run with each gap lacks. */
-const GAP_DEMANDS: Readonly<Record<ProofGapKind, string>> = {
+const GAP_DEMANDS: Readonly<Record<Exclude<ProofGapKind, KnownGapName>, string>> = {
   nothing_published: 'published messages',
   nothing_consumed: 'processed messages',
   idle_consumer: 'messages for this consumer',
@@ -61,7 +62,7 @@ export const describeDemand = createDescriber<DemandSubjects>({
   hazardShows: (name) => `${name} shows`,
   hazardAbsent: (id) => `${id} does not show`,
   anyOf: (blocks) => `any of ${blocks} outcomes`,
-  noGap: (kind) => GAP_DEMANDS[kind],
+  noGap: (kind) => (isKnownGap(kind) ? `a model of ${KNOWN_GAP_TOPICS[kind]}` : GAP_DEMANDS[kind]),
   noOtherDamage: () => 'no other damage',
   withinMemory: (node, limitBytes) =>
     `${node} within its memory limit of ${formatConfiguredBytes(limitBytes)}`,

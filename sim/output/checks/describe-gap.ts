@@ -6,9 +6,11 @@ import { noteSentence } from '../notes/note-texts.ts';
 import { formatNounWithNames, quote, capitalise } from '../words/phrases.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
+import { describeKnownGap } from '../caveats/known-gaps.ts';
 
 const describeGapStatement = createDescriber<GapSubjects>({
   noted: noteSentence,
+  knownGap: describeKnownGap,
   nothingPublished: () => 'No message was published.',
   silentPublisher: (publisher) => `Publisher ${quote(publisher)} sent no message.`,
   idleExpectation: ({ message, hint }) =>

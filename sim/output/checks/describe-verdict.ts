@@ -14,7 +14,7 @@ import { describeGap } from './describe-gap.ts';
 import { nameStep } from '../words/step-outcomes.ts';
 import { SECOND_US } from '../../time.ts';
 
-export interface DescribedVerdict extends Pick<RunVerdict, 'notes'> {
+export interface DescribedVerdict extends Pick<RunVerdict, 'notes' | 'knownGaps'> {
   readonly judgement: Judgement;
   readonly moreFailures: readonly Failure[];
   readonly proof: RunProof;
@@ -28,6 +28,7 @@ export function describeVerdict({
   proof,
   stepOutcomes,
   notes,
+  knownGaps,
   coverage,
 }: RunVerdict): DescribedVerdict {
   return {
@@ -41,6 +42,7 @@ export function describeVerdict({
       ...outcome,
     })),
     notes,
+    knownGaps,
     ...(coverage && { coverage: { ...coverage, gaps: coverage.gaps.map(describeGap) } }),
   };
 }

@@ -30,7 +30,7 @@ import { listLoopCaveats } from '../caveats/loop-caveat.ts';
 import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
 import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
-import { listSourceCaveats } from '../caveats/library-gaps.ts';
+import { listRecoveryAssumptions, listSourceCaveats } from '../caveats/library-caveats.ts';
 import type { MetQuestion } from '../../catalog/clients/handling-questions.ts';
 import { answerProblems } from './answer-problems.ts';
 import { addFailureCauses } from '../words/main-cause.ts';
@@ -72,6 +72,8 @@ import { describeLink, describeTracedProblem } from '../clauses/describe-chain.t
 import { describeFoundWaitCause } from '../clauses/describe-wait-cause.ts';
 import { describeUnboundKey } from '../notes/unbound-key.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
+import type { KnownGap } from '../../analysis/notes/known-gap.ts';
+import { listFailingProbes } from '../../scenario/predictions/probes.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -111,6 +113,7 @@ export interface ResultParts {
   /** Sentences about publishers that had not sent all their messages, one for each. */
   readonly unsent: readonly string[];
   readonly notes: readonly Note[];
+  readonly knownGaps?: readonly KnownGap[];
   /** The virtual time up to the drain. */
   readonly durationUs: number;
   /** What was still changing at that time. */
@@ -324,15 +327,12 @@ function listCaveats(
     ...markAsLimits('settings that are not modelled', listIgnoredSettingsCaveats(scenario)),
     ...listSourceCaveats(scenario.workloads, parts.metQuestions),
     ...markAsLimits('parts of the client framework', listFrameworkCaveats(scenario)),
-    ...(parts.explainer
-      ? listGapCaveats({
-          scenario,
-          metrics,
-          explainer: parts.explainer,
-          resources: parts.resources,
-          rules: usedRules,
-        })
-      : []),
+    ...markAsLimits(
+      'whether your own code reconnects',
+      parts.explainer ? listRecoveryAssumptions(scenario.workloads, parts.explainer) : [],
+    ),
+    ...listFailingProbes(scenario),
+    ...listGapCaveats(parts.knownGaps ?? []),
     ...parts.unsent,
     ...listTimingCaveats(parts, kind),
     ...describeHealedFailures(scenario.workloads, metrics.byWorkload),

@@ -97,8 +97,29 @@ function listPorts(action: ScriptAction): readonly number[] {
   return action.kind === 'tcpSocket' ? [action.port] : [];
 }
 
-/** What a run and a check of these pods leave out about their probes, and the probes that can never pass. */
-export function listProbeCaveats(scenario: Parameters<typeof findPodRelease>[0]): readonly string[] {
+type ProbedPods = Parameters<typeof findPodRelease>[0];
+
+interface ProbeCaveat {
+  /** `partial`: the probe is simulated, but can also fail for a reason that no scenario can express. */
+  readonly kind: 'unsimulated' | 'failing' | 'partial';
+  readonly text: string;
+}
+
+/** What a check of these pods leaves out about their probes, and the probes that can never pass. */
+export function listProbeCaveats(scenario: ProbedPods): readonly string[] {
+  return selectCaveats(scenario, ['unsimulated', 'failing', 'partial']);
+}
+
+/** A sentence for each probe that may do something else on a real pod than in a run. */
+export function listUnsimulatedProbes(scenario: ProbedPods): readonly string[] {
+  return selectCaveats(scenario, ['unsimulated']);
+}
+
+export function listFailingProbes(scenario: ProbedPods): readonly string[] {
+  return selectCaveats(scenario, ['failing']);
+}
+
+function selectCaveats(scenario: ProbedPods, kinds: readonly ProbeCaveat['kind'][]): readonly string[] {
   const { statefulSet: set } = scenario;
   if (set === undefined) return [];
   const release = findPodRelease(scenario);
@@ -112,34 +133,50 @@ export function listProbeCaveats(scenario: Parameters<typeof findPodRelease>[0])
     return [
       ...actions.flatMap((action) => describeGap(action, subject, release) ?? []),
       ...(isPiped
-        ? [`Not modelled: the pipe in ${subject}. Only the exit code of its first command counts.`]
+        ? [
+            toUnsimulated(
+              `Not modelled: the pipe in ${subject}. Only the exit code of its first command counts.`,
+            ),
+          ]
         : []),
     ];
   });
-  return [...new Set(caveats)];
+  return [...new Set(caveats.filter(({ kind }) => kinds.includes(kind)).map(({ text }) => text))];
+}
+
+function toUnsimulated(text: string): ProbeCaveat {
+  return { kind: 'unsimulated', text };
 }
 
 /**
  * The caveat for an action of a probe that is unknown, missing or not fully modelled. It names commands and pages
  * without their arguments, which may hold passwords.
  */
-function describeGap(action: ScriptAction, subject: string, release: string): string | undefined {
+function describeGap(action: ScriptAction, subject: string, release: string): ProbeCaveat | undefined {
   const effect = findEffect(action, release);
   if (effect === undefined)
-    return `Not checked: ${subject} runs a command that Watership does not recognise.`;
+    return toUnsimulated(`Not checked: ${subject} runs a command that Watership does not recognise.`);
   if (action.kind === 'health_script')
-    return `Not checked: ${subject} runs a script, which counts as "rabbitmq-diagnostics check_running".`;
+    return toUnsimulated(
+      `Not checked: ${subject} runs a script, which counts as "rabbitmq-diagnostics check_running".`,
+    );
   if (action.kind !== 'tool' && action.kind !== 'httpGet') return undefined;
   const [name = ''] = action.kind === 'tool' ? moveCommandFirst(action.tool, action.words) : [];
   const asked = action.kind === 'tool' ? `${action.tool} ${name}` : action.path.replace(/\?.*/, '');
   if (effect.isMissing)
-    return `RabbitMQ ${release} has no "${asked}", so that part of ${subject} always fails.`;
+    return {
+      kind: 'failing',
+      text: `RabbitMQ ${release} has no "${asked}", so that part of ${subject} always fails.`,
+    };
   if (effect.unmodelled !== undefined)
-    return `Not modelled: "${asked}" in ${subject} can also fail because of ${effect.unmodelled}.`;
+    return {
+      kind: 'partial',
+      text: `Not modelled: "${asked}" in ${subject} can also fail because of ${effect.unmodelled}.`,
+    };
   if (action.kind !== 'tool' || effect.countsMembers || onlyLooks(action.tool, name)) return undefined;
   return simulatesCommand(getVersion(parseMinorVersion(release)), action.tool, name)
     ? undefined
-    : `Not modelled: what "${asked}" in ${subject} changes.`;
+    : toUnsimulated(`Not modelled: what "${asked}" in ${subject} changes.`);
 }
 
 /** Seconds for which the preStop hook keeps a node that others cannot spare; 0 if the hook does not ask. */

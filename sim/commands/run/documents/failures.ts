@@ -16,6 +16,7 @@ import type { Block } from '../../../output/document/document.ts';
 import { formatAcceptance, warnOfAcceptance } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { NOT_JUDGED } from '../../../output/checks/describe-check.ts';
+import { isKnownGap } from '../../../scenario/results.ts';
 
 export const FAILURES_MAX = 12;
 const EXPECTED_CHARACTERS_MAX = 200;
@@ -85,7 +86,7 @@ export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
 export function announceFailure(failure: Failure, file: string | null, text = formatFailure(failure)): Block {
   return {
     kind: 'alert',
-    label: 'Failed',
+    label: isKnownGap(failure.gap) ? 'Inconclusive' : 'Failed',
     text,
     location: file === null ? undefined : `${file}:${failure.line}`,
   };

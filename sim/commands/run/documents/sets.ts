@@ -33,6 +33,7 @@ import {
 } from './failures.ts';
 import { formatPreciseSeconds } from './run-details.ts';
 import { getHeadlineLabel } from '../../../output/words/headline-labels.ts';
+import { isLeftOpen } from '../../../analysis/result/check-verdict.ts';
 
 type RerunSeed = (seed: number) => string;
 
@@ -168,8 +169,9 @@ function groupAlike(failing: readonly FailingSeed[]): readonly (readonly [Failin
   return [...groups.values()] as [FailingSeed, ...FailingSeed[]][];
 }
 
-function formatFailedSeeds({ seed, verdict }: FailingSeed, others: readonly FailingSeed[]): string {
-  const how = verdict === 'unknown' ? 'hit a limit' : 'failed';
+function formatFailedSeeds({ seed, verdict, failures }: FailingSeed, others: readonly FailingSeed[]): string {
+  const unfinished = isLeftOpen(failures) ? 'met a limit of the model' : 'hit a limit';
+  const how = verdict === 'unknown' ? unfinished : 'failed';
   if (others.length === 0) return `seed ${seed} ${how}`;
   return `seed ${seed} ${how}, as did ${others.length === 1 ? 'seed' : 'seeds'} ${others.map((other) => other.seed).join(', ')}`;
 }

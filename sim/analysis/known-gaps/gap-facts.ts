@@ -1,0 +1,25 @@
+/** What the conditions of the known gaps can look at. */
+import { UNEXPLAINED } from '../../catalog/versions/evidence.ts';
+import { getVersion } from '../../catalog/versions/versions.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import type { LedgerMetrics } from '../causes/ledger.ts';
+import type { History } from '../facts/cluster/history.ts';
+import type { RunResult } from '../result/result.ts';
+
+export interface GapFacts {
+  readonly scenario: Scenario;
+  readonly history: History;
+  readonly metrics: LedgerMetrics;
+  readonly resources: RunResult['resources'];
+  /** The ids of the rules that the run used. A gap whose condition only the model sees can mark a rule. */
+  readonly rules: readonly string[];
+}
+
+/** True if real clusters of the scenario's version have shown this behaviour. */
+export function hasShown({ rabbitmq }: Scenario, behaviour: keyof typeof UNEXPLAINED): boolean {
+  return UNEXPLAINED[behaviour].includes(getVersion(rabbitmq).name);
+}
+
+export function isNode({ nodes }: Scenario, host: string): boolean {
+  return nodes.some(({ name }) => name === host);
+}
