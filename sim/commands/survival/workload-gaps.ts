@@ -37,32 +37,34 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
     // If only some declare it, `receives` fails by itself.
     if (sharing.length < 2 || sharing.some((each) => declares(each, queue))) return [];
     const names = sharing.map(({ name }) => name);
-    if (arePlacedInstances(workloads.filter(({ name }) => names.includes(name)))) return [];
+    if (areInstances(workloads.filter(({ name }) => names.includes(name)))) return [];
     return [
       {
         kind: 'shared_queue',
         subject: queue,
         line: workloads.find(({ name }) => name === names.at(-1))?.line,
-        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count".`,
+        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count", or names with a word in common.`,
       },
     ];
   });
 }
 
 /**
- * True for instances of one service that `count` cannot express, because a workload has one zone and one list of
- * addresses. Services often differ in their addresses too, so those only count among numbered names, such as
- * `ledger-2`, that do the same job.
+ * True for instances of one service that are written as several workloads, as is necessary if they differ in their zones
+ * or addresses. They do the same job, and their names have a word in common, like `ledger-east` and `ledger-west`.
  */
-function arePlacedInstances(workloads: readonly Workload[]): boolean {
+function areInstances(workloads: readonly Workload[]): boolean {
   const countDistinct = (read: (workload: Workload) => string | undefined): number =>
     new Set(workloads.flatMap((each) => read(each) ?? [])).size;
   if (countDistinct(({ zone }) => zone) === workloads.length) return true;
+  const names = workloads.map(({ name }) => splitWords(name));
   return (
-    countDistinct(({ name }) => name.replace(/-\d+$/, '')) === 1 &&
-    countDistinct(identifyJob) === 1 &&
-    countDistinct(({ via }) => via[0]?.name) === workloads.length
+    countDistinct(identifyJob) === 1 && names[0]!.some((word) => names.every((own) => own.includes(word)))
   );
+}
+
+function splitWords(name: string): readonly string[] {
+  return (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase());
 }
 
 function identifyJob(workload: Workload): string {

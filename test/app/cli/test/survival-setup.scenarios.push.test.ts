@@ -131,9 +131,11 @@ describe('the gaps that only survives has', () => {
 
   test.each([
     ['biller-2', 'mq1', []],
-    ['biller-2', 'mq2', ['shared_queue billing']],
+    ['biller-2', 'mq2', []],
+    ['west_biller', 'mq2', []],
+    ['BillerEU', 'mq1', []],
     ['mailer-2', 'mq1', ['shared_queue billing']],
-  ])('%s on %s is only another instance with the same name and its own node', (name, node, gaps) => {
+  ])('%s on %s is only another instance if the names have a word in common', (name, node, gaps) => {
     const added = `  - { name: ${name}, consume: { queue: billing, via: [${node}, mq3], prefetch: 10, heartbeat: 5s } }\n`;
     expect(listGaps('{ survives: any_node }', ['workloads:\n', `workloads:\n${added}`])).toEqual(gaps);
   });
