@@ -22,7 +22,6 @@ export function writeCheckText(
   files: ScenarioOfCluster,
   first: Scenario,
   out: string | undefined,
-  isStrategyGuessed: boolean,
 ): CheckText {
   const { exported, isReduced, hasConfiguration, queueUses } = files;
   const isOneFile = exported !== null && exported.places === undefined && !/\.ya?ml$/.test(exported.file);
@@ -34,9 +33,9 @@ export function writeCheckText(
   const { text, loadingText } = files.writeCheck(
     first.nodes.map(({ name }) => name),
     {
+      isCheck: true,
       furtherMessages: planBindingTraffic(first, queueUses),
       hasBinding: (binding) => sources.has(toRowKey(binding, 'source')),
-      isStrategyGuessed,
       loadedFile,
     },
   );

@@ -55,13 +55,10 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
     return [
       'how clients recover, and what else the management API does not show (see the comments in the scenario)',
     ];
-  const { guesses = [], set = null, withholdsChecks } = cluster.deployment?.scenario ?? {};
+  const { guesses = [], set = null } = cluster.deployment?.scenario ?? {};
   const podKeys = set === null ? [] : listGuessedKeys(set).map((key) => `nodes.${key}`);
   const unmodelled = findUnmodelledSeries(cluster);
   return [
-    ...(withholdsChecks
-      ? ['that messages survive the failure of a node: that check is off until the queue types are known']
-      : []),
     // Every run names a series that was never compared.
     ...(unmodelled === null || isUncompared(unmodelled)
       ? []

@@ -177,9 +177,6 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
     earlyQueues: new Set(parts.lateJoin ? defined : []),
     codeClients,
     failover: parts.failover,
-    untypedQueues: new Set(
-      hasQueues ? codeQueues.flatMap(({ fields, doubts }) => (doubts.declaration ? [fields] : [])) : invented,
-    ),
     queueLocations: new Map(codeQueues.map(({ fields, location }) => [fields, location])),
     name: parts.name,
     sources: parts.files.map((input) => (input === '-' ? 'standard input' : path.basename(input))),

@@ -250,15 +250,15 @@ test.each([
     expect(workload).toMatchObject({ via: [{ kind: 'node' }], reconnectUs: null });
 });
 
-test.each<[string, Files, boolean]>([
-  ['an invented classic queue', UNREAD, false],
-  ['a guessed classic queue', { 'mill.py': python() }, false],
-  ['an answered one', { ...UNREAD, [FACTS_FILE]: 'queues: classic' }, true],
-  ['a likely quorum queue', { 'mill.py': `${python()}\ndeclare("quorum")` }, true],
-])('whether init checks the messages of %s', async (_, files, isChecked) => {
+test.each<[string, Files]>([
+  ['an invented classic queue', UNREAD],
+  ['a guessed classic queue', { 'mill.py': python() }],
+  ['an answered one', { ...UNREAD, [FACTS_FILE]: 'queues: classic' }],
+  ['a likely quorum queue', { 'mill.py': `${python()}\ndeclare("quorum")` }],
+])('init checks the messages of %s', async (_, files) => {
   const { scenario } = await init(repository({ ...deploy(), ...files }));
-  expect(/^ {2}(?:guarantee|receives):/m.test(scenario)).toBe(isChecked);
-  expect(/^ {2}lost: any/m.test(scenario)).toBe(!isChecked);
+  expect(scenario).toMatch(/^ {2}guarantee:/m);
+  expect(scenario).not.toMatch(/^ {2}lost: any/m);
   expect(scenario).toMatch(/^ {2}survives:/m);
 });
 

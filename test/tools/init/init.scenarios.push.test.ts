@@ -436,6 +436,6 @@ test.each([
   'queueOptions: { arguments: load() }',
 ])('the type of its queue is a guess with %s', async (options) => {
   expect((await generate({ ...deploy(), ...useNest(options) })).assumed).toContain(
-    'until the queue types are known',
+    'the type and durability of',
   );
 });

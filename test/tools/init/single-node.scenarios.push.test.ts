@@ -11,8 +11,19 @@ async function writeScenario(nodes = 'a'): Promise<string> {
   return (await init({ definitions, nodes })).scenario;
 }
 
+/** The confirms of these publishers are a guess, which a user has to confirm. */
+const confirmGuess = (text: string): string => text.replace('# unconfirmed: any', 'unconfirmed: any');
+
 const runTest = (text: string) =>
-  perform(['test', fileWith('mill.yaml', text), '--seeds', '1', '--jobs', '1', '--no-remedies']);
+  perform([
+    'test',
+    fileWith('mill.yaml', confirmGuess(text)),
+    '--seeds',
+    '1',
+    '--jobs',
+    '1',
+    '--no-remedies',
+  ]);
 
 test('a sound single node passes, and the verdict names the missing failover', async () => {
   const { code, out } = await runTest(await writeScenario());

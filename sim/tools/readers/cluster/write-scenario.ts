@@ -32,11 +32,11 @@ const nodePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,99}$/;
 
 /** What only the scenario of `init` needs, because it becomes a check. */
 export interface CheckAdditions {
+  /** With it, `expect` accepts nothing on the strength of a guess. */
+  readonly isCheck?: true;
   readonly furtherMessages?: readonly FurtherMessage[];
   /** False for a binding that the scenario leaves out, so that no publisher may rely on it. */
   readonly hasBinding?: (binding: DefinitionFields) => boolean;
-  /** True if `ignore` is only a guess, so that the check has no verdict on a cluster that stays partitioned. */
-  readonly isStrategyGuessed?: boolean;
   /** The path by which the scenario can load the definitions. */
   readonly loadedFile?: string | undefined;
 }
@@ -66,8 +66,6 @@ export interface InitRequest extends CheckAdditions {
   readonly earlyQueues?: ReadonlySet<DefinitionFields>;
   readonly codeClients?: CodeClients | undefined;
   readonly failover?: ClientFailover | undefined;
-  /** The queues whose type is a guess. */
-  readonly untypedQueues?: ReadonlySet<DefinitionFields>;
   /** Where the application declares the queues that come from its code. */
   readonly queueLocations?: ReadonlyMap<DefinitionFields, FindingLocation>;
   /** The incident that the scenario repeats. Without one, the scenario gets a fault and expectations to begin with. */
@@ -109,11 +107,9 @@ export interface FirstScenario {
   readonly queueUses: readonly QueueUse[];
   /** The definitions, or their keys, that became comments because the broker or the simulator refuses them. */
   readonly refusedParts: readonly string[];
-  /** True if all its classic queues are guesses. It then does not check what the failure of a node costs. */
-  readonly withholdsChecks: boolean;
 }
 
-interface TopologySections extends Pick<FirstScenario, 'withholdsChecks'> {
+interface TopologySections {
   readonly sections: readonly DraftSection[];
   /** The rows that repeat `exportedRows`. */
   readonly repeated: ReadonlySet<DraftRow>;
@@ -151,7 +147,7 @@ export function writeFirstScenario(
     );
   // An unreachable node is detected after at most 1.25 times `net_ticktime`. A shorter partition would have no effect.
   const lastsS = Math.max(30, Math.ceil(settings.netTicktimeS * 1.5));
-  const { incident, loadedFile, hasBinding = () => true, isStrategyGuessed = false } = request;
+  const { incident, loadedFile, hasBinding = () => true } = request;
   const stop = incident?.stop ?? `${10 + lastsS + 20}s`;
   const clusterName = settings.clusterName ?? request.definitions.clusterName;
   const guessedUses = guessQueueUses(
@@ -180,7 +176,12 @@ export function writeFirstScenario(
       ...sections,
     ],
     incident === undefined
-      ? formatFooter(nodes, `${lastsS}s`, set !== null, topology.withholdsChecks, isStrategyGuessed)
+      ? formatFooter(
+          nodes,
+          `${lastsS}s`,
+          set !== null,
+          request.isCheck !== true || !topology.origins.some(guessesConfirms),
+        )
       : [`settle: ${incident.settle}`],
   );
   if (draft.length > SCENARIO_CHARACTERS_MAX)
@@ -318,7 +319,6 @@ function buildSections(
     queueLocations,
     earlyQueues,
     failover,
-    untypedQueues,
     settings: conf,
     version = null,
   }: InitRequest,
@@ -426,12 +426,9 @@ function buildSections(
           section('chaos', rows(incident.chaos)),
         ]),
   ];
-  const classic = definitions.queues.filter((queue) => resolve(queue).type === 'classic');
-  const withholdsChecks = classic.length > 0 && classic.every((queue) => untypedQueues?.has(queue));
   return {
     sections,
     repeated,
-    withholdsChecks,
     origins: traffic.origins,
     hasLoneReplicas: lone.some((keys) => keys !== null),
   };
@@ -492,31 +489,25 @@ function formatFaultRows([first = '', ...others]: readonly string[], lasts: stri
 
 const HEALTHY_ENDING =
   '  ends: healthy # every node is back in the cluster. If a fault never ends, write: degraded';
-const OPEN_ENDING = [
-  '  # The assumed strategy, ignore, leaves the cluster partitioned. Once rabbitmq and cluster_partition_handling are',
-  '  # yours, write "ends: healthy", and remove under_faults and the accepted risk below:',
-  '  ends: [healthy, partitioned]',
-];
-
-/** What the failure of a node does to messages, depending on the type of their queue. */
-export const COLUMNS_OF_QUEUE_TYPE = ['lost', 'dropped', 'unroutable', 'stuck'];
-
-const liftLimit = (column: string): string => `  ${column}: any`;
-
 const GUARANTEE =
   '  guarantee: at_least_once # every message is processed, unless its publisher was told that it failed';
-const WITHHELD_GUARANTEE = [
-  '  # What the failure of a node costs depends on the queue types, which are guessed. Once they are yours, replace',
-  '  # these four lines with "guarantee: at_least_once", and remove under_faults and the accepted risks below:',
-  ...COLUMNS_OF_QUEUE_TYPE.map(liftLimit),
+
+const UNCONFIRMED = '  unconfirmed: any # replace "any" with your limit, such as "< 50"';
+const UNCONFIRMED_ONCE_KNOWN = [
+  '  # Confirms are only assumed, and without them an unconfirmed message is lost. If your publishers use them, give',
+  '  # them "republish_unconfirmed: true" where that is what they do, or else enable this line:',
+  '  # unconfirmed: any',
 ];
+
+function guessesConfirms({ role, code }: ClientOrigin): boolean {
+  return role === 'publisher' && (code?.guessed.includes('confirms') ?? true);
+}
 
 function formatFooter(
   nodes: readonly string[],
   lasts: string,
   arePods: boolean,
-  withholdsChecks: boolean,
-  isStrategyGuessed: boolean,
+  acceptsUnconfirmed: boolean,
 ): readonly string[] {
   return [
     '',
@@ -528,9 +519,9 @@ function formatFooter(
     '# seeds: 10',
     '',
     'expect:',
-    ...(isStrategyGuessed ? OPEN_ENDING : [HEALTHY_ENDING]),
-    ...(withholdsChecks ? WITHHELD_GUARANTEE : [GUARANTEE]),
-    `${liftLimit('unconfirmed')} # replace "any" with your limit, such as "< 50"`,
+    HEALTHY_ENDING,
+    GUARANTEE,
+    ...(acceptsUnconfirmed ? [UNCONFIRMED] : UNCONFIRMED_ONCE_KNOWN),
     '  # Other damage fails. Waits, duplicates and refusals pass unless you limit them, for example with outage: "< 3m".',
   ];
 }
