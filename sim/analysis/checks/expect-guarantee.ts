@@ -14,6 +14,12 @@ const COLUMNS: Readonly<Record<string, readonly CountColumn[]>> = {
 /** These metrics count only a part of their column, so they are reported under their own names. */
 const PARTS: Readonly<Record<string, CountColumn>> = { parked_healthy: 'parked', blocked: 'refused' };
 
+/** The columns that each guarantee limits to 0. Of `parked`, it allows poison messages. */
+export const GUARANTEED_COLUMNS: Readonly<Record<keyof typeof guarantees, readonly CountColumn[]>> = {
+  at_least_once: ['lost', 'dropped', 'stuck', 'parked'],
+  exactly_once: ['lost', 'dropped', 'stuck', 'parked', 'duplicates'],
+};
+
 export function checkGuarantee(
   { guarantee }: ExpectBlock,
   { work, scorecard, messages }: Pick<RunEvidence, 'work' | 'scorecard' | 'messages'>,

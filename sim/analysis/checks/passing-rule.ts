@@ -30,7 +30,6 @@ import type { Scorecard } from '../scorecard/scorecard.ts';
 import { findEmptyCheck } from './empty-check.ts';
 import type { RunEvidence } from './evidence.ts';
 import { checkColumns, isUpperLimit } from './expect-columns.ts';
-import { countOutcomes } from './expect-outcomes.ts';
 import { type JudgedCheck, makeDemand, makeCheckRemark, makeSighting } from './judged-check.ts';
 import {
   findUnnamed,
@@ -141,31 +140,22 @@ function checkUnnamedColumns(
     unroutable: Math.max(0, evidence.scorecard.unroutable - namedUnroutable),
   };
   return checkColumns(limits, scorecard).map((check) =>
-    check.held ? check : { ...check, ...locateUnnamed(check.column!, unnamed, evidence) },
+    check.held ? check : { ...check, ...locateUnnamed(check.column!, unnamed) },
   );
 }
 
 /**
- * Finds the groups and consumers with the unnamed damage. The failure, and the line of `expect` that is suggested to
- * accept it, then leave out the damage that is named already.
+ * Finds the groups with the unnamed damage. The failure, and the line of `expect` that is suggested to accept it, then
+ * leave out the damage that is named already.
  */
 function locateUnnamed(
   column: ScorecardColumn,
   unnamed: ReadonlyMap<ScorecardColumn, UnnamedMessages>,
-  evidence: RunEvidence,
-): Pick<JudgedCheck, 'brokenBy' | 'unnamedAt'> {
-  const outcome = scopedOutcomes.find((each) => each === column);
+): Pick<JudgedCheck, 'brokenBy'> {
   const { groups = [], isPart = false } = unnamed.get(column) ?? {};
-  if (outcome === undefined || !isPart || groups.length === 0) return {};
-  if (groups.some(({ consumers }) => consumers.length === 0)) return { brokenBy: groups };
-  const consumers = [...new Set(groups.flatMap((group) => group.consumers))];
-  return {
-    brokenBy: groups,
-    unnamedAt: consumers.map((name) => [
-      name,
-      countOutcomes({ of: 'workload', name }, evidence)[outcome] ?? 0,
-    ]),
-  };
+  return scopedOutcomes.some((each) => each === column) && isPart && groups.length > 0
+    ? { brokenBy: groups }
+    : {};
 }
 
 function listNamedColumns({ scorecard = [], openColumns = [] }: ExpectBlock): readonly ScorecardColumn[] {

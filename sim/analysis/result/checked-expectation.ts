@@ -25,8 +25,6 @@ export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'ori
   readonly figure?: string;
   /** The column of the scorecard that the expectation is about. */
   readonly column?: ColumnExpectation['column'];
-  /** If the scenario names a part of that column: the consumers that have the rest, each with its whole count. */
-  readonly unnamedAt?: readonly (readonly [consumer: string, count: number])[];
   /** The messages on which it has failed, if they are only a part of their column. */
   readonly brokenBy?: readonly JobGroup[];
   /** The service that was measured, for a workload's `unprocessed`, `duplicates` and `outage`. */

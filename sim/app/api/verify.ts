@@ -10,7 +10,7 @@ import { SEEDS_MAX } from '../../commands/run/plan.ts';
 import { repeatForReport } from '../../commands/run/repeat-for-report.ts';
 import { formatFaultId, planCell } from '../../commands/survival/index.ts';
 import { describeVerification, listFailures, listWarnings } from '../../commands/verify/document.ts';
-import { readSubject, type ScenarioInput } from '../../commands/verify/subject.ts';
+import { readSubject, type ScenarioInput, type VerifiedScenario } from '../../commands/verify/subject.ts';
 import {
   adviseOnGrid,
   runSets,
@@ -29,13 +29,15 @@ import { rulesHook } from '../shared/rules-hook.ts';
 import type { SurvivalScope } from '../../scenario/results.ts';
 import type { JsonResult } from '../../analysis/result/json-result.ts';
 import { writeResult } from '../../output/document/json/write-result.ts';
+import { claimsNoLoss, selectKeptExpectations } from '../../commands/verify/kept-expectations.ts';
+import type { FieldTable } from '../../scenario/model.ts';
 
 export interface VerifyOptions extends SetOptions {
   /** The number of seeds of each configuration. By default the scenario's `seeds`, or else 5 if it has a fault. */
   readonly seeds?: number;
   /** The first seed; by default the scenario's own. */
   readonly seed?: number;
-  /** Replaces the `expect` of the scenario. */
+  /** Replaces the `expect` of the scenario. With a `guarantee` or `lost: 0`, its `survives` and `accept` stay. */
   readonly expect?: ScenarioDefinition['expect'];
   /** Adds `strict: true` to the expectations, like `test --strict`. */
   readonly strict?: boolean;
@@ -84,14 +86,25 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   checkOptions(options);
   const { seed = null, seeds = null, expect, report = null, fix = true, fixEffort = 1, jobs = 1 } = options;
   const { overrides, allowUnmodelled } = toReaderOptions(options);
-  const expected = expect === undefined ? [] : [['expect', JSON.stringify(expect)] as const];
-  const sets = readSubject(
-    scenario,
-    applySurvives(
-      applyStrict({ overrides: [...overrides, ...expected], allowUnmodelled }, options.strict === true),
-      options.survives,
-    ),
-  ).map((subject) => new VerifiedSet(subject, { seed, seeds }));
+  const read = (input: ScenarioInput): readonly VerifiedScenario[] => {
+    const kept =
+      expect && claimsNoLoss(expect) ? readKeptExpectations(input, { overrides, allowUnmodelled }) : {};
+    const expected =
+      expect === undefined ? [] : [['expect', JSON.stringify({ ...kept, ...expect })] as const];
+    return readSubject(
+      input,
+      applySurvives(
+        applyStrict({ overrides: [...overrides, ...expected], allowUnmodelled }, options.strict === true),
+        options.survives,
+      ),
+    );
+  };
+  // Each scenario of a list has expectations of its own.
+  const listed: readonly ScenarioInput[] =
+    Array.isArray(scenario) && scenario.length > 0 ? scenario.map((each) => [each]) : [scenario];
+  const sets = listed
+    .flatMap(read)
+    .map((subject) => new VerifiedSet(subject, { seed, seeds }, expect === undefined));
   const ignored =
     expect === undefined || sets.some(({ subject }) => subject.scenario.expect?.survival)
       ? []
@@ -130,12 +143,12 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     answer = { ...answer, do_this: advice };
   }
   const isStrict = options.strict === true || expect?.strict === true;
-  const namedKeys = expect === undefined || isStrict ? null : Object.keys(expect);
+  const named = expect === undefined || isStrict ? null : expect;
   const shown = writeResult({ ...(run?.result ?? first), answer });
   return {
     passed: status === 'passed',
     status,
-    refuted: sets.some((each) => each.isRefuted(namedKeys)),
+    refuted: sets.some((each) => each.isRefuted(named)),
     message: renderTerminal(describeVerification(set, sets, { answer, rerun, report })).trimEnd(),
     warnings: [...ignored, ...listWarnings(sets)],
     runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),
@@ -145,6 +158,15 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     answer: shown.answer,
     rerun,
   };
+}
+
+function readKeptExpectations(...[input, changes]: Parameters<typeof readSubject>): FieldTable {
+  // The scenario's own expectations need not fit the overrides.
+  const [own] =
+    tryIfValid(() => readSubject(input, changes)) ??
+    tryIfValid(() => readSubject(input, { ...changes, overrides: [] })) ??
+    [];
+  return own === undefined ? {} : selectKeptExpectations(own.scenario);
 }
 
 /** An expectation that replaces `survives` also takes away its faults, which may be the only ones. */

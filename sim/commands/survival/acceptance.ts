@@ -1,21 +1,33 @@
 /** The `Accept` line of a file, with what `survives` and the flows add to it. */
-import { type Scorecard, scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
+import {
+  type Scorecard,
+  type ScorecardColumn,
+  scorecardColumns,
+} from '../../analysis/scorecard/scorecard.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { list } from '../../output/words/phrases.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { addedFaultKinds, isTimeMetric } from '../../scenario/results.ts';
+import type { FieldTable, Scenario } from '../../scenario/model.ts';
+import { addedFaultKinds, isTimeMetric, scopedOutcomes } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
-import { nestLimits, toLimitPath } from './metric-limits.ts';
+import { toLimitPath } from './metric-limits.ts';
 import type { SurvivalCheck } from './survival-check.ts';
 import {
   acceptServices,
   chooseLimit,
   type ExpectChange,
-  formatAcceptingLine,
+  dropsGuarantee,
+  formatExpectEntry,
+  type PlacedLimit,
+  putLimits,
+  raiseLimits,
+  writeAcceptingExpect,
+  writePlacedLimits,
   type CheckedRunSummary,
 } from '../../output/checks/accepting-line.ts';
+import { locateDamage } from '../../output/checks/damage-places.ts';
+import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
 
 /** What the cases of one file have shown. One `expect` serves all cells of its matrix. */
 export interface FileEvidence {
@@ -25,12 +37,18 @@ export interface FileEvidence {
   readonly flows: RunFlows | undefined;
 }
 
+export interface AcceptingLine {
+  readonly line: string;
+  /** What the line gives up; null if that is nothing grave. */
+  readonly warning: string | null;
+}
+
 /** Null if the check has passed, or no line would do. */
-export function formatAcceptance(
-  scenario: Scenario,
-  { checkedRuns, checks, flows }: FileEvidence,
-): string | null {
-  const limits = writeFaultLimits(checks);
+export function formatAcceptance(scenario: Scenario, evidence: FileEvidence): AcceptingLine | null {
+  if (scenario.expect === null) return null;
+  const { checkedRuns, checks, flows } = evidence;
+  const placedColumns = scopedOutcomes.filter((column) => canPlace(scenario, column, evidence));
+  const limits = writeFaultLimits(scenario, checks, placedColumns);
   if (limits === null) return null;
   // The flows of a failed check may be the mistake, so they are only offered in place of declared ones that failed.
   const isWanted = checkedRuns.some(({ breaksFlows }) => breaksFlows);
@@ -39,13 +57,91 @@ export function formatAcceptance(
     ['receives', undefined],
     ['receives_only', declared],
   ];
-  return formatAcceptingLine(scenario, checkedRuns, {
+  const accepting = writeAcceptingExpect(scenario, checkedRuns, {
     changes: limits,
     allowances: [
       ...listFailures(checks).flatMap(({ hazards }) => hazards),
       ...writeAllowances(checks.flatMap(({ coverage }) => listForbiddenGaps(coverage))),
     ],
     flows: declared === null ? [] : ofFlows,
+    placedColumns,
+    hasFurtherDuplicates: listFailures(checks).some(({ column }) => column === 'duplicates'),
+  });
+  if (accepting === null) return null;
+  // These keys live on in others.
+  const moved = new Set(['allow', 'receives', 'receives_only', ...placedColumns]);
+  const dropped = listDroppedLimits(scenario.expect.written, accepting).filter(([[key]]) => !moved.has(key!));
+  const sentences = [
+    ...describeAllowedDamage(evidence),
+    ...(dropped.length === 0
+      ? []
+      : [
+          `The line drops ${list(dropped.map(([path, limit]) => formatExpectEntry(path.join('.'), limit)))}.`,
+        ]),
+  ];
+  return { line: formatExpectEntry('expect', accepting), warning: sentences.join(' ') || null };
+}
+
+/**
+ * True if limits on single queues and workloads can accept a column, and leave the rest of it to the rule for passing.
+ * A limit for the whole run would override them, and a known hazard is only recognised in a whole column.
+ */
+function canPlace(
+  scenario: Scenario,
+  column: ScorecardColumn,
+  { checkedRuns, checks }: FileEvidence,
+): boolean {
+  const { written, otherDamage } = scenario.expect!;
+  const hasFailed = checkedRuns.some(({ failedColumns }) => failedColumns.includes(column));
+  const isLeftToRule =
+    otherDamage === 'strict' || (otherDamage === 'fails' && !failoverCosts.includes(column));
+  if (!isLeftToRule || !(written[column] === undefined || (written[column] === 0 && hasFailed))) return false;
+  if (
+    hasFailed &&
+    !writePlacedLimits(
+      scenario,
+      column,
+      checkedRuns.map(({ damage }) => damage),
+    )
+  )
+    return false;
+  const underFaults = toMap(written['under_faults']);
+  const isLimited = [underFaults, ...addedFaultKinds.map((kind) => toMap(underFaults[kind]))].some(
+    (block) => column in block,
+  );
+  const isWaived = checks.some(({ cells }) =>
+    cells.some(
+      ({ outcome }) => outcome.acceptedHazards.length > 0 && outcome.acceptedColumns.includes(column),
+    ),
+  );
+  if (isLimited || isWaived) return false;
+  const failures = listFailures(checks).filter(
+    (each) => each.column === column && each.service === undefined,
+  );
+  if (failures.length === 0) return true;
+  return (
+    // An added fault has probes among its parked messages, and allows what any failover costs.
+    column !== 'parked' &&
+    !failoverCosts.includes(column) &&
+    (written['guarantee'] === undefined || dropsGuarantee(checkedRuns)) &&
+    failures.every(
+      ({ hazards, damage }) => hazards.length === 0 && locateDamage(scenario, column, [damage]),
+    ) &&
+    locateDamage(
+      scenario,
+      column,
+      failures.map(({ damage }) => damage),
+    ) !== null
+  );
+}
+
+/** The limits of `written` that `accepting` lacks or lifts, and a guarantee that it weakens. */
+function listDroppedLimits(written: FieldTable, accepting: FieldTable): readonly PlacedLimit[] {
+  return Object.entries(written).flatMap(([key, was]): readonly PlacedLimit[] => {
+    const is = accepting[key];
+    if (typeof was === 'object' && typeof is === 'object')
+      return listDroppedLimits(toMap(was), toMap(is)).map(([path, limit]) => [[key, ...path], limit]);
+    return is !== was && (is === undefined || is === 'any' || key === 'guarantee') ? [[[key], was]] : [];
   });
 }
 
@@ -59,7 +155,11 @@ function listFailures(checks: readonly SurvivalCheck[]) {
  * The `under_faults` for the failures that no name accepts. Each kind of fault gets its own limits, so that the others
  * stay strict. Null if no limit would do.
  */
-function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChange[] | null {
+function writeFaultLimits(
+  scenario: Scenario,
+  checks: readonly SurvivalCheck[],
+  placedColumns: readonly ScorecardColumn[],
+): readonly ExpectChange[] | null {
   const failures = listFailures(checks).filter(({ hazards }) => hazards.length === 0);
   if (
     checks.some(({ cells }) => cells.length === 0) ||
@@ -76,26 +176,29 @@ function writeFaultLimits(checks: readonly SurvivalCheck[]): readonly ExpectChan
       .flatMap(({ scorecard }) => scorecard ?? []);
     const limits = scorecardColumns
       .filter((column) => own.some((each) => each.column === column && each.service === undefined))
-      .map((column) => [column, chooseLimit(column, scorecards)]);
+      .flatMap((column): readonly PlacedLimit[] =>
+        placedColumns.includes(column)
+          ? writePlacedLimits(
+              scenario,
+              column,
+              own.map(({ damage }) => damage),
+            )!
+          : [[[column], chooseLimit(column, scorecards)]],
+      );
     const ofServices = acceptServices(
       toMap(written[kind]),
       own.flatMap(({ service }) => service ?? []),
     );
-    const lifted = own.flatMap(({ metric }) => (metric ? { path: toLimitPath(metric), limit: 'any' } : []));
+    const exceeded = own.flatMap(({ metric, exceededWith = Infinity }) =>
+      metric ? [[toLimitPath(metric), exceededWith] as const] : [],
+    );
     const waitsForReturn = own.some(({ isBeyondExpect, lacksFailover }) => isBeyondExpect && lacksFailover);
-    return [
-      [
-        kind,
-        nestLimits(
-          {
-            ...toMap(written[kind]),
-            ...Object.fromEntries([...limits, ...ofServices]),
-            ...(waitsForReturn && { outage: 'any' }),
-          },
-          lifted,
-        ),
-      ] as const,
-    ];
+    const block = putLimits({ ...toMap(written[kind]), ...(Object.fromEntries(ofServices) as FieldTable) }, [
+      ...limits,
+      ...(waitsForReturn ? [[['outage'], 'any'] as const] : []),
+      ...raiseLimits(exceeded, 'any'),
+    ]);
+    return [[kind, block] as const];
   });
   return changes.length === 0 ? [] : [['under_faults', { ...written, ...Object.fromEntries(changes) }]];
 }
@@ -109,17 +212,17 @@ const ENDINGS: Readonly<Record<Scorecard['ends'][number], string>> = {
   node_down: 'a node that stays down',
 };
 
-/** The grave damage that the line's limits would allow, and any loss that its names would. Null if there is none. */
-export function warnOfAcceptance({ checkedRuns, checks }: Omit<FileEvidence, 'flows'>): string | null {
+/** The grave damage that the line's limits would allow, and any loss that its names would. */
+function describeAllowedDamage({ checkedRuns, checks }: FileEvidence): readonly string[] {
   const ofCells = listFailures(checks).filter(
     ({ hazards, column }) => hazards.length === 0 || column === 'lost',
   );
   const allowed = [
-    ...checkedRuns.flatMap(({ failedColumns, exceeded, scorecard }) =>
+    ...checkedRuns.flatMap(({ failedColumns, brokenColumns, exceeded, scorecard }) =>
       // A higher limit on a counter also allows the messages that it counts.
       (exceeded.some(([path]) => !isTimeMetric(path.at(-1)!))
         ? [...failedColumns, ...MISSING]
-        : failedColumns
+        : [...failedColumns, ...(brokenColumns ?? [])]
       ).map((column) => ({ column, scorecard })),
     ),
     ...ofCells.filter(({ service }) => service === undefined),
@@ -140,7 +243,7 @@ export function warnOfAcceptance({ checkedRuns, checks }: Omit<FileEvidence, 'fl
       .flatMap(({ column, scorecard }) => (column === 'ends' ? scorecard.ends.slice(0, 1) : []))
       .map((ending) => ENDINGS[ending]),
   ]);
-  return damage.size === 0 ? null : `With this line, the check passes despite ${list([...damage])}.`;
+  return damage.size === 0 ? [] : [`With this line, the check passes despite ${list([...damage])}.`];
 }
 
 /** A matrix may vary the routes, so that no declaration would fit all of its cells. */

@@ -1,5 +1,5 @@
 /** What other features may import: the check of `survives`, and the coverage of any check. */
-export { formatAcceptance, warnOfAcceptance } from './acceptance.ts';
+export { formatAcceptance } from './acceptance.ts';
 export { formatFaultId } from '../../faults/selections/survives.ts';
 export { type CellState, cellStates, cellVerdicts, formatSurvived } from './cell-state.ts';
 export {

@@ -26,6 +26,7 @@ import {
 import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
 import { findMainCause } from '../../output/words/main-cause.ts';
+import { listPlacedDamage, type PlacedDamage } from '../../output/checks/damage-places.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
@@ -34,6 +35,8 @@ interface CellProblem extends Omit<Failure, 'line'> {
   readonly service?: MeasuredService;
   /** Present if it is the limit on a counter or a latency, which has no column. */
   readonly metric?: MetricLimit;
+  /** With `metric`: the value that a higher limit has to allow. */
+  readonly exceededWith?: number | undefined;
   /** Clients waited until the node was back. */
   readonly lacksFailover?: boolean;
   /** No expectation of the cell's scenario expresses it, so the run's own result lacks it. */
@@ -43,6 +46,7 @@ interface CellProblem extends Omit<Failure, 'line'> {
 export interface CellFailure extends CellProblem {
   readonly seed: number;
   readonly scorecard: Scorecard;
+  readonly damage: readonly PlacedDamage[];
   /** The names that would accept it; empty if the setup may be at fault. */
   readonly hazards: readonly UnavoidableHazardName[];
 }
@@ -99,6 +103,7 @@ export function judgeCellRun(
     ...problem,
     seed,
     scorecard,
+    damage: listPlacedDamage(run.result, run.judgement.checked),
     hazards: findHazards(problem, added, run),
   });
   const broken = [
@@ -171,7 +176,7 @@ function listBrokenLimits(
       const metric = listMetricLimits(scenario, kind).find(
         (each) => toLimitPath(each).join('.') === check.path.slice(1).join('.'),
       );
-      if (metric) return { ...failure, metric, column: null };
+      if (metric) return { ...failure, metric, exceededWith: check.exceededWith, column: null };
       const { service } = check;
       if (service) return { ...failure, service, column: service.columns[0] ?? null };
       const column = check.column ?? 'parked';

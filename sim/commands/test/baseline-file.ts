@@ -4,7 +4,7 @@ import { parseJsonFile } from '../../inputs/json-file.ts';
 import { isMissingFile } from '../../inputs/text-file.ts';
 import { bursts, fingerprint, type ReadonlyDeep, storedSettings } from './report.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
-import { storedFlows, storedResilience } from './stored-setup.ts';
+import { storedFlows, storedResilience, storedSafeguards } from './stored-setup.ts';
 import { baselineMetrics, isTolerance, type Tolerances } from './tolerance.ts';
 import { formerBaseline, migrateBaseline } from './migrate-baseline.ts';
 import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
@@ -14,6 +14,7 @@ import * as z from 'zod';
 import { findTypedPath, resolveStoredPath } from '../../scenario/files/user-path.ts';
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
+import { inferSafeguards } from './migrate-safeguards.ts';
 
 const run = z.strictObject({
   seed: z.int(),
@@ -59,6 +60,7 @@ const entry = z.strictObject({
     )
     .optional(),
   settings: storedSettings.optional(),
+  safeguards: storedSafeguards.optional(),
   /** The names of its risks, as `accept` takes them. */
   risks: z.array(z.string()).optional(),
 });
@@ -100,6 +102,7 @@ export function readBaseline(file: string): BaselineContent | null {
   const entries = stored.entries.map(
     ({ version = stored.version, unknown = { figures: [], columns: [] }, ...rest }): BaselineEntry => ({
       ...rest,
+      safeguards: rest.safeguards ?? inferSafeguards(rest),
       version,
       unknown: { ...unknown, figures: [...new Set([...unknown.figures, ...laterMetrics])] },
     }),
@@ -150,6 +153,7 @@ function formatEntry(stored: BaselineEntry, versionOfFile: string): string {
     resilience: JSON.stringify(stored.resilience),
     cells: cells && formatRows(cells),
     settings: settings && JSON.stringify(settings, null, 1).replaceAll('\n', '\n  '),
+    safeguards: JSON.stringify(stored.safeguards),
     risks: JSON.stringify(stored.risks),
     fingerprint: JSON.stringify(stored.fingerprint),
   };

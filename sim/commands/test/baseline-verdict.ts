@@ -86,7 +86,11 @@ export function compareWithBaseline(
     if (change === 'noise' && was.text === is.text) return [];
     return [{ column, change, was: was.value, is: is.value, text: formatChange(column, before, after) }];
   });
-  const shortfalls = isChance ? [] : [...setup.shortfalls, ...listShortfalls(pairs, setup.allowsForRates)];
+  // A fault that is gone needs no count of the remaining ones.
+  const ofRuns = listShortfalls(pairs, setup.allowsForRates).filter(
+    ({ kind }) => !setup.shortfalls.some((each) => each.kind === kind),
+  );
+  const shortfalls = isChance ? [] : [...setup.shortfalls, ...ofRuns];
   const isWorse = shortfalls.length > 0 || problems.some(({ excuse }) => excuse === undefined);
   return {
     verdict: isWorse ? 'worse' : chooseVerdict(columns, grid.some(isRise) || problems.length > 0),

@@ -153,7 +153,7 @@ export class Baseline {
   }
 
   private toEntry(file: string, report: CaseReport): BaselineEntry {
-    const { runs, flows, services, survival, settings, coverage } = report;
+    const { runs, flows, services, survival, settings, safeguards, coverage } = report;
     return {
       ...this.identify(file, report),
       version: this.version,
@@ -163,6 +163,7 @@ export class Baseline {
       resilience: survival?.resilience,
       cells: survival && storeCells(survival),
       settings,
+      safeguards,
       risks: coverage?.risks?.flatMap(({ subjects = [] }) => subjects),
       runs: runs.map(({ verdict: _verdict, headline: _headline, ...run }) => ({
         ...run,

@@ -44,10 +44,10 @@ import {
   formatFaultId,
   type GridCell,
   listLeadingRisks,
+  listSafeguards,
   repeatFailedCells,
   SurvivalCheck,
   toSetupEvidence,
-  warnOfAcceptance,
   describeIdleParts,
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
@@ -226,6 +226,7 @@ export class CaseTally {
       ...(this.flows && { flows: this.flows }),
       ...(this.coverage && { coverage: reportCoverage(this.coverage) }),
       ...(settings && { settings }),
+      safeguards: listSafeguards(this.planned.plan.scenario),
       ...(this.services && { services: this.services }),
       ...this.explain(),
       notes,
@@ -314,18 +315,13 @@ export class CaseTally {
     );
   }
 
-  /** Null if the check has passed, or no line would do. It covers the runs of the file so far. */
-  private formatAcceptingLine(): string | null {
-    if (this.worst === 'passed') return null;
-    return formatAcceptance(this.planned.plan.scenario, { ...this.ofFile, flows: this.flows });
-  }
-
-  /** The line is in the summary too, for the reporters that print only the summary. */
+  /** The line covers the runs of the file so far. It is in the summary too, for the reporters that print only that. */
   addAcceptingLine({ accept: _earlier, ...report }: CaseReport): CaseReport {
-    const accept = this.formatAcceptingLine();
+    const evidence = { ...this.ofFile, flows: this.flows };
+    const accepting = this.worst === 'passed' ? null : formatAcceptance(this.planned.plan.scenario, evidence);
     const { accept: _inSummary, accept_warning: _warning, ...summary } = report.story ?? ({} as RunSummary);
-    const line = accept === null ? {} : { accept };
-    const warning = accept === null ? null : warnOfAcceptance(this.ofFile);
+    const line = accepting === null ? {} : { accept: accepting.line };
+    const warning = accepting?.warning ?? null;
     const withLine = report.story && {
       ...summary,
       ...line,

@@ -30,6 +30,8 @@ import { listResilienceShortfalls } from './resilience-changes.ts';
 import { ServiceMatches } from './service-matches.ts';
 import { baselineMetrics, BURSTS, computeAllowedRange, type Tolerances } from './tolerance.ts';
 import { listUnrecordedParts } from './uncompared.ts';
+import { listLostSafeguards } from './lost-safeguards.ts';
+import { listExperimentShortfalls } from './weakened-experiment.ts';
 
 export interface ComparisonRules {
   /** The release that made the runs. */
@@ -141,7 +143,13 @@ function compareScorecards(
   return compareWithBaseline(pairs, isOnlyRenamed(entry.fingerprint, report.fingerprint), {
     unknownColumns: entry.unknown.columns,
     problems: services && runs.length === pairs.length ? { runs, services } : undefined,
-    shortfalls: compareSetups(entry, report, rename, services),
+    shortfalls: [
+      ...(entry.settings && report.settings ? listExperimentShortfalls(entry.settings, report.settings) : []),
+      ...compareSetups(entry, report, rename, services),
+      ...(entry.safeguards && report.safeguards
+        ? listLostSafeguards(entry.safeguards, report.safeguards)
+        : []),
+    ],
     grid,
     allowsForRates: entry.resilience !== undefined && report.survival !== undefined,
     ignoresParkedPoison: entry.resilience?.routes !== undefined && report.survival !== undefined,
@@ -149,7 +157,7 @@ function compareScorecards(
 }
 
 function compareSetups(
-  { flows: flowsBefore, resilience }: BaselineEntry,
+  { flows: flowsBefore, resilience, safeguards }: BaselineEntry,
   { flows, survival }: CaseReport,
   rename: (workload: string) => string,
   services: ServiceMatches | undefined,
@@ -160,7 +168,7 @@ function compareSetups(
   const comparesDamage = services && survival && coversSeeds(resilience, survival.resilience);
   return [
     ...ofFlows,
-    ...listResilienceShortfalls(resilience, survival, rename),
+    ...listResilienceShortfalls(resilience, survival, rename, Object.keys(safeguards?.publishers ?? {})),
     ...(comparesDamage ? listNewlyDamaged(resilience, survival, services) : []),
   ];
 }

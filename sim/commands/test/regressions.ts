@@ -36,7 +36,7 @@ export function listSetupRegressions(
   return [
     ...listProblemRegressions(problems, tolerances),
     ...shortfalls
-      .filter(({ kind }) => kind === 'flow' || kind === 'resilience')
+      .filter(({ kind }) => kind !== 'work')
       .map(({ kind, was, is }) => ({ figure: kind, was, is, allowed: null })),
   ];
 }

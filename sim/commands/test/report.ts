@@ -9,7 +9,7 @@ import { headlineKinds } from '../../analysis/result/headlines.ts';
 import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
 import { proofGapKinds } from '../../scenario/results.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
-import { storedCoverage, storedFlows, storedSurvival } from './stored-setup.ts';
+import { storedCoverage, storedFlows, storedSurvival, storedSafeguards } from './stored-setup.ts';
 import type { Problem } from '../../scenario/problem.ts';
 import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
@@ -127,7 +127,7 @@ export const fingerprint = z.strictObject({
 
 /** Less work was done, fewer faults met traffic, a consumer lost a flow, or the setup survives faults less well. */
 const shortfall = z.strictObject({
-  kind: z.enum(['work', 'faults', 'flow', 'resilience']),
+  kind: z.enum(['work', 'faults', 'intended_loss', 'flow', 'resilience']),
   was: z.number(),
   is: z.number(),
   text: z.string(),
@@ -329,6 +329,8 @@ const caseReport = z.strictObject({
   checks: z.array(check).optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   settings: storedSettings.optional(),
+  /** Absent for a skipped case, and in reports of 3.0.0 and earlier. */
+  safeguards: storedSafeguards.optional(),
   /** Only for a case that did not pass, if its baseline has settings. */
   changed_settings: z.array(changedSetting).optional(),
   /** The edits by which it expects less than its baseline did. Absent if there are none. */
@@ -424,6 +426,7 @@ export const statusesWorstFirst: readonly CaseStatus[] = [
 export type RunMetrics = ReadonlyDeep<z.infer<typeof run>>;
 export type VariedRunReport = ReadonlyDeep<z.infer<typeof variedRun>>;
 export type SurvivalReport = ReadonlyDeep<z.infer<typeof storedSurvival>>;
+export type StoredSafeguards = ReadonlyDeep<z.infer<typeof storedSafeguards>>;
 export type Resilience = SurvivalReport['resilience'];
 export type ChangedSetting = ReadonlyDeep<z.infer<typeof changedSetting>>;
 export type MovedMetric = ReadonlyDeep<z.infer<typeof moved>>;

@@ -3,7 +3,7 @@ import { type CountColumn, countColumns } from '../../analysis/scorecard/scoreca
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
 import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
 import { findFaultScope } from '../../scenario/results.ts';
-import { compareFailures, formatFaultId, type Safeguard, safeguardEffects } from '../survival/index.ts';
+import { compareFailures, formatFaultId, safeguardEffects } from '../survival/index.ts';
 import { coversSeeds } from './grid-moves.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';
 import { listRouteChanges } from './route-changes.ts';
@@ -14,11 +14,15 @@ const LATENCY_NOISE = { factor: 3, seconds: 1 };
 /** A limit that shrinks by an order of magnitude has another purpose, or the wrong unit. */
 const LIMIT_FACTOR = 10;
 
-/** `rename` gives today's name of a workload of the baseline. `survival` is undefined without `survives`. */
+/**
+ * `rename` gives today's name of a workload of the baseline, and `publishers` are those that it had. `survival` is
+ * undefined without `survives`.
+ */
 export function listResilienceShortfalls(
   before: Resilience,
   survival: SurvivalReport | undefined,
   rename: (workload: string) => string,
+  publishers: readonly string[],
 ): readonly BaselineShortfall[] {
   if (survival === undefined) return [toShortfall(1, 0, 'The scenario no longer expects "survives"')];
   const after = omitLaterRules(before, survival.resilience);
@@ -26,18 +30,16 @@ export function listResilienceShortfalls(
   return [
     ...(comparesCells ? listNewProblems(before, after, survival.cells) : []),
     ...listNewRisks(before, after),
-    ...listLostSafeguards(before, after),
     ...[
       ...listDroppedScopes(before, survival.resilience),
       ...listRouteChanges(before, after, rename),
       ...listPodChanges(before, after),
-      ...listLatentChanges(before, after),
+      ...listLatentChanges(before, after, publishers),
     ].map((text) => toShortfall(1, 0, text)),
     ...(comparesCells
       ? [...listFullQueues(before, after), ...listLongerOutages(before, survival, rename)]
       : []),
     ...listSlowerConsumers(before, after, rename),
-    ...listUnguardedConsumers(before, after, rename),
   ];
 }
 
@@ -69,10 +71,13 @@ function listPodChanges({ pods: was }: Resilience, { pods: is }: Resilience): re
   ];
 }
 
-function listLatentChanges(before: Resilience, after: Resilience): readonly string[] {
-  const { latent_risks: known, queues, safeguards } = before;
+function listLatentChanges(
+  before: Resilience,
+  after: Resilience,
+  publishers: readonly string[],
+): readonly string[] {
+  const { latent_risks: known, queues } = before;
   if (known === undefined) return [];
-  const publishers = Object.keys(safeguards?.publishers ?? {});
   return (after.latent_risks ?? []).flatMap(({ kind, queue, publisher, limit, text }) => {
     if (queue !== undefined && !queues.includes(queue)) return [];
     if (publisher !== undefined && !publishers.includes(publisher)) return [];
@@ -136,28 +141,6 @@ function listNewRisks(before: Resilience, after: Resilience): readonly BaselineS
   });
 }
 
-function listLostSafeguards(before: Resilience, after: Resilience): readonly BaselineShortfall[] {
-  const compare = (
-    noun: string,
-    owners: 'queues' | 'publishers' | 'consumers',
-  ): readonly BaselineShortfall[] =>
-    (Object.keys(safeguardEffects) as Safeguard[]).flatMap((safeguard) =>
-      Object.entries(before.safeguards?.[owners] ?? {})
-        .filter(
-          ([name, had]) =>
-            had.includes(safeguard) && after.safeguards?.[owners]?.[name]?.includes(safeguard) === false,
-        )
-        .map(([name]) =>
-          toShortfall(1, 0, `${noun} ${quote(name)} no longer ${safeguardEffects[safeguard]}`),
-        ),
-    );
-  return [
-    ...compare('Queue', 'queues'),
-    ...compare('Publisher', 'publishers'),
-    ...compare('Consumer', 'consumers'),
-  ];
-}
-
 function listFullQueues(before: Resilience, after: Resilience): readonly BaselineShortfall[] {
   return (after.full_queues ?? [])
     .filter((queue) => before.queues.includes(queue) && before.full_queues?.includes(queue) === false)
@@ -177,14 +160,4 @@ function listSlowerConsumers(
     const wait = `${formatSeconds(is)} (was ${formatSeconds(was)})`;
     return toShortfall(was, is, `Consumer ${quote(rename(old))} falls behind: its median latency is ${wait}`);
   });
-}
-
-function listUnguardedConsumers(
-  before: Resilience,
-  after: Resilience,
-  rename: (workload: string) => string,
-): readonly BaselineShortfall[] {
-  return Object.entries(before.deduplicates)
-    .filter(([old, did]) => did && after.deduplicates[rename(old)] === false)
-    .map(([old]) => toShortfall(1, 0, `Consumer ${quote(rename(old))} no longer guards against duplicates`));
 }

@@ -68,6 +68,14 @@ export const storedCoverage = z.strictObject({
 });
 
 const safeguards = z.record(z.string(), names);
+
+/** By queue and by client: the settings that matter only when something goes wrong. */
+export const storedSafeguards = z.strictObject({
+  queues: safeguards,
+  publishers: safeguards,
+  consumers: safeguards.optional(),
+});
+
 const seconds = z.record(z.string(), z.number());
 
 const route = z.strictObject({
@@ -106,12 +114,10 @@ export const storedResilience = z.strictObject({
       }),
     )
     .optional(),
-  /** By consumer: whether it guards against duplicates. Their count would also grow with its instances and rates. */
+  /** By consumer: whether it guards against duplicates. */
   deduplicates: z.record(z.string(), z.boolean()),
-  /** By queue and by client: the settings that matter only when something goes wrong. */
-  safeguards: z
-    .strictObject({ queues: safeguards, publishers: safeguards, consumers: safeguards.optional() })
-    .optional(),
+  /** Only in the files of 3.0.0 and earlier. A case now has its own `safeguards`. */
+  safeguards: storedSafeguards.optional(),
   /** Where the dead letters of each queue and the copies of each consumer go. Absent from earlier versions. */
   routes: z
     .strictObject({

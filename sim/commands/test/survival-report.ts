@@ -16,7 +16,6 @@ import {
   type GridCell,
   listFailureRoutes,
   listPodSafeguards,
-  listSafeguards,
   type SurvivalCheck,
   toLeadingRisk,
 } from '../survival/index.ts';
@@ -50,7 +49,6 @@ export function reportSurvival(
           .filter(isSubscriber)
           .map(({ name, dedupe, tracksOffset }) => [name, dedupe || tracksOffset === true]),
       ),
-      safeguards: listSafeguards(plan.scenario),
       routes: listFailureRoutes(plan.scenario, flows),
       ...storeRisks(plan.scenario, coverage),
     },

@@ -12,6 +12,11 @@ import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
+import { claimsNoLoss } from './kept-expectations.ts';
+import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
+import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';
+
+type NamedExpectations = NonNullable<ScenarioDefinition['expect']>;
 
 export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 
@@ -29,10 +34,12 @@ export class VerifiedSet {
   constructor(
     readonly subject: VerifiedScenario,
     wanted: { readonly seed: number | null; readonly seeds: number | null },
+    /** False if the file's `expect` is replaced, so that a line for the file would have no effect. */
+    hasOwnExpectations: boolean,
   ) {
     const { scenario, file } = subject;
     const [plan] = planChecks([{ file, scenarios: [scenario] }], wanted);
-    this.seeds = new SeedSet(plan!);
+    this.seeds = new SeedSet(plan!, 0, hasOwnExpectations);
   }
 
   add(run: ScenarioRun): void {
@@ -57,13 +64,27 @@ export class VerifiedSet {
     return this.obstacle === null ? 'passed' : 'incomplete';
   }
 
-  /** True if the runs show that an expectation does not hold. With `keys`, it must be under one of these. */
-  isRefuted(keys: readonly string[] | null): boolean {
+  /** True if the runs show that an expectation does not hold. With `named`, it must be one of these. */
+  isRefuted(named: NamedExpectations | null): boolean {
     const { seeds, refutedKeys } = this;
+    const keys = named && Object.keys(named);
     const hasFailed = keys === null ? refutedKeys.size > 0 : keys.some((key) => refutedKeys.has(key));
     return (
-      this.status === 'failed' &&
-      (hasFailed || seeds.survival?.verdict === 'failed' || seeds.setFailures().length > 0)
+      this.status === 'failed' && (hasFailed || this.isRefutedByGrid(named) || seeds.setFailures().length > 0)
+    );
+  }
+
+  /** A claim that no message is lost is not refuted by a slow failover, or by a risk that no run shows. */
+  private isRefutedByGrid(named: NamedExpectations | null): boolean {
+    const { survival } = this.seeds;
+    if (survival?.verdict !== 'failed') return false;
+    if (named === null || named.survives !== undefined || !claimsNoLoss(named)) return true;
+    const claimed = [
+      ...Object.keys(named),
+      ...(named.guarantee === undefined ? [] : GUARANTEED_COLUMNS[named.guarantee]),
+    ];
+    return survival.cells.some(({ outcome }) =>
+      outcome.failedColumns.some((column) => claimed.includes(column)),
     );
   }
 

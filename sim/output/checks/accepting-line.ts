@@ -1,6 +1,6 @@
 /** The `expect` line with which all runs of a failed check would pass. */
 import { Document, Scalar, visit } from 'yaml';
-import type { FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
+import type { Expectations, FieldTable, FieldValue, Scenario } from '../../scenario/model.ts';
 import {
   type ClusterEnding,
   clusterEndings,
@@ -23,6 +23,13 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listFailedServices, type MeasuredService } from '../../analysis/result/checked-expectation.ts';
+import {
+  listConsumersWithoutDuplicates,
+  listPlacedDamage,
+  locateDamage,
+  type PlacedDamage,
+} from './damage-places.ts';
+import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';
 
 /** Another seed or a renamed client shifts the timing, so a limit at the observed value would soon fail. */
 const HEADROOM = 1.25;
@@ -35,8 +42,9 @@ type ExceededLimit = readonly [path: readonly string[], value: number];
 export interface CheckedRunSummary {
   readonly scorecard: Scorecard;
   readonly failedColumns: readonly ScorecardColumn[];
-  /** Those of them that take a limit for each consumer, because a limit for the run would also cover named damage. */
-  readonly limitsOfConsumers: readonly ExceededLimit[];
+  readonly damage: readonly PlacedDamage[];
+  /** The consumers for which messages were due. */
+  readonly consumers: readonly string[];
   /** The checked limits of workloads, and the failed ones that a higher limit would accept. */
   readonly services: readonly MeasuredService[];
   readonly failedServices: readonly MeasuredService[];
@@ -44,17 +52,16 @@ export interface CheckedRunSummary {
   readonly exceeded: readonly ExceededLimit[];
   /** The reasons for which the run proves too little, such as that nothing was published. */
   readonly gaps: readonly ProofGapKind[];
-  readonly breaksGuarantee: boolean;
+  /** The columns in which the guarantee has failed; null if it has not. */
+  readonly brokenColumns: readonly ScorecardColumn[] | null;
   /** `receives` or `receives_only` has failed. */
   readonly breaksFlows: boolean;
   /** It failed for a reason that no limit accepts, such as a missing event. */
   readonly failsOtherwise: boolean;
 }
 
-export function summariseChecks(
-  { scorecard, failures }: RunResult,
-  { checked }: Judgement,
-): CheckedRunSummary {
+export function summariseChecks(result: RunResult, { checked }: Judgement): CheckedRunSummary {
+  const { scorecard, failures, work } = result;
   const failed = checked.filter(({ held }) => !held);
   const failedColumns = failed.flatMap(({ column }) => column ?? []);
   const gaps = failed.flatMap(({ gap }) => gap ?? []);
@@ -79,14 +86,13 @@ export function summariseChecks(
   return {
     scorecard,
     failedColumns,
-    limitsOfConsumers: failed.flatMap(({ column, unnamedAt = [] }) =>
-      unnamedAt.map(([consumer, count]) => [['workloads', consumer, column!], count] as const),
-    ),
+    damage: listPlacedDamage(result, checked),
+    consumers: Object.entries(work.by_consumer).flatMap(([name, { total }]) => (total > 0 ? name : [])),
     services,
     failedServices,
     exceeded,
     gaps,
-    breaksGuarantee,
+    brokenColumns: failed.find(({ path }) => path[1] === 'guarantee')?.brokenColumns ?? null,
     breaksFlows: flows > 0,
     failsOtherwise,
   };
@@ -100,29 +106,89 @@ export interface FurtherAcceptance {
   readonly allowances: readonly FieldValue[];
   /** Declares the flows as they are. Empty unless declared flows have failed. */
   readonly flows: readonly ExpectChange[];
+  /** The columns that get a limit for each queue or workload with such damage, instead of one for the run. */
+  readonly placedColumns: readonly ScorecardColumn[];
+  /** True if the added faults cause duplicates beyond their limits. */
+  readonly hasFurtherDuplicates: boolean;
 }
 
 export type ExpectChange = readonly [key: string, value: unknown];
 
-/** `runs` are all runs of the scenario's file. Null if the check has passed, or no line would do. */
-export function formatAcceptingLine(
-  { expect, matrix }: Pick<Scenario, 'expect' | 'matrix'>,
+/** A path below `expect` or one of its blocks, and the limit for it. Null removes the limit. */
+export type PlacedLimit = readonly [path: readonly string[], limit: FieldValue | null];
+
+/** `runs` are all runs of the scenario's file. Null if the check has passed, or no `expect` would do. */
+export function writeAcceptingExpect(
+  scenario: Scenario,
   runs: readonly CheckedRunSummary[],
-  further?: FurtherAcceptance,
-): string | null {
+  { changes: more, allowances, flows, placedColumns, hasFurtherDuplicates }: FurtherAcceptance,
+): FieldTable | null {
+  const { expect, matrix } = scenario;
   if (expect === null || runs.some(({ failsOtherwise }) => failsOtherwise)) return null;
   if (Object.keys(matrix).some((path) => /^expect\b/.test(path))) return null;
-  const { changes: more = [], allowances = [], flows = [] } = further ?? {};
   const breaksFlows = runs.some((run) => run.breaksFlows);
   if (breaksFlows && flows.length === 0) return null;
-  const written = raiseLimits(expect.written, runs);
-  const changes = [...listChanges(written, runs, allowances), ...more];
-  if (changes.length === 0 && !breaksFlows && written === expect.written) return null;
-  return formatExpectEntry('expect', { ...written, ...Object.fromEntries([...changes, ...flows]) });
+  const failed = scorecardColumns.filter((column) => runs.some((run) => run.failedColumns.includes(column)));
+  const scorecards = runs.map(({ scorecard }) => scorecard);
+  const damage = runs.map((run) => run.damage);
+  const spared =
+    forbidsDuplicates(expect) && !hasFurtherDuplicates ? listConsumersWithoutDuplicates(runs) : [];
+  const limits: readonly PlacedLimit[] = [
+    ...replaceGuarantee(expect, runs),
+    ...raiseLimits(runs.flatMap(({ exceeded }) => exceeded)),
+    ...failed.flatMap((column): readonly PlacedLimit[] =>
+      placedColumns.includes(column)
+        ? [[[column], null], ...writePlacedLimits(scenario, column, damage)!]
+        : [[[column], chooseLimit(column, scorecards)]],
+    ),
+    ...spared.map((name): PlacedLimit => [['workloads', name, 'duplicates'], 0]),
+  ];
+  const written = putLimits(expect.written, limits);
+  const changes = [...listChanges(written, runs, allowances), ...more, ...flows];
+  if (limits.length + changes.length === 0) return null;
+  const entries = Object.entries({ ...written, ...Object.fromEntries(changes) });
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined)) as FieldTable;
+}
+
+/** True if the whole run must have none, which no limit on a single consumer can keep once that is lifted. */
+function forbidsDuplicates({ written }: Expectations): boolean {
+  return written['guarantee'] === 'exactly_once' || written['duplicates'] === 0;
+}
+
+/** A limit for each place at which the column has failed; null if `locateDamage` finds none. */
+export function writePlacedLimits(
+  scenario: Scenario,
+  column: ScorecardColumn,
+  runs: readonly (readonly PlacedDamage[])[],
+): readonly PlacedLimit[] | null {
+  const places = locateDamage(scenario, column, runs);
+  return places && raiseLimits(places.map(([place, count]) => [[...place, column], count]));
+}
+
+/** What is left of a guarantee that has failed: the weaker one, or the limits that the rule for passing lacks. */
+function replaceGuarantee(
+  { guarantee, otherDamage }: Expectations,
+  runs: readonly CheckedRunSummary[],
+): readonly PlacedLimit[] {
+  if (runs.every(({ brokenColumns }) => brokenColumns === null)) return [];
+  const isDropped = dropsGuarantee(runs);
+  const scorecards = runs.map(({ scorecard }) => scorecard);
+  const unchecked = GUARANTEED_COLUMNS[guarantee!.name].filter(
+    (column) => column === 'duplicates' || (isDropped && otherDamage === 'any'),
+  );
+  return [
+    [['guarantee'], isDropped ? null : 'at_least_once'],
+    ...unchecked.map((column): PlacedLimit => [[column], chooseLimit(column, scorecards)]),
+  ];
+}
+
+/** True if not even `at_least_once` holds in all runs. */
+export function dropsGuarantee(runs: readonly CheckedRunSummary[]): boolean {
+  return runs.some(({ brokenColumns }) => brokenColumns?.some((column) => column !== 'duplicates'));
 }
 
 /** A key with its value, as one line of YAML. */
-function formatExpectEntry(key: string, value: unknown): string {
+export function formatExpectEntry(key: string, value: unknown): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, {
     Scalar: (_, node) => {
@@ -134,26 +200,27 @@ function formatExpectEntry(key: string, value: unknown): string {
   return toPrintable(redactScenarioText(`${key}: ${text.trimEnd()}`));
 }
 
-/** `written` with a higher limit in place of each exceeded one. A limit on a latency without end is removed. */
-function raiseLimits(written: FieldTable, runs: readonly CheckedRunSummary[]): FieldTable {
-  const put = (table: FieldTable, [key, ...rest]: readonly string[], limit: string | null): FieldTable => {
+/** A higher limit in place of each exceeded one. A limit on a latency without end becomes `withoutEnd`. */
+export function raiseLimits(
+  exceeded: readonly ExceededLimit[],
+  withoutEnd: 'any' | null = null,
+): readonly PlacedLimit[] {
+  // The largest value of a limit comes last, and so decides.
+  return exceeded
+    .toSorted(([, a], [, b]) => a - b)
+    .map(([path, value]) => [
+      path,
+      Number.isFinite(value) ? `< ${roundUp(isTimeMetric(path.at(-1)!) ? value : value + 1)}` : withoutEnd,
+    ]);
+}
+
+export function putLimits(block: FieldTable, limits: readonly PlacedLimit[]): FieldTable {
+  const put = (table: FieldTable, [[key, ...rest], limit]: PlacedLimit): FieldTable => {
     const { [key!]: own, ...others } = table;
-    if (rest.length > 0) return { ...table, [key!]: put(toMap(own), rest, limit) };
+    if (rest.length > 0) return { ...table, [key!]: put(toMap(own), [rest, limit]) };
     return limit === null ? others : { ...table, [key!]: limit };
   };
-  // The largest value of a limit comes last, and so decides.
-  return runs
-    .flatMap(({ exceeded, limitsOfConsumers }) => [...exceeded, ...limitsOfConsumers])
-    .toSorted(([, a], [, b]) => a - b)
-    .reduce(
-      (table, [path, value]) =>
-        put(
-          table,
-          path,
-          Number.isFinite(value) ? `< ${roundUp(isTimeMetric(path.at(-1)!) ? value : value + 1)}` : null,
-        ),
-      written,
-    );
+  return limits.reduce(put, block);
 }
 
 /** Undefined removes a key. */
@@ -162,14 +229,9 @@ function listChanges(
   runs: readonly CheckedRunSummary[],
   allowances: readonly FieldValue[],
 ): readonly ExpectChange[] {
-  const scorecards = runs.map(({ scorecard }) => scorecard);
   const gaps = [...runs.flatMap((run) => run.gaps), ...allowances];
   const accepted = [...new Set([written['accept'] ?? [], written['allow'] ?? [], gaps].flat())];
   return [
-    ...(runs.some(({ breaksGuarantee }) => breaksGuarantee) ? [['guarantee', undefined] as const] : []),
-    ...scorecardColumns
-      .filter((column) => runs.some((run) => needsLimitForRun(run, column)))
-      .map((column) => [column, chooseLimit(column, scorecards)] as const),
     ...acceptServices(
       written,
       runs.flatMap((run) => run.failedServices),
@@ -182,13 +244,6 @@ function listChanges(
         ] as const)
       : []),
   ];
-}
-
-function needsLimitForRun(
-  { failedColumns, limitsOfConsumers }: CheckedRunSummary,
-  column: ScorecardColumn,
-): boolean {
-  return failedColumns.includes(column) && !limitsOfConsumers.some(([path]) => path.at(-1) === column);
 }
 
 /** A limit that all these runs meet, with room for other timings. */

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { ServiceNode } from '../../../sim/analysis/result/services.ts';
-import { formatAcceptingLine, summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
+import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
 import { checkServices } from '../../../sim/analysis/checks/expect-services.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { keepUpperLimits } from '../../../sim/commands/test/varied-expectations.ts';
 import { describeCheck } from '../../../sim/output/checks/describe-check.ts';
 import { loadText } from '../../../sim/scenario/load.ts';
 import { CRASHES, TWO_PIPELINES } from '../../language/two-pipelines.ts';
+import { formatAcceptingLine } from './accepting-line.ts';
 
 const load = (expectation: string, rest = CRASHES) =>
   loadText('shop.yaml', `${TWO_PIPELINES}${rest}\nexpect: { ${expectation} }`)[0]!;

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { writeResult } from '../../../sim/output/document/json/write-result.ts';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { formatAcceptingLine, summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
+import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
+import { formatAcceptingLine } from './accepting-line.ts';
 
 const SOUND = `rabbitmq: "4.2"
 nodes: [mq1, mq2, mq3]
@@ -140,11 +141,11 @@ test.each([
 });
 
 test.each([
-  ['queues: { prices: { dropped: any } }', 'plotter'],
-  ['queues: { charts: { dropped: any } }', 'ticker'],
-])('with { %s }, the failure and its line are about "%s" alone', (written, consumer) => {
+  ['queues: { prices: { dropped: any } }', 'plotter', 'charts'],
+  ['queues: { charts: { dropped: any } }', 'ticker', 'prices'],
+])('with { %s }, the failure and its line are about "%s" alone', (written, consumer, queue) => {
   const { accepting } = check(DROPPING, `expect: { ${written} }`);
-  expect(accepting).toBe(`expect: { ${written}, workloads: { ${consumer}: { dropped: "< 15" } } }`);
+  expect(accepting).toBe(`expect: { ${written.slice(0, -2)}, ${queue}: { dropped: "< 15" } } }`);
   expect(check(DROPPING, accepting!).failed).toEqual([]);
   const { problems } = simulate(parse(`name: rule\n${DROPPING}\nexpect: { ${written} }`)[0]!).result.answer;
   expect(problems?.filter(({ fails }) => fails).map(({ service }) => service)).toEqual([consumer]);

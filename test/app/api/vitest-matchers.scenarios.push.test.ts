@@ -1,7 +1,7 @@
 // `watership/vitest` and `verify`: a failure explains itself, and a check that proves nothing never passes.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   defineScenario,
   loadScenario,
@@ -104,17 +104,65 @@ test('each matcher holds without damage, and is refuted by the damage that it na
   await expect(file).toProcessExactlyOnce({ ...sound, ...once });
 });
 
-test.each(['toLoseNoMessages', 'toProcessAtLeastOnce', 'toProcessExactlyOnce'] as const)(
-  '%s warns if it ignores `survives`',
-  async (matcher) => {
-    const warn = vi.spyOn(console, 'warn').mockReturnValue();
-    onTestFinished(() => warn.mockRestore());
-    for (const subject of [file, defineScenario({ ...expiring, expect: { survives: 'any_node' } })])
-      // oxlint-disable-next-line vitest/valid-expect -- the rule does not see a computed matcher
-      await expect(subject)[matcher]({ ...sound, ...once });
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('{ survives: ["any_node"] }')]]);
-  },
-);
+describe("the file's own expectations", () => {
+  /** Without a fault nothing is lost, but a restart loses the backlog. */
+  const defineFragile = (expected: ScenarioDefinition['expect'], persistent = false) =>
+    defineScenario({
+      ...expiring,
+      queues: [{ name: 'orders', type: persistent ? 'quorum' : 'classic' }],
+      workloads: [
+        {
+          name: 'shop',
+          publish: {
+            routing_key: 'orders',
+            rate: '3/s',
+            stop: '3s',
+            confirms: true,
+            republish_unconfirmed: true,
+            persistent,
+          },
+        },
+        { name: 'warehouse', consume: { queue: 'orders', prefetch: 1 } },
+      ],
+      settle: undefined,
+      expect: expected,
+    });
+
+  test('`survives` adds its faults, whatever loss the file allows under them', async () => {
+    const fragile = defineFragile({
+      survives: 'any_node',
+      accept: ['too_few_nodes', 'risk'],
+      lost: 'any',
+      under_faults: { lost: 'any' },
+    });
+    await expect(fragile).not.toLoseNoMessages(once);
+    await expect(fragile).not.toProcessAtLeastOnce(once);
+    await expect(defineFragile({})).toLoseNoMessages(once);
+  });
+
+  test('`accept` stays, and a missing failover does not refute a matcher', async () => {
+    await expect(
+      defineFragile({ survives: 'any_node', accept: ['too_few_nodes', 'risk'] }, true),
+    ).toLoseNoMessages(once);
+    const unaccepted = defineFragile({ survives: 'any_node' }, true);
+    await expect(expect(unaccepted).not.toLoseNoMessages(once)).rejects.toThrow('for another reason');
+  });
+
+  test('another expectation replaces `survives`, with a warning', async () => {
+    const { warnings } = await verify(defineFragile({ survives: 'any_node' }), {
+      ...once,
+      expect: { outage: '< 5s' },
+    });
+    expect(warnings).toEqual([expect.stringContaining('{ survives: ["any_node"] }')]);
+  });
+
+  test('only a check that reads them prints a line for them', async () => {
+    expect((await verify(file, once)).message).toMatch(/^Accept /m);
+    expect((await verify(file, { ...once, expect: { lost: 0, dropped: 0 } })).message).not.toMatch(
+      /^Accept /m,
+    );
+  });
+});
 
 test('a step that never started does not satisfy `.not`', async () => {
   const options = {

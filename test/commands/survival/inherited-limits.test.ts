@@ -52,11 +52,11 @@ test('what a cell adds to the traffic breaks no limit, and neither do exact coun
   expect(listFailed(limits.replace('\n', ''), 'kill')).toEqual([]);
 });
 
-test('the accepting line lifts a limit on a counter for the fault that broke it', () => {
+test('the accepting line raises a limit on a counter for the fault that broke it', () => {
   const scenario = load('expect: { survives: any_node, messages: { redelivered: 0 } }');
   const checks = [runCell(scenario, 'consumer_crash')];
-  const line = formatAcceptance(scenario, { checkedRuns: [], checks, flows: undefined });
-  expect(line).toContain('under_faults: { consumer_crash: { messages: { redelivered: any } } }');
+  const line = formatAcceptance(scenario, { checkedRuns: [], checks, flows: undefined })?.line ?? null;
+  expect(line).toMatch(/under_faults: \{ consumer_crash: \{ messages: \{ redelivered: "< \d+" \} \} \}/);
   expect(runCell(load(line!), 'consumer_crash').listFailures()).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 // A name of `accept` covers the damage of its own recorded cause, and no other.
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/engine/simulate.ts';
-import { warnOfAcceptance } from '../../../sim/commands/survival/acceptance.ts';
+import { formatAcceptance } from '../../../sim/commands/survival/acceptance.ts';
 import { formatFaultId, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { findColumnHazards } from '../../../sim/analysis/problems/unavoidable-hazards.ts';
 import { loadFile, loadText } from '../../../sim/scenario/load.ts';
@@ -34,7 +34,9 @@ function freezeLink(accept: string) {
 test('a loss fails without its name, and the line that adds the name has a warning', () => {
   const { check, columns } = freezeLink('mnesia_split_brain');
   expect(columns).toContain('lost');
-  expect(warnOfAcceptance({ checkedRuns: [], checks: [check] })).toContain('lost messages');
+  expect(
+    formatAcceptance(check.plan.scenario, { checkedRuns: [], checks: [check], flows: undefined })?.warning,
+  ).toContain('lost messages');
   expect(freezeLink('duplicate_federation_link').columns).not.toContain('lost');
 });
 

@@ -13,7 +13,7 @@ import {
   tint,
 } from '../../../output/document/blocks.ts';
 import type { Block } from '../../../output/document/document.ts';
-import { formatAcceptance, warnOfAcceptance } from '../../survival/index.ts';
+import { formatAcceptance } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { NOT_JUDGED } from '../../../output/checks/describe-check.ts';
 import { isKnownGap } from '../../../scenario/results.ts';
@@ -72,9 +72,9 @@ export function describeAcceptingLines(sets: readonly SeedSet[]): Blocks {
     // The line has to wait for the grid.
     if (scenario.expect?.survival !== undefined && checks.length === 0) return null;
     const checkedRuns = own.flatMap((set) => set.checkedRuns);
-    const line = formatAcceptance(scenario, { checkedRuns, checks, flows: own[0]!.setup?.flows });
-    if (line === null) return null;
-    const warning = warnOfAcceptance({ checkedRuns, checks });
+    const accepting = formatAcceptance(scenario, { checkedRuns, checks, flows: own[0]!.setup?.flows });
+    if (accepting === null) return null;
+    const { line, warning } = accepting;
     return [
       command('Accept', files.length === 1 ? line : `${line} # ${toPrintable(file)}`),
       warning !== null && field('Warning', warning),

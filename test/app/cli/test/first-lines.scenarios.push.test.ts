@@ -50,7 +50,7 @@ describe.each(['default', 'dot', 'junit', 'tap', 'github'])('the reporter %s', (
 test('`run` and `verify` put the accepting line before the timeline', async () => {
   const { message } = await verify(lossy, { fix: false, seeds: 1 });
   for (const out of [await print('run', lossy, '--set', 'expect.lost=0'), message])
-    expect(out).toMatch(/^FAILED .*observed 8.*\nAccept +expect: \{ .*lost: "< 15" \}\nWarning /m);
+    expect(out).toMatch(/^FAILED .*observed 8.*\nAccept +expect: \{ .*lost: "< 15"[ }]+\nWarning /m);
 });
 
 describe('a pass', () => {

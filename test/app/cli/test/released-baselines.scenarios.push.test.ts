@@ -24,6 +24,7 @@ async function judge(scenario: string, baseline: string, ...words: string[]) {
 
 test.each([
   'limit-baseline.json',
+  '3.0.0/baseline.json',
   '2.2.0/races-baseline.json',
   '2.2.0/steps-baseline.json',
   ...['2.2', '2.4', '2.5', '2.6', '2.7', '2.8', '2.9'].map((minor) => `${minor}.0/baseline.json`),

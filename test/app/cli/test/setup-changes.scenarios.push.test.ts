@@ -6,6 +6,8 @@ import { listResilienceShortfalls } from '../../../../sim/commands/test/resilien
 import { reportSurvival } from '../../../../sim/commands/test/survival-report.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/rules/setup-risks.ts';
+import { listLostSafeguards } from '../../../../sim/commands/test/lost-safeguards.ts';
+import { listSafeguards } from '../../../../sim/commands/survival/safeguards.ts';
 
 const PRINT_SHOP = `name: print-shop
 rabbitmq: "4.2"
@@ -35,6 +37,7 @@ function survey(text: string) {
   };
   return {
     ...reportSurvival(check, new GridTally(), { latencies: {}, flows: undefined }, () => ''),
+    safeguards: listSafeguards(scenario),
     caveats: check.caveats.join(' '),
     failures: check.leadingRisks.map(({ text }) => text).join(' '),
   };
@@ -49,7 +52,7 @@ const {
   ...released
 } = sound.resilience;
 const compare = (before: typeof released, after: typeof sound) =>
-  listResilienceShortfalls(before, after, (name) => name).map(({ text }) => text);
+  listResilienceShortfalls(before, after, (name) => name, ['desk']).map(({ text }) => text);
 
 test.each([
   ['key: spoiled', 'key: archive', 'now dead-letters to queue "archive" (was queue "spoiled")'],
@@ -100,17 +103,20 @@ test.each([
   expect(compare(wait(was), { ...sound, resilience: wait(is) })).toHaveLength(Number(fails));
 });
 
+const compareSafeguards = (before: typeof sound, after: typeof sound) =>
+  listLostSafeguards(before.safeguards, after.safeguards).map(({ text }) => text);
+
 test('it is a regression if a client keeps its messages less safely', () => {
   const early = survey(PRINT_SHOP.replace('prefetch: 5', '$&, ack: early'));
-  expect(compare(sound.resilience, early)).toContain(
+  expect(compareSafeguards(sound, early)).toContain(
     'Consumer "press" no longer acknowledges only after processing',
   );
   const durable = survey(PRINT_SHOP.replace('stop: 5s', '$&, buffer: outbox'));
-  expect(compare(durable.resilience, sound)).toContain(
+  expect(compareSafeguards(durable, sound)).toContain(
     'Publisher "desk" no longer keeps its messages in an outbox',
   );
   const buffered = survey(PRINT_SHOP.replace('stop: 5s', '$&, buffer: 100'));
-  expect(compare(buffered.resilience, sound)).toEqual([expect.stringContaining('no longer buffers')]);
+  expect(compareSafeguards(buffered, sound)).toEqual([expect.stringContaining('no longer buffers')]);
   expect(compare(sound.resilience, durable)).toEqual([]);
 });
 

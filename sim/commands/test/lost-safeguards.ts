@@ -1,0 +1,39 @@
+/** Finds the safeguards that a setup has lost since its baseline. No run has to show what that costs. */
+import { quote } from '../../output/words/phrases.ts';
+import { type Safeguard, safeguardEffects } from '../survival/index.ts';
+import type { BaselineShortfall, StoredSafeguards } from './report.ts';
+
+const NOUNS = { queues: 'Queue', publishers: 'Publisher', consumers: 'Consumer' } as const;
+
+type SafeguardsByName = StoredSafeguards['queues'];
+
+export function listLostSafeguards(
+  before: StoredSafeguards,
+  after: StoredSafeguards,
+): readonly BaselineShortfall[] {
+  return (['queues', 'publishers', 'consumers'] as const).flatMap((owners) =>
+    listLosses(before[owners] ?? {}, after[owners] ?? {}).map(([name, safeguard]): BaselineShortfall => ({
+      kind: 'resilience',
+      was: 1,
+      is: 0,
+      text: `${NOUNS[owners]} ${quote(name)} no longer ${safeguardEffects[safeguard]}`,
+    })),
+  );
+}
+
+/** An owner whose name is gone is compared with the new one that has kept most of its safeguards, if there is any. */
+function listLosses(
+  before: SafeguardsByName,
+  after: SafeguardsByName,
+): readonly (readonly [name: string, safeguard: Safeguard])[] {
+  const added = Object.keys(after).filter((name) => !Object.hasOwn(before, name));
+  const known = Object.keys(safeguardEffects) as Safeguard[];
+  return Object.entries(before).flatMap(([old, had]) => {
+    const listLost = (name: string) =>
+      known
+        .filter((each) => had.includes(each) && !after[name]!.includes(each))
+        .map((each) => [name, each] as const);
+    const successors = Object.hasOwn(after, old) ? [old] : added;
+    return successors.map(listLost).toSorted((a, b) => a.length - b.length)[0] ?? [];
+  });
+}
