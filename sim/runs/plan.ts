@@ -3,6 +3,7 @@ import type { Scalar } from '../analysis/result/result.ts';
 import { judgeSeeds } from '../analysis/checks/judge-seeds.ts';
 import { NOTHING_NAMED } from '../scenario/expect-model.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
+import { isRandom } from '../scenario/queries/randomness.ts';
 import { toPrintable } from '../output/words/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
@@ -15,7 +16,7 @@ export interface PlannedSet {
   readonly scenario: Scenario;
   readonly firstSeed: number;
   readonly seeds: number;
-  /** `seeds` without those that a check adds for a fault. Each cell of `survives` has this many. */
+  /** `seeds` without those that a check adds for a fault or for chance. Each cell of `survives` has this many. */
   readonly baseSeeds?: number;
   /** For a cell of `survives`: gives a new run the verdict that it has in the grid. */
   readonly rejudge?: (run: ScenarioRun) => ScenarioRun;
@@ -29,7 +30,7 @@ interface SeedsWanted {
   readonly seedsLeast?: number;
 }
 
-/** One seed is one timing of a fault, which proves little, and cannot decide `sometimes`. */
+/** One seed is one timing of a fault or one draw of anything random, and cannot decide `sometimes`. */
 const SEVERAL_SEEDS = 5;
 
 export function planRuns(
@@ -53,7 +54,8 @@ export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): r
   return planRuns(files, wanted).map((plan) => {
     // Without `expect`, a check passes only if nothing goes wrong.
     const scenario = plan.scenario.expect ? plan.scenario : { ...plan.scenario, expect: NOTHING_NAMED };
-    const needsSeeds = listFaults(scenario).length > 0 || judgeSeeds(scenario.expect, []).length > 0;
+    const needsSeeds =
+      listFaults(scenario).length > 0 || isRandom(scenario) || judgeSeeds(scenario.expect, []).length > 0;
     const usual = needsSeeds ? SEVERAL_SEEDS : 1;
     return { ...plan, scenario, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
   });
