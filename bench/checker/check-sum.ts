@@ -13,7 +13,8 @@ export function checkSum(
   const count = (...reasons: JobReason[]): number =>
     work.groups.reduce((sum, { reason, messages }) => sum + (reasons.includes(reason) ? messages : 0), 0);
   const { lost, unconfirmed, dropped, unroutable, stuck, parked, refused } = scorecard;
-  const inColumns = lost + unconfirmed + dropped + unroutable + stuck + parked + refused - count('unsent');
+  const inColumns =
+    lost + unconfirmed + dropped + unroutable + stuck + parked + refused - count('unsent', 'lost_in_buffer');
   const unprocessed = inColumns + count('draining', 'stored') + work.intended;
   const processed = work.processed_once + work.processed_repeatedly;
 

@@ -14,9 +14,21 @@ export function countJobs(recording: RunRecording, state: JobState): AllowedRang
     min: jobs.reduce((sum, { states, min }) => sum + (states.length === 1 ? min : 0), 0),
     max: jobs.reduce((sum, { max }) => sum + max, 0),
   };
-  if (state !== 'refused') return range;
+  if (state !== 'refused' && state !== 'gone') return range;
   const unsent = countUnsent(recording);
-  return { min: range.min + unsent.min, max: range.max + unsent.max * countAudience(recording) };
+  const lost = countLostInBuffers(recording);
+  const { min, max } =
+    state === 'gone' ? { min: lost, max: lost } : { ...unsent, min: Math.max(0, unsent.min - lost) };
+  return { min: range.min + min, max: range.max + max * countAudience(recording) };
+}
+
+function countLostInBuffers(recording: RunRecording): number {
+  return recording
+    .events('buffer_dropped')
+    .reduce(
+      (sum, { fields }) => sum + (fields['reason'] === 'process_ended' ? Number(fields['messages']) : 0),
+      0,
+    );
 }
 
 /** The most jobs that one message can have: one for each queue, or for each reader of a stream. */
@@ -94,7 +106,8 @@ export function checkJobEffects({ lead, sentence }: Answer, recording: RunRecord
     const possible = new Set(
       jobsOf(recording).flatMap((job) => (job.states.includes(state) ? [job.message] : [])),
     );
-    const unsent = state === 'refused' ? countUnsent(recording).max : 0;
+    const lostUnsent = state === 'gone' ? countLostInBuffers(recording) : 0;
+    const unsent = state === 'refused' ? countUnsent(recording).max : lostUnsent;
     const isCountWrong = count < 1 || count > Math.min(listed, possible.size + unsent);
     const isTotalWrong =
       of < count ||

@@ -504,6 +504,8 @@ class JobReplay {
       known.includes('refused');
     // The last attempt shares the fate of that input.
     if (isRetried) known = [...known, 'waiting', 'gone'];
+    // Any other service acknowledges its input, so a refused output is lost, unless an alarm still holds it.
+    else if (spec !== undefined && 'ack' in spec && known.includes('refused')) known = [...known, 'gone'];
     // Without confirms, a redelivery of the input can replace a lost output, too.
     const isReplaceable =
       spec?.kind === 'service' &&

@@ -187,6 +187,7 @@ export class RunRecording {
       forwarded,
       linkRouted,
     ]);
+    frequent.delete(records.bufferDropped);
     frequent.delete(records.streamJumped);
     frequent.delete(records.streamResumed);
     journal.onAny((type, record) => {

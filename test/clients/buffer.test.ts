@@ -65,7 +65,7 @@ test('messages that are kept for republishing take room', () => {
 test.each(['kill_client', 'restart_client'])('only an outbox survives %s', (verb) => {
   const chaos = `${OUTAGE}, { at: 12s, ${verb}: shop }`;
   const { result, ...counts } = run(`${AMQP}, buffer: 100`, chaos);
-  expect(counts).toEqual({ processed: 5, unsent: 15 });
+  expect({ ...counts, lost: result.scorecard.lost }).toEqual({ processed: 5, unsent: 0, lost: 15 });
   expect(JSON.stringify(result.answer)).toContain('lost with its process');
   expect(run(`${AMQP}, buffer: outbox`, chaos)).toMatchObject({ processed: 20, unsent: 0 });
 });

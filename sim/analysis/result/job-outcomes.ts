@@ -40,7 +40,11 @@ export type RoutingCounts = Pick<RunResult['messages'], 'unroutable'>;
 /** A failure destroyed the message unprocessed, or took its route away, and its publisher was not told. */
 export function isLost({ reason, queue, had_route: hadRoute }: EndedJobs, routing: RoutingCounts): boolean {
   if (reason === 'unroutable') return hadRoute === true || queue !== '' || routing.unroutable === 0;
-  return reason === 'lost' || (reason === 'dead_letter_unroutable' && hadRoute === true);
+  return (
+    reason === 'lost' ||
+    reason === 'lost_in_buffer' ||
+    (reason === 'dead_letter_unroutable' && hadRoute === true)
+  );
 }
 
 /** A setting or a consumer discarded it unprocessed. */
@@ -52,6 +56,11 @@ const isUnconfirmed = ({ reason }: EndedJobs): boolean => reason === 'unconfirme
 
 /** True if the message was due while its publisher could not publish. */
 const isNeverSent = ({ reason }: EndedJobs): boolean => reason === 'unsent';
+
+/** True if no broker ever saw the message, so that it has no ID and is not among the published ones. */
+export function wasNeverPublished({ reason }: Pick<JobGroup, 'reason'>): boolean {
+  return reason === 'unsent' || reason === 'lost_in_buffer';
+}
 
 /** True if the message still waits at the end, and nothing shows that a longer run would process it. */
 const isStuck = ({ state, reason }: EndedJobs): boolean =>

@@ -94,7 +94,10 @@ function countStuck({ work }: Pick<RunResult, 'work'>): number {
 
 /** True if a failure destroyed the messages, or no queue took them. */
 function hasVanished({ state, reason, had_route: hadRoute }: JobGroup): boolean {
-  return state === 'gone' && (reason === 'lost' || reason === 'unroutable' || hadRoute === true);
+  return (
+    state === 'gone' &&
+    (reason === 'lost' || reason === 'lost_in_buffer' || reason === 'unroutable' || hadRoute === true)
+  );
 }
 
 function sumJobs(groups: readonly JobGroup[]): number {

@@ -45,12 +45,14 @@ export interface JobReasons {
     | 'timed_out'
     | 'call_failed';
   /**
-   * `lost`: a failure destroyed it. `discarded`: a consumer acknowledged it without processing it. `skipped`: a stream
-   * consumer continued after it. The dead-letter reasons: it found no queue, or would have closed a cycle.
+   * `lost`: a failure destroyed it. `lost_in_buffer`: it ended with the process of its publisher, which had not sent
+   * it yet. `discarded`: a consumer acknowledged it without processing it. `skipped`: a stream consumer continued after
+   * it. The dead-letter reasons: it found no queue, or would have closed a cycle.
    * `misrouted`: it was dead-lettered or republished to a queue that serves other consumers.
    */
   readonly gone:
     | 'lost'
+    | 'lost_in_buffer'
     | 'discarded'
     | 'skipped'
     | 'dead_letter_unroutable'

@@ -98,7 +98,7 @@ const standardSetup = {
   keep_unsent: {
     text: 'a publisher that keeps each message in an outbox until it is confirmed',
     settings: { buffer: 'any' },
-    outcomes: ['unsent'],
+    outcomes: ['unsent', 'lost_in_buffer'],
     signs: ['never_sent', 'publish_failed'],
     mayRepeat: true,
   },

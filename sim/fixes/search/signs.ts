@@ -2,6 +2,7 @@
  * Finds the symptoms in a run that call for a standard practice, such as publisher confirms, and the clients that show
  * each.
  */
+import { wasNeverPublished } from '../../analysis/result/job-outcomes.ts';
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
@@ -77,7 +78,7 @@ export function readSigns(
         )
       : false,
     publisher_stalled: isWaitCause && [...waiting, ...(is('unconfirmed') ? listPublishers(() => true) : [])],
-    never_sent: is('refused') && listPublishers(({ reason }) => reason === 'unsent'),
+    never_sent: is('refused', 'lost') && listPublishers(wasNeverPublished),
     work_interrupted: is('lost', 'stuck') && groups.flatMap(({ consumers, by = consumers }) => by),
     duplicates: repeating.flatMap(({ workloads }) => workloads),
     repeated_outputs: repeating.flatMap(({ sources }) => sources.map(({ name }) => name)),

@@ -153,5 +153,9 @@ function describeLineageBreak(queue: string, consumers: readonly string[], found
       return `Retry queue "${queue}" has no ${found.lacks}, so its messages never return to ${nameConsumers(consumers)}`;
     case 'deduplicated_without_output':
       return `Service "${found.service}" discarded the redelivered input as a duplicate, although its output had never been confirmed`;
+    case 'refused_output':
+      return `Service "${found.service}" acknowledged its inputs, although their outputs were ${found.refusal === 'unconfirmed' ? 'never confirmed' : found.refusal}`;
+    case 'endless_loop':
+      return `${formatSubject('service', found.services)} pass each message on in a loop, which leads back to queue "${queue}"`;
   }
 }

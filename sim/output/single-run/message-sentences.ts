@@ -15,7 +15,7 @@ import {
   NAMES_MAX,
 } from '../words/phrases.ts';
 import { MINOR_SHARE, rateGroup } from '../../analysis/result/ordering.ts';
-import { isLost, findMostProcessed } from '../../analysis/result/job-outcomes.ts';
+import { wasNeverPublished, isLost, findMostProcessed } from '../../analysis/result/job-outcomes.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
 import type { JobGroup, JobReason } from '../../analysis/result/work.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
@@ -45,7 +45,7 @@ export interface JobFacts
 }
 
 type Phrases = ReturnType<typeof createPhrases>;
-type AdverseReason = Exclude<JobReason, 'draining' | 'not_due' | 'stored'>;
+type AdverseReason = Exclude<JobReason, 'lost_in_buffer' | 'draining' | 'not_due' | 'stored'>;
 
 /** The kind of a problem is that of its reason, or else that of its state. */
 const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
@@ -286,21 +286,21 @@ function countComparable(groups: readonly JobGroup[], facts: JobFacts): number {
       (calls, name) => calls + (byWorkload.get(name)?.calls ?? 0),
       0,
     );
-  if (work.end_to_end && groups[0]!.reason !== 'unsent') return countOfPublishers(groups, facts, 'published');
+  if (work.end_to_end && !wasNeverPublished(groups[0]!)) return countOfPublishers(groups, facts, 'published');
   const subscribers = new Set(groups.map(({ consumers }) => consumers.join()));
   const own = work.by_consumer[groups[0]!.consumers[0] ?? ''];
   if (own !== undefined && subscribers.size === 1 && countJobs(groups) === countMessages(groups))
     return own.total + own.intended;
   return (
     (work.end_to_end?.entered ?? facts.messages.published) +
-    countMessages(work.groups.filter(({ reason }) => reason === 'unsent'))
+    countMessages(work.groups.filter(wasNeverPublished))
   );
 }
 
 /** The messages that these publishers sent, or would have sent. */
 function countPlanned(publishers: readonly string[], { work, byWorkload, countMessages }: JobFacts): number {
   const unsent = work.groups.filter(
-    (group) => group.reason === 'unsent' && group.publishers.some((name) => publishers.includes(name)),
+    (group) => wasNeverPublished(group) && group.publishers.some((name) => publishers.includes(name)),
   );
   return publishers.reduce(
     (sum, name) => sum + (byWorkload.get(name)?.published ?? 0),

@@ -1,4 +1,5 @@
 /** The jobs of a run by state and consumer, as `--details` shows them. */
+import { wasNeverPublished } from '../../analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { classifyGroup, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup, WorkCounts } from '../../analysis/result/work.ts';
@@ -19,7 +20,7 @@ export const FAN_OUT_REMARK = 'With fan-out, a message counts once for each subs
 
 /** True if jobs outnumber messages, which is the only time that people need to know the difference. */
 export function hasFanOut({ work, messages }: Pick<RunResult, 'work' | 'messages'>): boolean {
-  const unsent = work.groups.reduce((sum, { reason, jobs }) => sum + (reason === 'unsent' ? jobs : 0), 0);
+  const unsent = work.groups.reduce((sum, group) => sum + (wasNeverPublished(group) ? group.jobs : 0), 0);
   // A call that its server repeated counts once more for its caller.
   const ofCallers = work.groups
     .filter(

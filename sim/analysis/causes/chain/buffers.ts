@@ -29,7 +29,7 @@ export interface BufferDrop {
  */
 export function findBufferDrop(
   { records }: History,
-  { publishers, messages: unsent }: JobGroup,
+  { publishers, messages: unsent, reason: ending }: JobGroup,
   findHoldUp: () => Explanation | null,
 ): BufferDrop | null {
   const read = (entry: LoggedRecord) => records.read(entry, bufferDropped);
@@ -37,7 +37,8 @@ export function findBufferDrop(
     entries.reduce((sum, entry) => sum + entry.count * Number(read(entry).messages), 0);
   const drops = records
     .listSeries(bufferDropped)
-    .filter((entry) => publishers.includes(read(entry).workload));
+    .filter((entry) => publishers.includes(read(entry).workload))
+    .filter((entry) => (read(entry).reason === 'process_ended') === (ending === 'lost_in_buffer'));
   const [largest] = [
     ...groupBy(drops, (entry) => `${read(entry).reason} ${read(entry).workload}`).values(),
   ].toSorted((a, b) => countMessages(b) - countMessages(a));

@@ -151,6 +151,7 @@ function splitUnsent(groups: readonly JobGroup[], facts: DamageFacts): readonly 
   return [...unsentByWorkload].flatMap(([publisher, batches]) => {
     const publisherGroups = groups.filter(({ publishers }) => publishers.includes(publisher));
     const total = sumMessages(batches);
+    if (total === 0) return [];
     const alone = { ...publisherGroups[0]!, publishers: [publisher], messages: total };
     const absences = explainer.history
       .client(publisher)

@@ -1,4 +1,5 @@
 /** Explains the problems of a finished run, each with its causal chain. */
+import { wasNeverPublished } from '../../result/job-outcomes.ts';
 import type { PerformedChaos } from '../../../scenario/run-ending.ts';
 import { listWaitingWorkloads, getPeriod } from '../../result/wait-cause.ts';
 import type { ClientWait } from '../../result/wait.ts';
@@ -211,7 +212,9 @@ export class Explainer {
       cause !== undefined &&
       cause.explanation?.chain?.onlySays !== 'run_ended' &&
       DECIDED_BY_LEDGER.has(group.reason);
-    const recorded = isDecided ? null : this.jobs.findEnd(group, leads);
+    // The records of a refused output show the refusal, and not the loss that follows from it.
+    const reason = leads.lineageBreak?.kind === 'refused_output' ? leads.lineageBreak.refusal : group.reason;
+    const recorded = isDecided ? null : this.jobs.findEnd({ ...group, reason }, leads);
     const end = leads.lineageBreak
       ? explainLineageBreak(group, leads.lineageBreak, recorded ?? cause?.explanation)
       : recorded;
@@ -219,6 +222,7 @@ export class Explainer {
       return this.build(
         [
           this.linkToSubscriber(end, group),
+          ...(reason !== group.reason && recorded ? [{ ...recorded, role: 'condition' as const }] : []),
           ...(end.condition ? [{ ...end.condition, role: 'condition' as const }] : []),
         ],
         {
@@ -250,7 +254,7 @@ export class Explainer {
 
   /** Builds the chain for messages that a publisher's buffer dropped before they were sent. Null for other jobs. */
   explainBufferDrop(group: JobGroup, leads: JobLeads): { chain: TracedChain; messages: number } | null {
-    if (group.reason !== 'unsent') return null;
+    if (!wasNeverPublished(group)) return null;
     const drop = findBufferDrop(this.history, group, () => this.holdUps.findUnsent(group, leads));
     return (
       drop && {

@@ -36,5 +36,9 @@ function listBreakKeys({ queue, consumers }: JobGroup, found: LineageBreak): rea
       return listKeys(consumers, ['retry.queue']);
     case 'deduplicated_without_output':
       return listKeys([found.service], ['dedupe']);
+    case 'refused_output':
+      return listKeys([found.service], found.refusal === 'returned' ? ['publish.mandatory'] : ['ack']);
+    case 'endless_loop':
+      return listKeys(found.services, ['publish.routing_key']);
   }
 }

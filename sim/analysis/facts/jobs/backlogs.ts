@@ -67,7 +67,8 @@ export function judgeBacklogs(
   };
 
   for (const group of waiting) {
-    const { reason, poison } = group;
+    const { reason, poison, sources } = group;
+    if (sources.lineageBreak?.kind === 'endless_loop') continue;
     if (reason === 'circling' && isWorkedOff(group))
       Object.assign(group, { reason: 'draining', isOnlySlow: true });
     const mayBeLate = reason === 'no_reply' || reason === 'stalled' || (reason === 'circling' && !poison);

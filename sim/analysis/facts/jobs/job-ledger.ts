@@ -41,6 +41,7 @@ import { ProcessedSeries } from './processed-series.ts';
 import type { MissedJobs } from './missed-jobs.ts';
 import { listUntracedTargets } from './missed-targets.ts';
 import { OutcomeClock } from './outcome-clock.ts';
+import { type TrafficPeriod, TrafficPeriods } from './traffic-periods.ts';
 import { OutcomeTable } from './outcome-table.ts';
 import type { Timetables } from '../messages/timetables.ts';
 
@@ -65,11 +66,13 @@ export interface WorkMetrics {
   readonly untracedQueues: readonly string[];
   /** Queues that redeliver messages repeatedly, but whose consumers are working them off. */
   readonly slowQueues: ReadonlySet<string>;
+  /** When each queue and client had messages. */
+  readonly listTraffic: () => readonly TrafficPeriod[];
   /** When a job was last processed, or moved on to another queue; -1 if none was. */
   readonly lastProgressUs: number;
   /** How many of the confirmed messages are copies for retries and error queues. */
   readonly confirmedCopies: number;
-  /** The number of messages that a client should have sent, and did not. */
+  /** The number of messages that a client should have sent, and did not, apart from those that its buffer lost. */
   readonly countUnsent: (client: string) => number;
   readonly unsentByWorkload: ReadonlyMap<string, readonly UnsentBatch[]>;
   /** The number of messages that have a job in any of these groups. */
@@ -97,6 +100,7 @@ export class JobLedger {
   readonly roles: Roles;
   readonly processed: ProcessedSeries;
   private readonly unsent: Unsent;
+  private readonly traffic: TrafficPeriods;
 
   /** Subscribe before the other watchers of the ledger, and call `watch` after them. */
   constructor(
@@ -111,6 +115,7 @@ export class JobLedger {
     this.roles = new Roles(journal, scenario.workloads);
     this.processed = new ProcessedSeries(this.jobs, this.roles, scenario.workloads);
     this.unsent = new Unsent(journal, accounts, this.roles, timetables);
+    this.traffic = new TrafficPeriods(this.jobs);
     watchMoves(journal, this.jobs, this.roles, history);
     watchDelayedJobs(journal, this.jobs, history);
     watchChosenRoutes(journal, this.jobs, scenario);
@@ -119,6 +124,7 @@ export class JobLedger {
 
   watch(): void {
     watchJobs(this.journal, this.jobs, this.roles, this.history, this.processed);
+    this.traffic.watch(this.journal);
   }
 
   /** Whatever becomes of a job from now on is an artefact of closing the clients and draining the queues. */
@@ -147,6 +153,8 @@ export class JobLedger {
     const clock = new OutcomeClock(jobs, lossClock);
     const routing = jobs.accounts.totals();
     const unsent = this.unsent.list(scenario.workloads, endUs, history);
+    const listRefused = (client: string) =>
+      (unsent.get(client) ?? []).filter(({ lostUs }) => lostUs === undefined);
     const isBound = (exchange: string): boolean =>
       scenario.topology?.bindings.some(
         ({ source, vhost }) => formatDisplayName(vhost, source) === exchange,
@@ -218,6 +226,7 @@ export class JobLedger {
         },
       }),
       interruptions: jobs.interruptions,
+      listTraffic: () => this.traffic.list(context, scenario.workloads, metrics),
       lastProgressUs: jobs.lastProgressUs,
       confirmedCopies: tally.confirmedCopies,
       work: {
@@ -247,11 +256,11 @@ export class JobLedger {
       untracedQueues: listUntracedTargets(context),
       workSources: new Map(listed.map(([{ sources }, group]) => [group, sources])),
       measureFlow: (queue) => jobs.measureFlow(queue),
-      countUnsent: (client) => (unsent.get(client) ?? []).reduce((sum, { messages }) => sum + messages, 0),
+      countUnsent: (client) => listRefused(client).reduce((sum, { messages }) => sum + messages, 0),
       unsentByWorkload: new Map(
         [...groupBy([...unsent], ([client]) => roles.find(client).workload)].map(([workload, own]) => [
           workload,
-          own.flatMap(([, batches]) => batches),
+          own.flatMap(([client]) => listRefused(client)),
         ]),
       ),
       countMessages: createMessageCounter(classes, closed),

@@ -94,7 +94,8 @@ export function decideState(
   if (active !== undefined) {
     const { isDelay, hasLink, isConsumed, workloads } = subscribers.get(active.queue);
     const attempts = stops.reduce((sum, stop) => sum + stop.attempts, 0);
-    const isCircling = job.isPoison || attempts >= (isDelay ? 1 : CIRCLING_ATTEMPTS);
+    const services = subscribers.findLoop(active.queue);
+    const isCircling = job.isPoison || services.length > 0 || attempts >= (isDelay ? 1 : CIRCLING_ATTEMPTS);
     // Until a delay queue has released a message, the run does not show what happens next.
     const usual = isDelay && !jobs.expiryRoutes.has(active.queue) ? 'delayed' : 'draining';
     return {
@@ -106,6 +107,7 @@ export function decideState(
       // A job that has moved to a queue with consumers now waits for these.
       consumers: isConsumed && !isCircling ? workloads : job.consumers,
       subscription: isDelay && !hasLink ? null : jobs.getCopyJobs(active.copies).subscription,
+      ...(services.length > 0 && { lineageBreak: { kind: 'endless_loop', services } }),
     };
   }
   const delayed = holding.find(({ held }) => held === 'not_due');

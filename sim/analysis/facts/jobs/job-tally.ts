@@ -202,9 +202,9 @@ export class JobTally implements JobSink {
       if (messageClass !== null) messageClass.messages += jobs;
       if (!isFurther && origin.isDelivered === true) group.delivered += jobs;
     };
-    const plot = (publishedUs: number, jobs: number, message?: MessageKey): void => {
+    const plot = (publishedUs: number, jobs: number, message?: MessageKey, lostUs?: number): void => {
       const example = message?.publisher.formatName(message.sequence) ?? '';
-      const outcomeUs = this.clock.findUs(job, origin, publishedUs, message);
+      const outcomeUs = lostUs ?? this.clock.findUs(job, origin, publishedUs, message);
       const atUs = state === 'processed_repeatedly' ? publishedUs : outcomeUs;
       group.oldestUs = Math.min(group.oldestUs, publishedUs);
       if (atUs < group.fromUs) {
@@ -259,10 +259,10 @@ export class JobTally implements JobSink {
           plot(timeUs, jobs, { publisher, sequence: first }),
         );
       },
-      addUnsent: ({ timeUs, messages }) => {
+      addUnsent: ({ timeUs, messages, lostUs }) => {
         count(messages);
         group.sources.unsent.push({ timeUs, messages });
-        plot(timeUs, messages);
+        plot(timeUs, messages, undefined, lostUs);
       },
     };
   }

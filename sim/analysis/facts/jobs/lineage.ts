@@ -34,7 +34,11 @@ import {
 export type LineageBreak =
   | { readonly kind: 'misrouted'; readonly target: string; readonly isDeadLetter: boolean }
   | { readonly kind: 'retry_never_returns'; readonly lacks: string }
-  | { readonly kind: 'deduplicated_without_output'; readonly service: string };
+  | { readonly kind: 'deduplicated_without_output'; readonly service: string }
+  | { readonly kind: 'refused_output'; readonly service: string; readonly refusal: OutputRefusal }
+  | { readonly kind: 'endless_loop'; readonly services: readonly string[] };
+
+export type OutputRefusal = 'returned' | 'nacked' | 'unconfirmed';
 
 export interface TraceContext {
   readonly jobs: JobAccounts;

@@ -102,8 +102,8 @@ class RangeCollector implements JobSink {
     return [
       {
         add: (publisher, from, to) => this.add(fates, publisher, from, to),
-        addUnsent: ({ timeUs, messages, first }, client) => {
-          const range = { client, from: first, to: first + messages, publishedUs: timeUs, atUs: timeUs };
+        addUnsent: ({ timeUs, messages, first, lostUs = timeUs }, client) => {
+          const range = { client, from: first, to: first + messages, publishedUs: timeUs, atUs: lostUs };
           for (const fate of fates) this.ranges.push({ fate, ...range });
         },
       },

@@ -1,4 +1,5 @@
 /** Corrects the state of a traced job by what only its publisher knows: confirms, returns, calls and failed outputs. */
+import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import type { Decision } from '../messages/decisions.ts';
 import type { PublisherAccount } from '../messages/accounts.ts';
 import { hasAnyFlag, hasFlag } from '../messages/flags.ts';
@@ -6,13 +7,15 @@ import { IdFlag } from '../messages/message-flags.ts';
 import { CallFlag } from './job-accounts.ts';
 import type { TracedJob } from './job-state.ts';
 import type { JobCounter } from './job-sink.ts';
-import type { TraceContext } from './lineage.ts';
+import type { OutputRefusal, TraceContext } from './lineage.ts';
 import { hasArrived, type ServiceInput } from './open-outputs.ts';
 import type { PublishClock } from './publish-clock.ts';
 import type { ClientRole } from './roles.ts';
 import { traceInput } from './trace-message.ts';
 import type { SurplusOutputs } from './surplus-outputs.ts';
 import type { SettleContext } from './settle-jobs.ts';
+
+const OUTPUT_REFUSALS: readonly OutputRefusal[] = ['returned', 'nacked', 'unconfirmed'];
 
 export class PublisherView {
   private readonly role: ClientRole;
@@ -40,11 +43,12 @@ export class PublisherView {
     const isConfirmed = hasFlag(idFlags, IdFlag.confirmed);
     const correctedJobs = jobs
       .flatMap((job) => keepDuplicate(job, this.addPublisherView(job, sequence, idFlags)))
-      .flatMap((job) =>
-        this.isFailedOutput(job, sequence)
-          ? this.followInput({ ...job, isFailedOutput: true }, sequence)
-          : job,
-      );
+      .flatMap((job) => {
+        if (this.isFailedOutput(job, sequence))
+          return this.followInput({ ...job, isFailedOutput: true }, sequence);
+        // The outputs of a handler module are not attempts at the same thing, so none replaces another.
+        return isRefusedOutput(job, role) ? this.loseOutput(job) : job;
+      });
     const end = this.findLastDecision(sequence);
     // A channel sends a message to a classic queue only once. If it never arrived, it vanished then, and not when its
     // publisher lost the connection.
@@ -64,10 +68,23 @@ export class PublisherView {
     });
   }
 
-  private isFailedOutput({ state, reason }: TracedJob, sequence: number): boolean {
+  private isFailedOutput(job: TracedJob, sequence: number): boolean {
     const { publisher, role } = this;
-    if (role.retriesOutputs) return state === 'refused';
-    return role.repeatsOutputs && reason === 'lost' && !hasArrived({ publisher, sequence });
+    if (role.retriesOutputs) return job.state === 'refused';
+    const hasFailed = job.reason === 'lost' || isRefusedOutput(job, role);
+    return role.repeatsOutputs && hasFailed && !hasArrived({ publisher, sequence });
+  }
+
+  /** The service has acknowledged the input, so the work exists nowhere, although the service knows of the refusal. */
+  private loseOutput(job: TracedJob): TracedJob {
+    const { workload: service } = this.role;
+    const refusal = OUTPUT_REFUSALS.find((each) => each === job.reason);
+    return {
+      ...job,
+      state: 'gone',
+      reason: 'lost',
+      ...(refusal && { lineageBreak: { kind: 'refused_output', service, refusal } }),
+    };
   }
 
   /** A failed output of a service shares the outcome of its input, unless a later attempt has replaced it. */
@@ -83,9 +100,7 @@ export class PublisherView {
       return [{ ...job, state: 'waiting', reason, queue: input.copies.queue.name }];
     }
     const lineageBreak = { kind: 'deduplicated_without_output', service: this.role.workload } as const;
-    return [
-      { ...job, state: 'gone', reason: 'lost', ...(inputState === 'deduplicated' && { lineageBreak }) },
-    ];
+    return [{ ...this.loseOutput(job), ...(inputState === 'deduplicated' && { lineageBreak }) }];
   }
 
   /** Closing the clients can overtake their last publishes, which is the end of the run and no failure. */
@@ -139,6 +154,10 @@ export class PublisherView {
       return { ...job, state: 'refused', reason: isNacked ? 'nacked' : 'unconfirmed' };
     return job;
   }
+}
+
+function isRefusedOutput({ reason }: TracedJob, { spec }: ClientRole): boolean {
+  return spec !== null && isSubscriber(spec) && OUTPUT_REFUSALS.some((each) => each === reason);
 }
 
 /** Keeps the server's job beside the caller's if the server processed the call more than once. */

@@ -67,14 +67,19 @@ export function* settleJobs(context: SettleContext, sink: JobSink): Generator<vo
   }
   for (const [client, batches] of context.unsent) {
     const origin = { publisher: context.roles.find(client).workload, isConfirmed: false, decision: null };
-    const counters = new Map<RouteAudience, readonly JobCounter[]>();
+    const ofRefused = new Map<RouteAudience, readonly JobCounter[]>();
+    const ofLost = new Map<RouteAudience, readonly JobCounter[]>();
     for (const [audience, batch] of dealUnsent(batches, rotations.get(client) ?? [[]])) {
+      const isLost = batch.lostUs !== undefined;
       const create = () =>
-        sink.createCounters(listUnroutedJobs(context, audience ?? [], 'refused', 'unsent'), {
-          ...origin,
-          isForNobody: audience === null,
-        });
-      for (const counter of getOrInsert(counters, audience, create)) counter.addUnsent(batch, client);
+        sink.createCounters(
+          isLost
+            ? listUnroutedJobs(context, audience ?? [], 'gone', 'lost_in_buffer')
+            : listUnroutedJobs(context, audience ?? [], 'refused', 'unsent'),
+          { ...origin, isForNobody: audience === null },
+        );
+      for (const counter of getOrInsert(isLost ? ofLost : ofRefused, audience, create))
+        counter.addUnsent(batch, client);
     }
     yield;
   }

@@ -1,11 +1,12 @@
 /** Who is meant to process the messages of each queue, once the run has shown all consumers and routes. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import { isIdempotent, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import type { History } from '../cluster/history.ts';
 import type { QueueAccount } from '../messages/accounts.ts';
 import type { Stays } from '../messages/stays.ts';
 import type { JobAccounts } from './job-accounts.ts';
 import type { QueuePurposes } from './queue-purposes.ts';
-import type { Roles } from './roles.ts';
+import type { ClientRole, Roles } from './roles.ts';
 
 export interface JobSubscriber {
   /** The clients that consume the queue, or are meant to. */
@@ -28,6 +29,7 @@ export class Subscribers {
   readonly hasIdleConsumer: boolean;
   private readonly byQueue = new Map<string, JobSubscriber>();
   private readonly clients = new Map<string, readonly string[]>();
+  private readonly loops = new Map<string, readonly string[]>();
   private readonly ownWork = new Map<string, boolean>();
 
   constructor(
@@ -65,6 +67,36 @@ export class Subscribers {
           clients.length === 0 && (this.jobs.expiryRoutes.has(queue) || this.purposes.expiresOnward(queue)),
       };
     });
+  }
+
+  /**
+   * The services that pass every message of this queue on until it is back in the queue; empty if there is no such
+   * loop. A service that publishes straight to its own queue is retrying, which the lineage of a message shows.
+   */
+  findLoop(queue: string): readonly string[] {
+    return getOrInsert(this.loops, queue, () => {
+      const ways = new Map<string, readonly string[]>([[queue, []]]);
+      // The map grows while it is read.
+      for (const [from, before] of ways) {
+        const { clients, workloads } = this.get(from);
+        if (!clients.every((client) => passesAllOn(this.roles.find(client)))) continue;
+        const [first = [], ...others] = clients.map((client) => this.listOutputQueues(client));
+        const services = [...before, ...workloads];
+        // Competing consumers that publish to different queues let a message out sooner or later.
+        for (const next of first.filter((each) =>
+          others.every((own) => own.length === 0 || own.includes(each)),
+        )) {
+          if (next === queue && from !== queue) return services;
+          if (!ways.has(next)) ways.set(next, services);
+        }
+      }
+      return [];
+    });
+  }
+
+  private listOutputQueues(client: string): readonly string[] {
+    const publisher = this.jobs.accounts.publishers.find(({ name }) => name === client);
+    return publisher?.copyAccounts.map(({ queue }) => queue.name) ?? [];
   }
 
   /**
@@ -135,4 +167,9 @@ export class Subscribers {
     for (const workload of workloads) clients.delete(workload);
     return [...clients];
   }
+}
+
+/** True for a service that publishes an output for each input, always with the same routing key. */
+function passesAllOn({ repeatsOutputs, routes, spec }: ClientRole): boolean {
+  return repeatsOutputs && routes === 1 && !(isIdempotent(spec!) && passesIdsOn(spec!));
 }

@@ -4,7 +4,7 @@ import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { computeLongestWorkUs, isCaller, isOriginator } from '../../../scenario/workload-roles.ts';
-import { publishSkipped } from '../../../world/records/messages.ts';
+import { bufferDropped, publishSkipped } from '../../../world/records/messages.ts';
 import type { History } from '../cluster/history.ts';
 import type { Span } from '../cluster/spans.ts';
 import { type Accounts, LONG_WAIT_US } from '../messages/accounts.ts';
@@ -23,6 +23,8 @@ const BATCHES_MAX = 200;
 export interface UnsentBatch {
   readonly timeUs: number;
   messages: number;
+  /** When the process ended that had them in its buffer. Absent if they were never taken into one. */
+  readonly lostUs?: number;
 }
 
 export interface NumberedBatch extends UnsentBatch {
@@ -36,14 +38,15 @@ export function* dealUnsent<Audience>(
   rotation: readonly Audience[],
 ): Generator<readonly [Audience, NumberedBatch], void> {
   let first = 1;
-  for (const { timeUs, messages: all } of batches) {
+  for (const batch of batches) {
+    const { messages: all } = batch;
     const shares = new Map<Audience, number>();
     for (let nth = 0; nth < Math.min(all, rotation.length); nth += 1) {
       const audience = rotation[(first - 1 + nth) % rotation.length]!;
       shares.set(audience, (shares.get(audience) ?? 0) + Math.ceil((all - nth) / rotation.length));
     }
     for (const [audience, messages] of shares) {
-      yield [audience, { timeUs, messages, first }];
+      yield [audience, { ...batch, messages, first }];
       first += messages;
     }
   }
@@ -59,7 +62,14 @@ export class Unsent {
     roles: Roles,
     private readonly timetables: Timetables,
   ) {
+    // The skipped turns of the dropped messages follow their record at once.
+    let lostTurns = 0;
+    journal.on(bufferDropped, ({ reason, messages }) => {
+      lostTurns = journal.text(reason) === 'process_ended' ? messages : 0;
+    });
     journal.on(publishSkipped, ({ timeUs, workload: client, durationUs }) => {
+      const lostUs = lostTurns > 0 ? timeUs : undefined;
+      if (lostTurns > 0) lostTurns -= 1;
       const { name, lastPublishUs } = accounts.workload(client);
       const { spec } = roles.get(client);
       // Without a buffer, the first skipped publish is not counted, even if a frozen client is late.
@@ -71,8 +81,9 @@ export class Unsent {
       const batches = getOrInsert(this.skipped, name, () => []);
       const last = batches.at(-1);
       const dueUs = Math.max(0, timeUs - durationUs);
-      if (last !== undefined && dueUs < findBinEndUs(last.timeUs)) last.messages += 1;
-      else batches.push({ timeUs: dueUs, messages: 1 });
+      if (last !== undefined && last.lostUs === lostUs && dueUs < findBinEndUs(last.timeUs))
+        last.messages += 1;
+      else batches.push({ timeUs: dueUs, messages: 1, ...(lostUs !== undefined && { lostUs }) });
     });
   }
 

@@ -18,7 +18,7 @@ const OF_EITHER: ReadonlySet<JobReason> = new Set(['set_aside', 'misrouted', 'pr
 export function isFailedPublish({ state, reason, queue, home, isFailedOutput }: TracedJob): boolean {
   if (state === 'refused' || reason === 'no_reply' || (isFailedOutput === true && state === 'waiting'))
     return true;
-  return home === '' || (queue === '' && reason === 'lost');
+  return home === '' || (queue === '' && (reason === 'lost' || reason === 'lost_in_buffer'));
 }
 
 /** Says where a job went wrong, such as at its publish or in its queue. Its subscriber must not have processed it. */

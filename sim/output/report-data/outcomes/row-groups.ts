@@ -119,6 +119,7 @@ export function describeJobReason(
 /** The cause of jobs for which the ledger of messages has none. */
 const REASONS: Partial<Record<JobReason | 'missed', readonly [sentence: string, hazard?: string]>> = {
   lost: ['A failure destroyed the messages before they were processed'],
+  lost_in_buffer: ["The messages were in their publisher's memory when its process ended"],
   missed: ['The broker had no route to their queue when the messages arrived', 'HAZ-1'],
   unroutable: ['The broker discarded messages that matched no binding', 'HAZ-1'],
   dead_letter_unroutable: ['Queue "{queue}" dead-lettered messages to no queue'],
