@@ -8,7 +8,9 @@
 import type { SettledFacts } from './causes/settle-facts.ts';
 import { collectEvidence } from './checks/evidence.ts';
 import { measureCoverage, type MeasuredCoverage } from './setup-notes/setup-coverage.ts';
-import { measureProof, listGapsOfCheck } from './setup-notes/proof.ts';
+import { isUnusedQueue, measureProof, listGapsOfCheck } from './setup-notes/proof.ts';
+import { listGuaranteeGaps } from './setup-notes/guarantee-gaps.ts';
+import { findFaultWithoutTraffic } from './setup-notes/idle-faults.ts';
 import { judge, type JudgedRun } from './checks/expectations.ts';
 import type { NoteMoments } from './setup-notes/moments.ts';
 import { isRepair, listRunNotes, noteWaitingSteps } from './setup-notes/of-run.ts';
@@ -58,6 +60,9 @@ export function reachVerdict(
   const proof = measureProof(performedScenario, metrics, history, notes, finishedRun);
   const evidence = collectEvidence(metrics, atEnd ?? NOTHING_SEEN, {
     gaps: listGapsOfCheck(scenario, metrics, proof.gaps),
+    listGuaranteeGaps: () => listGuaranteeGaps(scenario, metrics, facts),
+    faultWithoutTraffic: findFaultWithoutTraffic(facts, metrics, history),
+    isUnusedQueue: (queue) => isUnusedQueue(queue, scenario, metrics),
     flows,
     resources: facts.resources,
     timeline: timeline.events,

@@ -70,6 +70,8 @@ export interface Scenario {
   readonly seeds: number | null;
   /** Values of the scenario's matrix cell by path, as written in the file; `{}` without a matrix. */
   readonly matrix: { readonly [path: string]: FieldValue };
+  /** Present if the cells of the matrix put a fault on every node in turn. */
+  readonly sweepsNodes?: true;
   readonly nodes: readonly NodeSpec[];
   /** Kubernetes around the nodes, which are pods of this set. Absent if the nodes are not pods. */
   readonly statefulSet?: StatefulSet;

@@ -201,6 +201,7 @@ export const proofGapKinds = [
   'idle_policy',
   'refused_definition',
   'idle_expectation',
+  'unsettled',
   'no_version',
   ...knownGapNames,
 ] as const;

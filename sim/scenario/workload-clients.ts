@@ -1,6 +1,6 @@
 /** Makes the clients of a workload: `shop.1` and so on. `{n}` in names stands for the number of each client. */
 import { type HandlingClient, MESSAGE_HANDLING } from '../catalog/clients/message-handling.ts';
-import { connectsLazily, LIBRARIES } from '../clients/library.ts';
+import { connectsLazily, getLibrary, LIBRARIES } from '../clients/library.ts';
 import { PROTOCOL_LIBRARIES } from '../clients/protocols/libraries.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { QueueDeclaration } from '../clients/workload-options.ts';
@@ -108,6 +108,11 @@ export function findTemporaryQueues(workloads: readonly Workload[]): ReadonlySet
 /** True if the workload's library leaves reconnecting and subscribing again to the application. */
 export function needsRecoveryCode({ library }: Workload): boolean {
   return LIBRARIES[library ?? 'amqplib'].needsRecoveryCode === true;
+}
+
+/** True if the workload's library picks one of several addresses at random. */
+export function shufflesAddresses(workload: Workload): boolean {
+  return workload.via.length > 1 && getLibrary(workload).addresses.includes('shuffled');
 }
 
 export function isLazyPublisher(workload: Workload): boolean {

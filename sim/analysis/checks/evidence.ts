@@ -44,6 +44,12 @@ export interface RunEvidence {
   readonly services?: RunResult['services'];
   /** What the run did not test, such as a fault that met no traffic. */
   readonly gaps?: readonly FoundGap[];
+  /** What the run lacks to prove a `guarantee`. */
+  readonly listGuaranteeGaps?: () => readonly FoundGap[];
+  /** The line of the first fault, if no client sent anything during the run. */
+  readonly faultWithoutTraffic?: number | undefined;
+  /** True if the queue got no message, and is not one that only gets messages when something fails. */
+  readonly isUnusedQueue?: (queue: string) => boolean;
   /** Which consumers received which routing keys. */
   readonly flows?: RunFlows;
   readonly resources?: RunResult['resources'];
@@ -56,7 +62,16 @@ export function collectEvidence(
   atEnd: ClusterAtEnd,
   observed: Pick<
     RunEvidence,
-    'timeline' | 'observations' | 'exercisedRules' | 'durationUs' | 'resources' | 'gaps' | 'flows'
+    | 'timeline'
+    | 'observations'
+    | 'exercisedRules'
+    | 'durationUs'
+    | 'resources'
+    | 'gaps'
+    | 'listGuaranteeGaps'
+    | 'faultWithoutTraffic'
+    | 'isUnusedQueue'
+    | 'flows'
   >,
 ): RunEvidence {
   let series: WindowSeries | undefined;

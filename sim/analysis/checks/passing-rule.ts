@@ -48,7 +48,7 @@ const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) 
   refused: ({ reason }) => reason === 'blocked',
 };
 
-/** The gaps that only fail `strict` and `survives`, because a sound setup can have them. */
+/** The gaps that a sound setup can have. They fail `strict` and `survives`, and the first two also a `guarantee`. */
 const STRICT_ONLY_GAPS: ReadonlySet<ProofGapKind> = new Set([
   'nothing_consumed',
   'idle_consumer',
@@ -70,7 +70,11 @@ export function checkUnwritten(
   const { otherDamage } = expect;
   const blocks = otherDamage === 'strict' ? [expect] : [expect, ...matched];
   const path = otherDamage === 'strict' ? ['strict'] : [];
-  const failedGaps = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
+  const ofRun = otherDamage === 'any' ? [] : checkGaps(expect, evidence.gaps ?? []);
+  // A guarantee is written, so what it needs counts under `other_damage: any` too.
+  const needed = blocks.some(({ guarantee }) => guarantee) ? (evidence.listGuaranteeGaps?.() ?? []) : [];
+  const unreported = needed.filter(({ kind }) => !ofRun.some(({ gap }) => gap === kind));
+  const failedGaps = [...ofRun, ...checkGaps(expect, unreported, true)];
   // A gap in the traffic already says why the expectations had nothing to check.
   const isExplained = failedGaps.some(({ gap }) => gap === 'nothing_published' || gap === 'idle_expectation');
   const empty = isExplained ? null : findEmptyCheck(expect, written, evidence);
@@ -94,9 +98,13 @@ export function foldUnwritten({ line }: Expectations, checked: readonly JudgedCh
   return [...shown, { line, path: ['expect'], expected, observed: 'none', held: true, impliedBy: 'default' }];
 }
 
-function checkGaps(expect: Expectations, gaps: readonly FoundGap[]): readonly JudgedCheck[] {
+function checkGaps(
+  expect: Expectations,
+  gaps: readonly FoundGap[],
+  areNeeded = false,
+): readonly JudgedCheck[] {
   const { otherDamage, survival, allowedGaps = [] } = expect;
-  const failsOnAll = otherDamage === 'strict' || survival !== undefined;
+  const failsOnAll = areNeeded || otherDamage === 'strict' || survival !== undefined;
   // Without a line, `nothing_published` is about a scenario that has no publisher.
   const isMinor = ({ kind, line }: FoundGap): boolean =>
     STRICT_ONLY_GAPS.has(kind) || (kind === 'nothing_published' && line === undefined);

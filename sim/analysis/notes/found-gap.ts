@@ -5,6 +5,7 @@ import type { Note } from './note.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { GraphBinding } from '../../scenario/queries/binding-graph.ts';
 import { defineStatements, type Statement } from '../result/statement.ts';
+import type { UnsettledEnd } from '../../world/records/pending-change.ts';
 import type { ProofGap } from '../result/proof.ts';
 import type { KnownGap } from './known-gap.ts';
 
@@ -14,6 +15,10 @@ export interface GapSubjects {
   nothingPublished: [];
   silentPublisher: [publisher: string];
   nothingConsumed: [];
+  unproductiveConsumer: [consumer: string];
+  faultWithoutMessages: [];
+  emptyQueue: [queue: string];
+  unsettled: [end: UnsettledEnd, durationUs: number];
   nothingExpected: [];
   nothingAccepted: [];
   idleExpectation: [warning: NonNullable<Scenario['warnings']>[number]];

@@ -113,14 +113,16 @@ interface LateExpiry {
 interface FactsOfRun {
   /** Consumers work, and take fewer messages than come to their queue. */
   slow_consumers: { queue: string; taken: number; waiting: number; isStream: boolean };
-  /** Faults ended before the first publish, hit only nodes other than `used`, or hit clients that were away. */
+  /** Faults came before the traffic or in a pause, or hit only nodes, clients or queues that had no part in it. */
   fault_misses_traffic: {
     line: number;
     faultsUs: readonly number[];
     miss:
       | { readonly why: 'too_early'; readonly firstUs: number }
+      | { readonly why: 'pause'; readonly lastUs: number; readonly firstUs: number }
+      | { readonly why: 'empty_queue'; readonly queue: string }
       | { readonly why: 'elsewhere'; readonly used: readonly string[] }
-      | { readonly why: 'not_connected'; readonly clients: readonly string[] };
+      | { readonly why: 'not_connected' | 'no_messages'; readonly clients: readonly string[] };
   };
   /** Faults silenced nodes, but not for long enough that any node gave up on another. */
   strategy_not_triggered: { strategy: string; netTicktimeUs: number };

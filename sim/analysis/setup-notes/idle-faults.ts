@@ -1,28 +1,34 @@
-/** Notes on faults that met no traffic: they came at the wrong time, or hit what nobody used. */
-import { groupBy } from '../../kernel/get-or-insert.ts';
-import {
-  EVERY_LINK,
-  isLink,
-  toApplicationKey,
-  toHostKeys,
-  toLinkKey,
-  toProcessKeys,
-} from '../../scenario/chaos/verb.ts';
+/**
+ * Notes on idle faults. A fault is idle if no message is queued, in flight or due on what it hits, before the reactions
+ * to it end. Damage that has another cause does not change that.
+ */
+import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { ChaosRow, Scenario } from '../../scenario/model.ts';
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
-import { isOriginator } from '../../scenario/workload-roles.ts';
-import { listWaitingWorkloads } from '../result/wait-cause.ts';
+import { getWorkloadClients } from '../../scenario/workload-clients.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
+import { hasHit } from '../../world/records/step-report.ts';
+import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { StepFact } from '../facts/cluster/fact.ts';
 import type { History } from '../facts/cluster/history.ts';
-import type { LedgerMetrics } from '../causes/ledger.ts';
-import type { JobGroup } from '../result/work.ts';
-import { findBinEndUs } from '../facts/jobs/publish-clock.ts';
-import type { Note, NoteOf } from '../notes/note.ts';
-import { hasHit } from '../../world/records/step-report.ts';
-import { listHosts } from '../facts/cluster/states.ts';
+import type { Span } from '../facts/cluster/spans.ts';
+import type { TrafficPeriod } from '../facts/jobs/traffic-periods.ts';
+import type { NoteOf } from '../notes/note.ts';
+import type { CauseSummary } from '../result/result.ts';
+import { getPeriod, listWaitingWorkloads } from '../result/wait-cause.ts';
+import { SECOND_US } from '../../time.ts';
+import {
+  hitsOnlyUnused,
+  listClientHosts,
+  listHitClients,
+  listHitHosts,
+  listQueueHosts,
+  measureReach,
+  meet,
+} from './fault-reach.ts';
 
-type Miss = NoteOf<'fault_misses_traffic'>['miss'];
+type Miss = NoteOf<'fault_misses_traffic'>['miss'] | { readonly why: 'too_late'; readonly lastUs: number };
 type IdleFaultNote = NoteOf<'fault_misses_traffic' | 'load_over'>;
 
 interface PerformedFault {
@@ -30,29 +36,61 @@ interface PerformedFault {
   readonly row: ChaosRow;
 }
 
-export function noteIdleFaults(
-  scenario: Scenario,
-  performedChaos: PerformedChaos,
-  metrics: LedgerMetrics,
-  history: History,
-): readonly Note[] {
-  const faults = listPerformedFaults(performedChaos, history);
-  if (faults.length === 0 || metrics.work.total === 0) return [];
-  return noteFaults(faults, createTrafficView(scenario, performedChaos, metrics, history));
+export interface JudgedFault extends PerformedFault {
+  /** Null if the fault met traffic. */
+  readonly miss: Miss | null;
 }
 
-/** A note for each row of `chaos` of which no step met traffic. */
-export function noteIdleRows(
+/** Empty for a run without any message, which has a gap of its own. */
+export function judgeFaults(
   scenario: Scenario,
   performedChaos: PerformedChaos,
   metrics: LedgerMetrics,
   history: History,
-): readonly IdleFaultNote[] {
+): readonly JudgedFault[] {
   const faults = listPerformedFaults(performedChaos, history);
-  const traffic = createTrafficView(scenario, performedChaos, metrics, history);
-  return [...groupBy(faults, ({ row }) => row.index).values()]
-    .filter((own) => own.every((fault) => noteFaults([fault], traffic).length > 0))
-    .map((own) => noteFaults(own, traffic)[0]!);
+  const traffic = faults.length === 0 || metrics.work.total === 0 ? [] : metrics.listTraffic();
+  if (traffic.length === 0) return [];
+  const findMiss = createMissFinder(scenario, traffic, history);
+  const alone = faults.map((fault) => {
+    const { step, row } = fault;
+    const reach = measureReach(step, row.action, performedChaos, history);
+    const hasDamaged = metrics.causes.some((cause) => isBlamed(step, cause));
+    // A fault on an unused node can still hold clients up, for example if it takes the metadata store's leader away.
+    const holdsUp = metrics.waitCauses.some((wait) => {
+      if (!isBlamed(step, wait) || listWaitingWorkloads(wait).length === 0) return false;
+      const { from, until } = getPeriod(wait);
+      const span = { fromUs: from * SECOND_US, untilUs: (until ?? Infinity) * SECOND_US };
+      return traffic.some((period) => meet(period, span));
+    });
+    return { ...fault, reach, miss: hasDamaged || holdsUp ? null : findMiss(fault, reach) };
+  });
+  const effective = alone.filter(({ miss, row }) => miss === null && listHitClients(row.action).length === 0);
+  const sweeps = listSweeps(alone, scenario);
+  return alone.map(({ step, row, reach, miss }) => {
+    // Faults that overlap act together: two nodes that are down cost a majority, although neither does alone.
+    const isPartOfMore =
+      miss?.why === 'elsewhere' &&
+      (sweeps.has(row.action.verb) ||
+        isSweptByMatrix(row, scenario) ||
+        effective.some((other) => meet(other.reach, reach)));
+    return { step, row, miss: isPartOfMore ? null : miss };
+  });
+}
+
+/** Steps can share a line, so the time tells them apart. Causes have it to the millisecond. */
+function isBlamed(step: StepFact, { fault }: Pick<CauseSummary, 'fault'>): boolean {
+  return fault?.line === step.line && Math.abs(fault.time * SECOND_US - step.fromUs) < 1_000;
+}
+
+/** The line of the first fault, if no client sent anything, and no queue had a message. */
+export function findFaultWithoutTraffic(
+  performedChaos: PerformedChaos,
+  metrics: LedgerMetrics,
+  history: History,
+): number | undefined {
+  if (metrics.messages.published > 0 || metrics.listTraffic().length > 0) return undefined;
+  return listPerformedFaults(performedChaos, history)[0]?.row.line;
 }
 
 /** Lists the faults that hit something. The others are reported by the outcome of their step. */
@@ -67,146 +105,98 @@ function listPerformedFaults(
   });
 }
 
-interface TrafficView {
-  /** From this time on, no message is under way. */
-  readonly overUs: number;
-  readonly findMiss: (step: StepFact, row: ChaosRow) => Miss | null;
-}
-
-function createTrafficView(
-  scenario: Scenario,
-  performedChaos: PerformedChaos,
-  metrics: LedgerMetrics,
-  history: History,
-): TrafficView {
-  const overUs = findEndOfTrafficUs(scenario, metrics);
-  const findMiss = createMissFinder(scenario, performedChaos, history);
-  const waits = metrics.waitCauses.filter((waitCause) => listWaitingWorkloads(waitCause).length > 0);
-  if (waits.length === 0 && metrics.causes.length === 0 && metrics.work.gone === 0)
-    return { overUs, findMiss };
-  // No miss is reported for a fault that may be behind the problem, or that only hit other nodes.
-  const causeLines = new Set([...waits, ...metrics.causes].map(({ fault }) => fault?.line));
-  return {
-    overUs,
-    findMiss: (step, row) => {
-      const miss = causeLines.has(row.line) || causeLines.has(undefined) ? null : findMiss(step, row);
-      return miss?.why === 'elsewhere' ? null : miss;
-    },
-  };
-}
-
-/** Finds when traffic ended, or Infinity if queues hold messages to the end. Parked dead letters are not traffic. */
-function findEndOfTrafficUs(
-  { workloads }: Scenario,
-  { work, workCells, lastProgressUs, lastDeliveryUs, causes }: LedgerMetrics,
-): number {
-  const isQueued = ({ state, reason }: JobGroup): boolean =>
-    state === 'waiting' || (state === 'parked' && reason !== 'set_aside');
-  // A message may have waited for a long time before it was lost, and not every loss has an exact time.
-  if (work.groups.some((group) => isQueued(group) || group.reason === 'lost')) return Infinity;
-  // A surplus output of a service is not a job, but it is traffic.
-  if (work.end_to_end && causes.some(({ outcome, confirmed }) => outcome === 'lost' && confirmed > 0))
-    return Infinity;
-  const failedUs = workCells
-    .filter(({ kind }) => kind !== 'repeated')
-    .reduce((lastUs, { atUs }) => Math.max(lastUs, findBinEndUs(atUs)), 0);
-  // Intended losses have no times.
-  const stopsUs =
-    work.intended === 0 ? [] : workloads.filter(isOriginator).map(({ stopUs }) => stopUs ?? Infinity);
-  // A message that is delivered again is traffic until then, although its work was done before.
-  return Math.max(lastProgressUs, lastDeliveryUs, failedUs, ...stopsUs);
-}
-
-function noteFaults(
-  faults: readonly PerformedFault[],
-  { overUs, findMiss }: TrafficView,
-): readonly IdleFaultNote[] {
-  const misses = faults.flatMap(({ step, row }) => {
-    const miss = step.fromUs > overUs ? null : findMiss(step, row);
-    return miss === null ? [] : { line: row.line, atUs: step.fromUs, miss };
+/** The verbs that hit every node in turn, and meet traffic on some. Their author need not know which nodes are used. */
+function listSweeps(faults: readonly JudgedFault[], { nodes }: Scenario): ReadonlySet<string> {
+  const sweeps = [...groupBy(faults, ({ row }) => row.action.verb)].filter(([, own]) => {
+    const hit = new Set(own.flatMap(({ row }) => listHitHosts(row.action)));
+    return nodes.every(({ name, running }) => hit.has(name) || !running) && own.some(({ miss }) => !miss);
   });
-  const notes = [...groupBy(misses, ({ miss }) => JSON.stringify(miss)).values()].map(
-    (alike): IdleFaultNote => {
-      const { line, miss } = alike[0]!;
-      return {
-        kind: 'fault_misses_traffic',
-        line,
-        faultsUs: [...new Set(alike.map(({ atUs }) => atUs))],
-        miss,
-      };
-    },
+  return new Set(sweeps.map(([verb]) => verb));
+}
+
+function isSweptByMatrix({ action }: ChaosRow, { sweepsNodes, matrix }: Scenario): boolean {
+  return (
+    sweepsNodes === true && listHitHosts(action).some((host) => Object.values(matrix).flat().includes(host))
   );
-  const late = faults.find(({ step }) => step.fromUs > overUs);
-  return late === undefined
-    ? notes
-    : [...notes, { kind: 'load_over', line: late.row.line, loadUntilUs: overUs, faultUs: late.step.fromUs }];
 }
 
 function createMissFinder(
   scenario: Scenario,
-  { rowsOfSteps }: PerformedChaos,
+  traffic: readonly TrafficPeriod[],
   history: History,
-): (step: StepFact, row: ChaosRow) => Miss | null {
-  const hasBacklog = scenario.topology.queues.some(({ backlog }) => backlog !== undefined);
-  const startsUs = scenario.workloads.filter(isOriginator).map(({ startUs }) => startUs);
-  const firstUs = hasBacklog || startsUs.length === 0 ? 0 : Math.min(...startsUs);
-  const used = listUsedNodes(scenario, history);
-  const usedParts = listParts(used);
-  const allParts = listParts(scenario.nodes.map(({ name }) => name));
-  const isUnused = (part: string): boolean => allParts.has(part) && !usedParts.has(part);
-  // A fault elsewhere can still make a used node pause or restart.
-  const reaching = new Set(
-    used
+): (fault: PerformedFault, reach: Span) => Miss | null {
+  const specs = new Map(scenario.workloads.flatMap(getWorkloadClients).map(({ name, spec }) => [name, spec]));
+  const queueHosts = new Map<string, readonly string[]>();
+  return ({ step, row: { action } }, reach) => {
+    const met = traffic.filter((period) => meet(period, reach));
+    if (met.length === 0) return describeLull(traffic, reach);
+    const clients = collect(met, 'clients');
+    const hit = listHitClients(action);
+    if (hit.length > 0) {
+      const busy = clients.filter((name) => hit.includes(name) || hit.includes(specs.get(name)?.name ?? ''));
+      if (busy.length === 0) return { why: 'no_messages', clients: hit };
+      const isExposed = (name: string): boolean => {
+        const spec = specs.get(name);
+        // A buffer holds messages while its publisher has no connection.
+        if (spec !== undefined && isPublisher(spec) && spec.buffer !== undefined) return true;
+        return history.getWorkload(name).connections.all.some((connection) => meet(connection, step));
+      };
+      const needsConnection = getVerb(action).kind === 'fault';
+      return !needsConnection || busy.some(isExposed) ? null : { why: 'not_connected', clients: hit };
+    }
+    const queues = collect(met, 'queues');
+    if ('queue' in action && history.queues.find(action.queue) && !queues.includes(action.queue))
+      return { why: 'empty_queue', queue: action.queue };
+    const hosts = new Set([
+      ...collect(met, 'nodes'),
+      // An alarm blocks the publishers on every node.
+      ...history.alarms.all.flatMap((alarm) => (meet(alarm, reach) ? alarm.node : [])),
+      ...queues.flatMap((name) =>
+        getOrInsert(queueHosts, name, () => listQueueHosts(name, scenario, history)),
+      ),
+      ...clients.flatMap((name) => listClientHosts(name, specs.get(name), reach, scenario, history)),
+    ]);
+    const used = scenario.nodes.map(({ name }) => name).filter((name) => hosts.has(name));
+    // A fault elsewhere can still make a used node pause or restart.
+    const stopsUsed = used
       .flatMap((node) => history.node(node).outages.all)
-      .map(({ number }) => history.behind(number, 'step')),
-  );
-  const earlyRepairs = history.steps.all.flatMap(({ number, fromUs }) => {
-    const action = fromUs < firstUs ? rowsOfSteps.get(number)?.action : undefined;
-    return action === undefined ? [] : { number, parts: getVerb(action).repairs?.(action) ?? [] };
-  });
-  const isRepairedEarly = (step: StepFact, part: string): boolean =>
-    earlyRepairs.some(
-      ({ number, parts }) =>
-        number > step.number && (parts === EVERY_LINK ? isLink(part) : parts.includes(part)),
-    );
-  return (step, { action }) => {
-    const { fromUs, untilUs } = step;
-    const verb = getVerb(action);
-    // A step that is over at once, such as a kill, leaves something broken until another one repairs it.
-    const broken = verb.breaks(action);
-    const isRepaired = broken.length > 0 && broken.every((part) => isRepairedEarly(step, part));
-    if (isRepaired || (untilUs > fromUs && untilUs < firstUs)) return { why: 'too_early', firstUs };
-    const parts = [...broken, ...(verb.mayBreak?.(action) ?? [])];
-    if (parts.length > 0 && parts.every(isUnused) && !reaching.has(step)) return { why: 'elsewhere', used };
-    const clients = 'workloads' in action && verb.kind === 'fault' ? action.workloads : [];
-    const wasConnected = (client: string): boolean =>
-      history
-        .getWorkload(client)
-        .connections.all.some((each) => each.fromUs <= untilUs && each.untilUs >= fromUs);
-    return clients.length === 0 || clients.some(wasConnected) ? null : { why: 'not_connected', clients };
+      .some(({ number }) => history.behind(number, 'step') === step);
+    return !stopsUsed && hitsOnlyUnused(action, [...hosts], scenario) ? { why: 'elsewhere', used } : null;
   };
 }
 
-/**
- * The nodes that ever had a client or a replica. With a proxy, a shovel or federation in use, that may be any, and so
- * it may with a stream, whose first followers are not recorded.
- */
-function listUsedNodes({ nodes, topology }: Scenario, { clients, queues }: History): readonly string[] {
-  const names = nodes.map(({ name }) => name);
-  const connections = clients.connected().flatMap((name) => clients.get(name).connections.all);
-  const hosts = new Set([...connections.map(({ node }) => node), ...queues.all.flatMap(listHosts)]);
-  const hasLinks = topology.parameters.length + (topology.shovels?.length ?? 0) > 0;
-  const hasStream = queues.all.some(({ replicas }) => replicas.type === 'stream');
-  const isDirect = !hasLinks && !hasStream && [...hosts].every((host) => names.includes(host));
-  return isDirect ? names.filter((name) => hosts.has(name)) : names;
+/** Periods share their lists, so each list is read once. */
+function collect(periods: readonly TrafficPeriod[], key: 'queues' | 'clients' | 'nodes'): readonly string[] {
+  return [...new Set([...new Set(periods.map((period) => period[key]))].flat())];
 }
 
-/** Everything that a step can break on these nodes and between them. */
-function listParts(nodes: readonly string[]): ReadonlySet<string> {
-  return new Set([
-    ...toHostKeys(nodes),
-    ...toProcessKeys(nodes),
-    ...nodes.map(toApplicationKey),
-    ...nodes.flatMap((a) => nodes.map((b) => toLinkKey([a, b]))),
-  ]);
+/** Says when the traffic is, for a fault that meets none at all. */
+function describeLull(traffic: readonly TrafficPeriod[], { fromUs }: Span): Miss {
+  let lastUs = -Infinity;
+  let firstUs = Infinity;
+  for (const period of traffic)
+    if (period.untilUs < fromUs) lastUs = Math.max(lastUs, period.untilUs);
+    else firstUs = Math.min(firstUs, period.fromUs);
+  if (firstUs === Infinity) return { why: 'too_late', lastUs };
+  return lastUs === -Infinity ? { why: 'too_early', firstUs } : { why: 'pause', lastUs, firstUs };
+}
+
+/** One note for each reason. Of the faults after the traffic, only the first has one. */
+export function noteIdleFaults(faults: readonly JudgedFault[]): readonly IdleFaultNote[] {
+  const idle = faults.flatMap(({ step, row, miss }) =>
+    miss ? { line: row.line, atUs: step.fromUs, miss } : [],
+  );
+  return [...groupBy(idle, ({ miss }) => JSON.stringify(miss)).values()].map((alike): IdleFaultNote => {
+    const { line, atUs, miss } = alike[0]!;
+    if (miss.why === 'too_late') return { kind: 'load_over', line, loadUntilUs: miss.lastUs, faultUs: atUs };
+    const faultsUs = [...new Set(alike.map((each) => each.atUs))];
+    return { kind: 'fault_misses_traffic', line, faultsUs, miss };
+  });
+}
+
+/** A note for each row of `chaos` of which no step met traffic. */
+export function noteIdleRows(faults: readonly JudgedFault[]): readonly IdleFaultNote[] {
+  return [...groupBy(faults, ({ row }) => row.index).values()]
+    .filter((own) => own.every(({ miss }) => miss !== null))
+    .map((own) => noteIdleFaults(own)[0]!);
 }

@@ -15,7 +15,7 @@ import {
   noteUntracedLosses,
   noteUntriggeredStrategy,
 } from './blind-spots.ts';
-import { noteIdleFaults } from './idle-faults.ts';
+import { judgeFaults, noteIdleFaults } from './idle-faults.ts';
 import type { NoteMoments } from './moments.ts';
 import { listClientNotes, noteUnsentRetained } from './of-clients.ts';
 import { listConsumerNotes, findLongestFreezeUs } from './of-consumers.ts';
@@ -93,7 +93,7 @@ export function listRunNotes(
     ...noteUnappliedPolicies(scenario, ofFile),
     ...noteExceededClientLimits(scenario, metrics),
     ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performedChaos, history)),
-    ...(atEnd === null ? [] : noteIdleFaults(scenario, performedChaos, metrics, history)),
+    ...(atEnd === null ? [] : noteIdleFaults(judgeFaults(scenario, performedChaos, metrics, history))),
   ];
 }
 

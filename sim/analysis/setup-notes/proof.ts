@@ -3,17 +3,17 @@
  * Checks and baselines both use them.
  */
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
-import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
-import { collectDeclarations } from '../../scenario/declared.ts';
-import type { Scenario } from '../../scenario/model.ts';
-import { listFallbackQueues } from '../../scenario/queries/fallback-queues.ts';
+import { DEFAULT_VHOST, formatDisplayName, toPlainName } from '../../world/records/resource-name.ts';
+import { collectDeclarations, createHostClusterLookup } from '../../scenario/declared.ts';
+import type { Scenario, Workload } from '../../scenario/model.ts';
+import { listFailureTargets, listFallbackQueues } from '../../scenario/queries/fallback-queues.ts';
 import { matchesExchange } from '../../scenario/queries/policies-in-force.ts';
 import type { ProofGapKind } from '../../scenario/results.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
 import type { History } from '../facts/cluster/history.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
-import { noteIdleRows } from './idle-faults.ts';
+import { judgeFaults, noteIdleRows } from './idle-faults.ts';
 import type { Note } from '../notes/note.ts';
 import { listPolicyNotes } from './policies.ts';
 import { isExchangePolicyKey } from '../../catalog/rules/setting-purposes.ts';
@@ -52,7 +52,7 @@ export function measureProof(
       ? [{ kind: 'nothing_consumed', statement: makeGapStatement('nothingConsumed') }]
       : listIdleConsumers(scenario, metrics);
   const hasIdleSteps = notes.some(({ kind }) => kind === 'load_over' || kind === 'fault_misses_traffic');
-  const faults = hasIdleSteps ? noteIdleRows(scenario, performedChaos, metrics, history) : [];
+  const faults = hasIdleSteps ? noteIdleRows(judgeFaults(scenario, performedChaos, metrics, history)) : [];
   return {
     processed,
     gaps: [...consumers, ...steps, ...faults.map((note) => toGap('idle_fault', note)), ...ofFile],
@@ -90,28 +90,59 @@ function noteOtherPolicies(scenario: Scenario): readonly Note[] {
   );
 }
 
-/** A standby shares the jobs of its queue, and a consumer of dead letters is meant to have none. Neither is idle. */
-function listIdleConsumers(
+/**
+ * Lists the consumers that had no messages, or processed none. A standby shares the jobs of its queue or waits in
+ * another cluster, and a consumer of dead letters is meant to have none. Neither is idle.
+ */
+export function listIdleConsumers(
   scenario: Scenario,
   { work, byWorkload, byQueue }: LedgerMetrics,
 ): readonly FoundGap[] {
+  const { workloads, topology } = scenario;
   let fallbacks: ReadonlySet<string> | undefined;
-  return scenario.workloads.flatMap((workload): readonly FoundGap[] => {
+  const isRegular = (queue: string): boolean => !(fallbacks ??= listFallbackQueues(scenario)).has(queue);
+  const hasWork = ({ name }: Workload): boolean =>
+    Object.hasOwn(work.by_consumer, name) || (byWorkload.get(name)?.delivered ?? 0) > 0;
+  // Behind a shovel or a federation link, a queue of the same name is meant to get messages of its own.
+  const hasLinks = topology.parameters.length + (topology.shovels?.length ?? 0) > 0;
+  const findCluster = createHostClusterLookup(scenario);
+  const standsByElsewhere = ({ via }: Workload, queue: string): boolean =>
+    !hasLinks &&
+    workloads.some(
+      (other) =>
+        hasWork(other) &&
+        getWorkloadQueues(other).includes(queue) &&
+        findCluster(other.via[0]!.name) !== findCluster(via[0]!.name),
+    );
+  return workloads.flatMap((workload): readonly FoundGap[] => {
     const { name, line, vhost = DEFAULT_VHOST } = workload;
     const { consumes } = describeRole(workload);
     if (consumes.length === 0) return [];
-    const hasWork = Object.hasOwn(work.by_consumer, name) || (byWorkload.get(name)?.delivered ?? 0) > 0;
     const isEmpty = (queue: string): boolean => {
       const counts = byQueue.get(formatDisplayName(vhost, queue));
       return counts?.published === 0 && counts.delivered === 0;
     };
     const queues = getWorkloadQueues(workload)
-      .filter((queue) => !hasWork || (consumes.length > 1 && isEmpty(queue)))
-      .filter((queue) => !(fallbacks ??= listFallbackQueues(scenario)).has(queue));
-    if (queues.length === 0) return [];
-
-    return [{ kind: 'idle_consumer', line, statement: makeGapStatement('idleConsumer', name, queues) }];
+      .filter((queue) => !hasWork(workload) || (consumes.length > 1 && isEmpty(queue)))
+      .filter((queue) => isRegular(queue) && !standsByElsewhere(workload, queue));
+    if (queues.length > 0)
+      return [{ kind: 'idle_consumer', line, statement: makeGapStatement('idleConsumer', name, queues) }];
+    const own = work.by_consumer[name];
+    const hasProcessedNone = own !== undefined && own.processed_once + own.processed_repeatedly === 0;
+    return hasProcessedNone && getWorkloadQueues(workload).some(isRegular)
+      ? [{ kind: 'nothing_consumed', line, statement: makeGapStatement('unproductiveConsumer', name) }]
+      : [];
   });
+}
+
+/** True if the queue got no message, and is not one that only gets messages when something fails. */
+export function isUnusedQueue(queue: string, scenario: Scenario, { byQueue, work }: LedgerMetrics): boolean {
+  const { published = 0, delivered = 0 } = byQueue.get(queue) ?? {};
+  return (
+    published + delivered === 0 &&
+    !work.groups.some((group) => group.queue === queue) &&
+    !listFailureTargets(scenario).has(toPlainName(queue))
+  );
 }
 
 /** Lists the gaps that can fail a check: `ofRun`, and the gaps that only matter if the run is checked. */

@@ -6,8 +6,6 @@ import {
   toDisplayName,
   toResourceName,
 } from '../../world/records/resource-name.ts';
-import { listActionNodes } from '../../scenario/chaos/action-nodes.ts';
-import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { BindingGraph, type GraphBinding, type RoutedMessage } from '../../scenario/queries/binding-graph.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
@@ -15,6 +13,7 @@ import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { CoverageGap, RunFlows, SetupCoverage } from '../result/flows.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { listFaultEffects } from './fault-effects.ts';
+import { listHitHosts } from './fault-reach.ts';
 import type { Note, NoteOf } from '../notes/note.ts';
 import { disturbs } from './of-file.ts';
 import { dropRepeats, followDeadLetters, groupByQueue, listPublishedMessages } from './dead-letters.ts';
@@ -142,11 +141,4 @@ function listSparedNodes({ nodes }: Scenario, { steps }: PerformedChaos): readon
   // A step of Kubernetes, or one with a role, does not show its nodes.
   const isKnown = (hosts: readonly string[]): boolean => hosts.some((host) => names.includes(host));
   return hit.every(isKnown) ? names.filter((name) => !hit.flat().includes(name)) : [];
-}
-
-/** The nodes on the largest side of a partition carry on, unless another side is as large. */
-function listHitHosts(action: ChaosAction): readonly string[] {
-  if (action.verb !== 'partition') return listActionNodes(action);
-  const [largest = [], ...others] = action.groups.toSorted((a, b) => b.length - a.length);
-  return largest.length > (others[0]?.length ?? 0) ? others.flat() : action.groups.flat();
 }

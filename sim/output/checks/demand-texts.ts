@@ -26,6 +26,7 @@ const GAP_DEMANDS: Readonly<Record<Exclude<ProofGapKind, KnownGapName>, string>>
   idle_policy: 'a queue for this policy',
   refused_definition: 'an import that RabbitMQ accepts',
   idle_expectation: 'a run that could fail this expectation',
+  unsettled: 'a run that has settled',
   no_version: 'a release of RabbitMQ',
 };
 

@@ -1,4 +1,5 @@
 /** Words what a run fails to prove or to test. */
+import { describeUnsettled } from '../caveats/unsettled-caveat.ts';
 import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { GapSubjects, FoundGap } from '../../analysis/notes/found-gap.ts';
@@ -21,6 +22,11 @@ const describeGapStatement = createDescriber<GapSubjects>({
   noVersion: (assumed = DEFAULT_VERSION) =>
     `The scenario ran on RabbitMQ ${assumed}, and other releases behave differently. Name yours with "rabbitmq".`,
   nothingConsumed: () => 'No consumer processed a message.',
+  unproductiveConsumer: (consumer) => `Consumer ${quote(consumer)} processed none of its messages.`,
+  faultWithoutMessages: () =>
+    'The fault meets no traffic: no message was published. Add a publisher, or say under "expect" what the cluster should do.',
+  emptyQueue: (queue) => `This expectation cannot fail: queue ${quote(queue)} got no message.`,
+  unsettled: (end, durationUs) => describeUnsettled(end, durationUs)[0]!,
   idleConsumer: (consumer, queues) =>
     `Consumer "${consumer}" had nothing to consume from ${queues.includes('') ? 'its queue' : formatNounWithNames('queue', queues)}.`,
   refusedDefinition: ({ file, line, message }) => `${message} (${file}:${line}).`,

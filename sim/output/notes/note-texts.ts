@@ -249,8 +249,14 @@ function describeMiss(miss: NoteOf<'fault_misses_traffic'>['miss']): string {
   switch (miss.why) {
     case 'too_early':
       return `publishing does not start until ${formatMomentUs(miss.firstUs)}`;
+    case 'pause':
+      return `no message is published or waiting between ${formatMomentUs(miss.lastUs)} and ${formatMomentUs(miss.firstUs)}`;
+    case 'empty_queue':
+      return `queue "${miss.queue}" has no messages at that time`;
+    case 'no_messages':
+      return `${formatNounWithNames('client', miss.clients)} ${chooseVerb(miss.clients, 'has', 'have')} no messages at that time`;
     case 'elsewhere':
-      return `all clients and queue replicas are on ${listFew(miss.used, 'other nodes')}`;
+      return `the clients and queue replicas with messages are all on ${listFew(miss.used, 'other nodes')}`;
     case 'not_connected':
       return `${formatNounWithNames('client', miss.clients)} ${chooseVerb(miss.clients, 'is', 'are')} not connected at that time`;
   }

@@ -99,6 +99,7 @@ export function buildScenario(
     seed: written.seed,
     seeds: written.seeds ?? null,
     matrix,
+    ...(sweepsNodes(written.matrix ?? {}, nodes) && { sweepsNodes: true }),
     nodes,
     ...(statefulSet !== undefined && { statefulSet }),
     netTicktimeUs: findLongestTicktimeUs(written),
@@ -212,4 +213,10 @@ function buildProxies(checker: Checker, { proxies }: Written, nodes: readonly st
       line: at.line,
     };
   });
+}
+
+function sweepsNodes(axes: Readonly<Record<string, readonly unknown[]>>, nodes: Scenario['nodes']): boolean {
+  return Object.entries(axes).some(
+    ([path, values]) => path.startsWith('chaos.') && nodes.every(({ name }) => values.flat().includes(name)),
+  );
 }

@@ -3,8 +3,24 @@ import type { FieldTable, Scenario } from '../model.ts';
 import { createBindingMatcher } from '../predictions/binding-matcher.ts';
 import { describeRole, isSubscriber, listOwnObjects } from '../workload-roles.ts';
 
+/** The failure targets in which messages end up. */
+export function listFallbackQueues(scenario: Scenario): ReadonlySet<string> {
+  const queues = [
+    ...scenario.topology.queues,
+    ...scenario.workloads.flatMap((each) => listOwnObjects(each).queues),
+  ];
+  // In a retry loop, the work queue gets dead letters too. Unlike a final destination, it passes its own on.
+  const passesOn = (queue: string): boolean =>
+    queues.some(
+      (each) =>
+        ('name' in each ? each.name : each.queue) === queue &&
+        each.arguments['x-dead-letter-exchange'] !== undefined,
+    );
+  return new Set([...listFailureTargets(scenario)].filter((queue) => !passesOn(queue)));
+}
+
 /** The plain names of the queues behind dead-letter exchanges, alternate exchanges and consumers' error targets. */
-export function listFallbackQueues({ topology, workloads }: Scenario): ReadonlySet<string> {
+export function listFailureTargets({ topology, workloads }: Scenario): ReadonlySet<string> {
   const own = workloads.map(listOwnObjects);
   const queues = [...topology.queues, ...own.flatMap((each) => each.queues)];
   const tables: readonly FieldTable[] = [
@@ -34,13 +50,5 @@ export function listFallbackQueues({ topology, workloads }: Scenario): ReadonlyS
     const match = createBindingMatcher('topic', [{ key: routingKey }]);
     return !regular.has(exchange) || keys.some((key) => match(key).length > 0);
   });
-  // In a retry loop, the work queue gets dead letters too. Unlike a final destination, it passes its own on.
-  const passesOn = (queue: string): boolean =>
-    queues.some(
-      (each) =>
-        ('name' in each ? each.name : each.queue) === queue &&
-        each.arguments['x-dead-letter-exchange'] !== undefined,
-    );
-  const destinations = [...(exchanges.has('') ? keys : []), ...bound.map(({ queue }) => queue)];
-  return new Set(destinations.filter((queue) => !passesOn(queue)));
+  return new Set([...(exchanges.has('') ? keys : []), ...bound.map(({ queue }) => queue)]);
 }

@@ -101,8 +101,8 @@ describe.each(['3s', '20s'])('a backlog that is left after %s', (settle) => {
       { orders: stream({ 'x-max-age': '1h' }), biller: { arguments: { 'x-stream-offset': 'first' } } },
       false,
     ],
-  ])('passes a guarantee and a strict check only if a longer run does: %s', (_, setup, isDropped) => {
-    const expected = { strict: true, guarantee: 'at_least_once' };
+  ])('if accepted, passes a guarantee only if a longer run does: %s', (_, setup, isDropped) => {
+    const expected = { strict: true, guarantee: 'at_least_once', accept: 'unsettled' };
     expect(listObserved(runBacklog(setup, settle, expected))).toEqual(
       isDropped ? ['unknown', 'unknown'] : [],
     );
@@ -157,7 +157,7 @@ test.each(['8s', '9s', '10s', '11s'])(
       payments: { arguments: { 'x-message-ttl': 20_000 } },
       ledger: { processing_time: '2300ms' },
     };
-    const expected = { guarantee: 'at_least_once' };
+    const expected = { guarantee: 'at_least_once', accept: 'unsettled' };
     expect(runBacklog(setup, settle, expected).failures).toMatchObject([
       { expected: 'guarantee: at_least_once', observed: 'unknown' },
       { expected: 'dropped = 0 (by default)', observed: 'unknown' },

@@ -68,7 +68,32 @@ function check(setup: string, expected: string) {
   };
 }
 
+/** Queue `mail` has no binding, so its consumer gets nothing. */
+const UNBOUND = `${SOUND.replace('queues: [', 'queues: [{ name: mail }, ')}
+  - { name: mailer, consume: { queue: mail } }`;
+
 const FAILING = {
+  'a guarantee and a consumer without messages': [UNBOUND, 'guarantee: at_least_once', 'idle_consumer'],
+  'nothing but such a guarantee': [UNBOUND, 'guarantee: at_least_once, other_damage: any', 'idle_consumer'],
+  'a guarantee although every message is poison': [
+    POISON.replace('25%', '100%'),
+    'guarantee: exactly_once',
+    'nothing_consumed',
+  ],
+  'a guarantee although one of two consumers processes nothing': [
+    `${POISON.replace('25%', '100%').replace('queues:', 'queues:\n  - { name: mail }')}
+  - { name: web, publish: { routing_key: mail, messages: 5, confirms: true } }
+  - { name: mailer, consume: { queue: mail } }`,
+    'guarantee: at_least_once',
+    'nothing_consumed',
+  ],
+  'a guarantee in a run that ends before a partition is noticed': [
+    `${SOUND}\nsettle: 2s\nchaos: [{ at: 15s, partition: [mq3] }]`,
+    'guarantee: at_least_once',
+    'unsettled',
+  ],
+  'a fault without any message': [`${IDLE}\nchaos: [{ at: 5s, kill: mq1, for: 3s }]`, '', 'idle_fault'],
+  'a limit on a queue without messages': [UNBOUND, 'queues: { mail: { lost: 0 } }', 'idle_expectation'],
   'a loss beside a limit on the outage': [TRANSIENT, 'outage: "< 1m"', 'lost'],
   'a misspelt routing key beside "lost: 0"': [
     SOUND.replace('routing_key: orders', 'exchange: amq.direct, routing_key: ordres'),
@@ -167,6 +192,35 @@ test.each([
   [FULL, 'guarantee: at_least_once, refused: 5'],
   [FULL, 'guarantee: at_least_once, refused: any'],
 ])('a run without accepted messages passes a check that does not need any: %#', (setup, written) => {
+  expect(check(setup, `expect: { ${written} }`).failed).toEqual([]);
+});
+
+const WITHOUT_POISON = POISON.replace('poison: 25%, ', '');
+
+test.each([
+  ['an idle consumer without a guarantee', UNBOUND, 'lost: 0'],
+  [
+    'an idle consumer of dead letters',
+    `${WITHOUT_POISON}\n  - { name: undertaker, consume: { queue: dead } }`,
+    'guarantee: at_least_once',
+  ],
+  [
+    'a standby consumer',
+    `${SOUND.replace('declare_on: mq1', 'arguments: { x-single-active-consumer: true }')}
+  - { name: standby, consume: { queue: orders, start: 1s } }`,
+    'guarantee: at_least_once',
+  ],
+  ['a guarantee without any consumer', SOUND.replace(/\n.*packer.*/, ''), 'guarantee: at_least_once'],
+  ['a guarantee under endless traffic', SOUND.replace('stop: 20s, ', ''), 'guarantee: at_least_once'],
+  [
+    'dead letters whose TTL outlasts the run',
+    POISON.replace('{ name: dead }', '{ name: dead, arguments: { x-message-ttl: 86400000 } }'),
+    'guarantee: at_least_once',
+  ],
+  ['a limit on an empty dead-letter queue', WITHOUT_POISON, 'queues: { dead: { lost: 0 } }'],
+  ['a queue that is meant to stay empty', UNBOUND, 'queues: { mail: { published: 0, lost: 0 } }'],
+  ['a check of the cluster alone', `${IDLE}\nchaos: [{ at: 5s, kill: mq1, for: 3s }]`, 'ends: healthy'],
+])('%s is no gap', (_, setup, written) => {
   expect(check(setup, `expect: { ${written} }`).failed).toEqual([]);
 });
 

@@ -52,8 +52,8 @@ describe('a blind spot is a caveat', () => {
       { more: 'chaos: [{ at: 1s, freeze: a, for: 1s }]' },
       /publishing does not start until 0:05/,
     ],
-    ['a fault on an unused node', { more: 'chaos: [{ at: 6s, kill: c }]' }, /replicas are on a\./],
-    ['a partition beside the traffic', { more: briefPartition }, /replicas are on a\./],
+    ['a fault on an unused node', { more: 'chaos: [{ at: 6s, kill: c }]' }, /are all on a\./],
+    ['a partition beside the traffic', { more: briefPartition }, /are all on a\./],
     [
       'a fault of a client that has not started',
       { consumer: 'start: 8s', more: 'chaos: [{ at: 6s, freeze_client: depot, for: 1s }]' },
