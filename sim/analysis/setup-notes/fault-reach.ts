@@ -73,6 +73,10 @@ export function listHitClients(action: ChaosAction): readonly string[] {
 
 /** True if the fault hits nothing but hosts that are not `used`, and links that lead to one of them. */
 export function hitsOnlyUnused(action: ChaosAction, used: readonly string[], scenario: Scenario): boolean {
+  // A node on the smaller side of a partition loses its majority, even if nobody uses the other nodes.
+  const sides = action.verb === 'partition' ? action.groups : [];
+  const largest = Math.max(0, ...sides.map(({ length }) => length));
+  if (sides.some((side) => side.length < largest && side.some((host) => used.includes(host)))) return false;
   const verb = getVerb(action);
   const isLocal = action.verb === 'slow_disk' || action.verb === 'cut_clients' || action.verb === 'wipe_disk';
   const parts = isLocal

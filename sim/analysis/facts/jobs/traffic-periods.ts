@@ -25,7 +25,7 @@ import type { SettleContext } from './settle-jobs.ts';
 export interface TrafficPeriod extends Readonly<Span> {
   readonly queues: readonly string[];
   readonly clients: readonly string[];
-  /** The nodes that hold the messages outside any queue, in a delayed exchange. */
+  /** The nodes through which the messages came in, or that hold them in a delayed exchange. */
   readonly nodes: readonly string[];
 }
 
@@ -88,13 +88,13 @@ export class TrafficPeriods {
       const { queues, clients } = follow([queue.name]);
       // A caller waits for the reply, which comes through a queue of its own.
       const callers = context.roles.find(publisher.name).spec?.kind === 'rpc' ? [publisher.name] : [];
-      return stays.map(({ fromUs, untilUs }) => ({
-        fromUs,
-        untilUs,
-        queues,
-        clients: [...callers, ...clients],
-        nodes: [],
-      }));
+      const all = [...callers, ...clients];
+      const { entryNodes } = this.jobs.getPublisherJobs(publisher);
+      return stays.map(({ fromUs, untilUs, sequence }) => {
+        const entry = entryNodes.get(sequence);
+        const nodes = entry === 0 ? [] : [accounts.journal.text(entry - 1)];
+        return { fromUs, untilUs, queues, clients: all, nodes };
+      });
     });
     // Parked dead letters have arrived where they belong, so they are not traffic.
     const leftOver = groups
