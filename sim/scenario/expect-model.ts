@@ -31,6 +31,8 @@ export interface Expectations extends ExpectBlock {
   readonly hazard?: HazardExpectation;
   /** The whole of `expect` as data, from which an accepting line is made. */
   readonly written: FieldTable;
+  /** Present if `expect` has a `when`. `written` is then that of this cell alone. */
+  readonly isOfCell?: true;
   /** What happens to damage that is not named: it fails, and under `strict` so do waits, duplicates and refusals. */
   readonly otherDamage: 'strict' | 'fails' | 'any';
   readonly allowedGaps?: readonly ProofGapKind[];

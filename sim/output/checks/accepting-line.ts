@@ -125,7 +125,7 @@ export function writeAcceptingExpect(
 ): FieldTable | null {
   const { expect, matrix } = scenario;
   if (expect === null || runs.some(({ failsOtherwise }) => failsOtherwise)) return null;
-  if (Object.keys(matrix).some((path) => /^expect\b/.test(path))) return null;
+  if (expect.isOfCell || Object.keys(matrix).some((path) => /^expect\b/.test(path))) return null;
   const breaksFlows = runs.some((run) => run.breaksFlows);
   if (breaksFlows && flows.length === 0) return null;
   const failed = scorecardColumns.filter((column) => runs.some((run) => run.failedColumns.includes(column)));

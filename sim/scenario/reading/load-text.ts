@@ -197,7 +197,7 @@ function isImport([path]: Override): boolean {
 const parsing = { jitless: true };
 
 function loadCell(
-  { document, values }: ExpandedCell,
+  { document, values, expectsByCell }: ExpandedCell,
   text: string,
   options: TextLoadOptions & FileReader,
   files: Map<string, DefinitionsFile>,
@@ -264,7 +264,8 @@ function loadCell(
   };
   if (Object.keys(values).length === 0) writtenData.set(source, written);
   const built = buildScenario(checker, parsed.data, source, values);
-  const scenario = addWarnings(checker, { ...built, matrix: concealCellCookies(built.matrix, source) });
+  const expect = expectsByCell && built.expect ? { ...built.expect, isOfCell: true as const } : built.expect;
+  const scenario = addWarnings(checker, { ...built, expect, matrix: concealCellCookies(built.matrix, source) });
   return { scenario, found: checker.file.problems, checked: checker.file };
 }
 

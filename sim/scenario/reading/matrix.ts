@@ -4,12 +4,15 @@ import { readKeyText, locatePath, toData, type SourceDocument } from '../text/do
 import type { FieldValue } from '../model-parts.ts';
 import { setPath } from '../settings/overrides.ts';
 import { ScenarioError } from '../problem.ts';
+import { applyCellExpectations, checkCellNames } from './cell-expectations.ts';
 import { formatThousands } from '../text/format-thousands.ts';
 
 export interface ExpandedCell {
   readonly document: SourceDocument;
   /** Values of this cell by path; `{}` for the single cell of a scenario without a matrix. */
   readonly values: { readonly [path: string]: FieldValue };
+  /** True if `expect` has a `when`, so that other cells may expect something else. */
+  readonly expectsByCell: boolean;
 }
 
 const cellLimit = 1_000;
@@ -19,7 +22,8 @@ const characterLimit = 8_000_000;
 /** Makes a document for each cell. An invalid matrix gives one cell; validation reports it. Throws ScenarioError. */
 export function expandMatrix(document: SourceDocument, read: () => SourceDocument): readonly ExpandedCell[] {
   const axes = readAxes(document);
-  if (axes.length === 0) return [{ document, values: {} }];
+  checkCellNames(document);
+  if (axes.length === 0) return [{ document, values: {}, expectsByCell: applyCellExpectations(document, []) }];
   if (axes.some(({ path }) => path === 'definitions'))
     fail(document, ['matrix', 'definitions'], 'a matrix cannot vary the definitions file');
   const count = axes.reduce((product, { length }) => product * length, 1);
@@ -40,12 +44,14 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
     const cell = read();
     const data = toData(cell) as { readonly matrix?: { readonly [path: string]: readonly FieldValue[] } };
     const values: Record<string, FieldValue> = {};
+    const chosen: Node[] = [];
     let rest = index;
     const strict = cell.yaml.getIn(['expect', 'strict'], true);
     for (const { path, length } of axes.toReversed()) {
       const choice = rest % length;
       rest = Math.floor(rest / length);
       const node = cell.yaml.getIn(['matrix', path, choice], true) as Node;
+      chosen.push(node);
       const problem = setPath(cell, path, node);
       if (problem) fail(cell, ['matrix', path], problem.message, problem.hint);
       // An axis that replaces all expectations must not undo `--strict`.
@@ -55,7 +61,8 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
       values[path] = isVersion ? node.source! : (data.matrix?.[path]?.[choice] ?? null);
     }
     const ordered = axes.map(({ path }): [string, FieldValue] => [path, values[path] ?? null]);
-    cells.push({ document: cell, values: Object.fromEntries(ordered) });
+    const expectsByCell = applyCellExpectations(cell, chosen);
+    cells.push({ document: cell, values: Object.fromEntries(ordered), expectsByCell });
   }
   return cells;
 }

@@ -337,6 +337,10 @@ export const expect = z.strictObject({
       'by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange',
     ),
   receives_only: flows.optional().describe('like `receives`, and the consumer must get no other key'),
+  when: z
+    .record(z.string(), block)
+    .optional()
+    .describe('by a value of the `matrix`: what must also hold in the cells with that value'),
   any_of: z
     .array(block)
     .min(1, { error: 'the list must not be empty' })
