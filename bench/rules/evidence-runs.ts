@@ -19,7 +19,7 @@ const scenarioFolder = 'scenarios';
 const seedsOfExperiment = 40;
 const seedsOfScenario = 20;
 /** Files that run with one seed only: a run takes a second or more of CPU, and all seeds exercise the same rules. */
-const oneSeed = new Set(['scenarios/seeds/sync-over-slow-link.yaml']);
+const oneSeed = new Set(['scenarios/partitions/sync-over-slow-link.yaml']);
 
 /** Every scenario file of the repository, as a reader would type its path. */
 export function scenarioSubjects(): readonly string[] {

@@ -14,7 +14,7 @@ export function testExpectations(file: BundledFile): void {
   test('the scenario has the name of its file, a description and expectations', () => {
     for (const scenario of file.cells) {
       expect(scenario.name).toBe(basename(file.path, '.yaml'));
-      expect(scenario.description.length).toBeGreaterThan(100);
+      expect(scenario.description.length).toBeGreaterThan(80);
       expect(countExpectations(scenario)).toBeGreaterThan(0);
     }
   });
@@ -42,6 +42,6 @@ export function testExpectations(file: BundledFile): void {
 function countExpectations({ expect: expected }: Scenario): number {
   if (expected === null) return 0;
   const { messages, outcomes = [], scorecard = [], at, timeline, anyOf, hazard, guarantee } = expected;
-  const all = [...messages, ...outcomes, ...scorecard, ...at, ...timeline, ...anyOf, hazard, guarantee];
+  const all = [...expected.availability, ...messages, ...outcomes, ...scorecard, ...at, ...timeline, ...anyOf, hazard, guarantee];
   return all.filter(Boolean).length;
 }

@@ -16,7 +16,7 @@ const demos = readHazardDemoFiles();
 test('each chapter has scenarios', () => {
   const chapters = new Set(bundledPaths.map((file) => file.split('/')[1]));
   expect([...chapters]).toEqual(
-    expect.arrayContaining(['broker', 'failover', 'hazards', 'partitions', 'seeds', 'tour']),
+    expect.arrayContaining(['broker', 'failover', 'ha-semantics', 'hazards', 'partitions', 'tour']),
   );
 });
 

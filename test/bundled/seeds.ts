@@ -13,7 +13,7 @@ const SEEDS_MIN = isWhole ? 5 : 3;
 const INTERMITTENT_SEEDS_MIN = 4;
 
 /** A run of this file takes a second or more, and the seeds do not differ in the promised values. */
-const SLOW_PATH = 'scenarios/seeds/sync-over-slow-link.yaml';
+const SLOW_PATH = 'scenarios/partitions/sync-over-slow-link.yaml';
 
 const hazardPaths = listHazardScenarioPaths().map((path) => path.replaceAll('\\', '/'));
 const otherPaths = [

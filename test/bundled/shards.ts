@@ -11,7 +11,7 @@ export const SHARDS = [
   { name: 'hazards-3', pattern: /\/HAZ-/ },
   { name: 'hazards-4', pattern: /\/HAZ4-/ },
   { name: 'incidents', pattern: /\/incidents\// },
-  { name: 'networks', pattern: /\/(?:partitions|seeds|wan)\// },
+  { name: 'networks', pattern: /\/(?:ha-semantics|partitions|wan)\// },
   { name: 'operations', pattern: /\/(?:clusters|hazards|kubernetes)\// },
   { name: 'other-chapters', pattern: /./ },
 ] as const;

@@ -5,7 +5,7 @@ import { listBuiltInPaths } from './built-in-scenarios.ts';
 export const FIRST_SCENARIOS: Readonly<Record<string, string>> = {
   'tour/tour.yaml': 'A split-brain loses confirmed messages of a mirrored queue.',
   'broker/durable-and-persistent.yaml': 'Which messages survive a restart.',
-  'seeds/mirrored-ha-all.yaml': 'A policy mirrors a queue, and a mirror takes over.',
+  'ha-semantics/4-promotion/promote-on-failure.yaml': 'What an unsynchronised mirror loses.',
   'failover/power-off.yaml': 'After a power failure, the queue waits for the net tick.',
   'failover/quorum-leader-killed.yaml': 'A quorum queue elects a new leader under load.',
   'partitions/strategies-mirrored.yaml': 'Which is safest: ignore, pause_minority or autoheal?',
@@ -18,7 +18,7 @@ export const FIRST_SCENARIOS: Readonly<Record<string, string>> = {
 /** In the order in which they are best read. */
 export const SCENARIO_FOLDERS: Readonly<Record<string, string>> = {
   tour: 'The scenario that npm start runs',
-  seeds: 'Clustering and mirroring basics: joining nodes, policies, synchronisation and promotion',
+  'ha-semantics': 'The rules of mirroring, failover and partition handling, one claim in each file',
   partitions: 'Network partitions, with each strategy and queue type',
   failover: 'Nodes that crash, freeze, lose power or restart',
   hazards: 'Each known way to lose, duplicate, reorder or stall messages, named after its hazard',
@@ -27,7 +27,7 @@ export const SCENARIO_FOLDERS: Readonly<Record<string, string>> = {
   systems: 'Systems of several services, in which damage spreads from one to the next',
   broker: 'Routing, dead-lettering, limits, alarms, permissions, shovels and federation',
   clients: 'Client libraries and HAProxy during failures',
-  clusters: 'Moving to a second cluster',
+  clusters: 'Joining a cluster, and moving to a second one',
   kubernetes: 'Probes, rolling updates, drained worker nodes and lost pods',
   wan: 'Two sites as one cluster, with federation, or with shovels',
 };

@@ -49,5 +49,5 @@ test.each([
 });
 
 test('a setting with a former term in its name is still found', async () => {
-  expect(await findFiles('min-masters')).toEqual(['scenarios/seeds/leader-location-min-masters.yaml']);
+  expect(await findFiles('min-masters')).toEqual(['scenarios/broker/leader-location-min-masters.yaml']);
 });

@@ -25,7 +25,7 @@ describe('the rules of the trace event format', () => {
     'broker/memory-alarm.yaml',
     'clients/haproxy-dies.yaml',
     'failover/power-off.yaml',
-    'seeds/service-chain.yaml',
+    'applications/service-chain.yaml',
   ])('the exported trace of %s follows the trace event format', async (file) => {
     expect(brokenRules(await exportTrace(path.join(scenarios, file)))).toEqual([]);
   });

@@ -8,7 +8,7 @@ test.each([
   ['failover/kill', ['kill rabbit1']],
   ['failover/power-off', ['power_off rabbit1']],
   ['failover/freeze', ['freeze rabbit1']],
-  ['seeds/forget-cluster-node-offline', ['stop rabbit3', 'forget_cluster_node rabbit@rabbit1 rabbit2']],
+  ['failover/forget-cluster-node-offline', ['stop rabbit3', 'forget_cluster_node rabbit@rabbit1 rabbit2']],
   ['hazards/HAZ-61-momentary-reset-splits-the-cluster', ['reset rabbit1 rabbit2']],
   ['hazards/HAZ4-04-cut-off-node-routes-as-of-old', ['partition rabbit1 rabbit2 | rabbit3']],
 ])('the faults of scenarios/%s.yaml are found in the logs of its nodes', (file, some) => {

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: exactly-replaces-a-lost-mirror
+description: >-
+  With `ha-mode: exactly`, the count includes the leader, and a lost mirror is replaced on another node, where
+  it stays.
+rabbitmq: "3.13"
+nodes: [rabbit1, rabbit2, rabbit3]
+policies:
+  - { name: ha, pattern: ^orders$, definition: { ha-mode: exactly, ha-params: 2, ha-sync-mode: automatic } }
+queues:
+  - { name: orders, declare_on: rabbit1 }
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: rabbit1, messages: 10, start: 1s, confirms: true } }
+chaos:
+  - { at: 4s, kill: rabbit2, for: 3s }    # the mirror is now on rabbit3, wherever it began
+  - { at: 24s, kill: rabbit3, for: 3s }
+settle: 20s
+expect:
+  at: [{ time: end, queues: { orders: { leader: rabbit1, mirrors: [rabbit2] } } }]

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: when-synced-still-fails-over
+description: >-
+  `ha-promote-on-failure: when-synced` does not delay a failover to a synchronised mirror, which has even the
+  transient messages.
+rabbitmq: "3.13"
+nodes: [rabbit1, rabbit2]
+policies:
+  - { name: ha, pattern: ^orders$, definition: { ha-mode: all, ha-promote-on-failure: when-synced } }
+queues:
+  - { name: orders, declare_on: rabbit1 }
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: rabbit1, messages: 10, start: 1s, confirms: true, persistent: false } }
+chaos:
+  - { at: 4s, kill: rabbit1 }
+settle: 5s
+expect:
+  lost: 0
+  timeline: [{ event: queue_promoted, node: rabbit2, before: 6s }]

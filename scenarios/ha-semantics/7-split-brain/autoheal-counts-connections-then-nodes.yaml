@@ -1,0 +1,25 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: autoheal-counts-connections-then-nodes
+description: >-
+  `autoheal` keeps the side with the most client connections, and the side with the most nodes only if they are
+  equal.
+rabbitmq: "3.13"
+nodes: [rabbit1, rabbit2, rabbit3]
+net_ticktime: 8s
+cluster_partition_handling: autoheal
+queues:
+  - { name: orders, declare_on: rabbit1 }
+  - { name: invoices, declare_on: rabbit3 }
+workloads:
+  - { name: warehouse, consume: { queue: orders, via: rabbit1 } }
+  - { name: billing, count: 2, consume: { queue: invoices, via: rabbit3 } }
+chaos:
+  - { at: 4s, partition: [rabbit3], for: 40s }
+settle: 25s
+matrix:
+  workloads.billing.count: [2, 1]
+expect:
+  other_damage: any
+  when:
+    2: { timeline: [{ event: autoheal_winner, winner: rabbit3 }] }
+    1: { timeline: [{ event: autoheal_winner, winner: [rabbit1, rabbit2] }] }

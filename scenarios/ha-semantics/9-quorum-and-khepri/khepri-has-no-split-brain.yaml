@@ -1,0 +1,24 @@
+# yaml-language-server: $schema=../../scenario.schema.json
+name: khepri-has-no-split-brain
+description: >-
+  With Khepri, only the majority can declare a queue, and the cluster heals without pausing or restarting a
+  node, whatever the strategy.
+rabbitmq: "4.2"
+nodes: [rabbit1, rabbit2, rabbit3]
+net_ticktime: 8s
+cluster_partition_handling: pause_minority
+queues:
+  - { name: orders, type: quorum, declare_on: rabbit2 }
+workloads:
+  - { name: shop, publish: { routing_key: orders, via: rabbit2, messages: 10, start: 20s, confirms: true } }
+chaos:
+  - { at: 4s, partition: [rabbit1], for: 60s }
+  - { at: 20s, amqp: { queue.declare: { queue: invoices, durable: true } }, via: rabbit1 }
+  - { at: 20s, amqp: { queue.declare: { queue: refunds, durable: true } }, via: rabbit2 }
+settle: 20s
+expect:
+  ends: healthy
+  timeline:
+    - { event: amqp_reply, node: rabbit1, fails: true }
+    - { event: amqp_reply, node: rabbit2, code: 200 }
+    - { event: node_paused, never: true }
