@@ -1,6 +1,7 @@
 /**
  * The script of a suite's page. With `?run=N`, the page replaces itself with the report of that run, and with
- * `?scenario=N&fault=F` it shows the run of that cell beside its grid. Without either, it shows the worst cell.
+ * `?scenario=N&fault=F` it shows the run of that cell beside its grid. `?scenario=N` shows the run of a scenario that
+ * has no grid. Without a query, the page shows the worst cell.
  */
 import type { OpenableGrid } from '../suite/openable-grid.ts';
 import { element, getById } from './dom.ts';
@@ -25,13 +26,13 @@ let shownSearch = '';
 
 function readCell(search: string) {
   const query = new URLSearchParams(search);
-  return { grid: `grid-${query.get('scenario')}`, fault: query.get('fault') };
+  return { grid: `grid-${query.get('scenario')}`, fault: query.get('fault') ?? '' };
 }
 
 /** Follows the address. */
 async function showCell(): Promise<void> {
   shownSearch = location.search;
-  const first = shownSearch === '' ? links.find((each) => each.closest('details') === null) : undefined;
+  const first = shownSearch === '' ? links.find((each) => each.matches('table a:not(details a)')) : undefined;
   const { grid, fault: asked } = readCell(first?.search ?? shownSearch);
   for (const each of links) each.setAttribute('aria-current', 'false');
   if (document.getElementById(grid) === null) return panel.box.remove();

@@ -10,6 +10,6 @@ export interface OpenableGrid {
 }
 
 interface OpenableCell extends SelectableRun {
-  /** As for `--fault`. */
+  /** As for `--fault`. Empty for the scenario as it is written. */
   readonly fault: string;
 }

@@ -21,7 +21,7 @@ export const findOutputs = {
 
 export const reporterOptions = {
   reporter: otherPaths(
-    'default, dot, json, junit, tap or github. NAME=FILE writes to a file instead of stdout; repeatable',
+    'default, claims, dot, json, junit, tap or github. NAME=FILE writes to a file instead of stdout; repeatable',
   ),
   junit,
   baseline: otherPath(

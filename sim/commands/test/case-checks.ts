@@ -2,7 +2,7 @@
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
+import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { listDamageColumns } from '../../output/checks/describe-pass.ts';
 import { formatNumber, formatShortList } from '../../output/words/phrases.ts';
 import type { ReportedCheck } from './report.ts';
@@ -28,6 +28,7 @@ export class CaseChecks {
   add(
     { verdict, scorecard }: Pick<RunResult, 'verdict' | 'scorecard'>,
     checked: readonly CheckedExpectation[],
+    required: readonly ScorecardColumn[],
   ): void {
     this.seeds += 1;
     for (const check of checked) {
@@ -45,7 +46,7 @@ export class CaseChecks {
       tally.values.set(observed, scorecard.outage.seconds);
       // A run that a limit stopped may have ended before the check could hold, or fail.
       if (verdict === 'unknown' || isKnownGap(check.gap)) tally.isUndecided = true;
-      else if (held) tally.isAccepted ||= acceptsProblem(check, scorecard);
+      else if (held) tally.isAccepted ||= acceptsProblem(check, scorecard, required);
       else {
         tally.failedSeeds += 1;
         tally.failedValues.set(observed, scorecard.outage.seconds);
@@ -69,16 +70,16 @@ export class CaseChecks {
   }
 }
 
-/** True if the check, which has held, is about damage that the run has. */
+/** True if the check, which has held, is about damage that the run has, and would also hold without it. */
 function acceptsProblem(
   { column, problems = [], observed }: CheckedExpectation,
   scorecard: Scorecard,
+  required: readonly ScorecardColumn[],
 ): boolean {
-  if (column !== undefined) return listDamageColumns([scorecard]).includes(column);
+  if (column !== undefined) return !required.includes(column) && listDamageColumns([scorecard]).includes(column);
+  const hasSome = typeof observed === 'number' && observed > 0;
   return problems.some(
-    ({ outcomes, wanted }) =>
-      outcomes.some((outcome) => outcome !== 'duplicated') &&
-      (wanted || (typeof observed === 'number' && observed > 0)),
+    ({ outcomes, wanted }) => hasSome && !wanted && outcomes.some((outcome) => outcome !== 'duplicated'),
   );
 }
 

@@ -62,6 +62,7 @@ import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
 import { listOldReleaseCaveats } from '../../output/caveats/version-caveats.ts';
 import { describeWorstRange, type MappedRun } from '../../output/scorecard/risk-ranges.ts';
+import { listRequiredColumns } from '../../output/checks/describe-pass.ts';
 import { describeSeedChecks, NOT_JUDGED } from '../../output/checks/describe-check.ts';
 import { describeBlindSpots } from '../../output/notes/blind-spot-caveats.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
@@ -358,11 +359,15 @@ export class CaseTally {
   /** Returns the report of a case that was not run, or not to its end. */
   skipped(): CaseReport {
     const { scenario, firstSeed, seeds } = this.planned.plan;
+    const required = listRequiredColumns(scenario.expect);
+    const description = scenario.description.trim().replaceAll(/\s+/g, ' ');
     return {
       scenario: scenario.name,
+      ...(description !== '' && { description }),
       nth: this.planned.nth,
       matrix: formatCellValues(scenario.matrix),
       ...(this.planned.variant && { variant: this.planned.variant }),
+      ...(required.length > 0 && { required }),
       status: 'skipped',
       seeds: { first: firstSeed, count: seeds },
       runs: [],
@@ -376,7 +381,7 @@ export class CaseTally {
   private addRun(run: ScenarioRun): void {
     const { result, judgement } = run;
     this.judgements.push(keepForSeeds(judgement));
-    this.checks.add(result, judgement.checked);
+    this.checks.add(result, judgement.checked, listRequiredColumns(this.planned.plan.scenario.expect));
 
     this.ofFile.checkedRuns.push(summariseChecks(result, judgement));
     const { seed, verdict } = result;

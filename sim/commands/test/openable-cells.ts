@@ -1,4 +1,4 @@
-/** What the page of a suite needs to simulate the cells of a grid. */
+/** What the page of a suite needs to simulate the cells of a grid, or one run of another scenario. */
 import { toExperiment } from '../../../reports/page/experiment.ts';
 import type { OpenableGrid } from '../../../reports/suite/openable-grid.ts';
 import type { PlannedSet } from '../../runs/plan.ts';
@@ -16,8 +16,6 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
   const { survival } = report;
   const staged = survival === undefined ? [] : new SurvivalCheck(plan).cells;
   if (survival === undefined || staged.length === 0) return null;
-  // A page runs no code of the user's.
-  const isPlayable = Object.keys(listHandlerModules(plan.scenario)).length === 0;
   const cells = staged.map(({ added, scenario }, nth) => {
     const cell = survival.cells[nth]!;
     const { files: _files, ...source } = redactCell(scenario);
@@ -27,14 +25,29 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
       title: `When ${added.fault.words}`,
       verdict: formatCellVerdict(readCellOutcome(cell)),
       rerun: cell.replay,
-      opened: isPlayable ? toExperiment(plan.file, source, seed) : null,
+      opened: isPlayable(plan) ? toExperiment(plan.file, source, seed) : null,
     };
   });
   return {
     cells,
     worst: findWorstFault(report),
-    files: isPlayable ? redactCell(staged[0]!.scenario).files : undefined,
+    files: isPlayable(plan) ? redactCell(staged[0]!.scenario).files : undefined,
   };
+}
+
+/** A grid with this run as its only cell. Null if a page cannot simulate it. */
+export function describeOpenableRun(
+  { plan, run: { seed }, rerun }: { readonly plan: PlannedSet; readonly run: { readonly seed: number }; readonly rerun: string },
+): OpenableGrid | null {
+  if (!isPlayable(plan)) return null;
+  const { files, ...source } = redactCell(plan.scenario);
+  const opened = toExperiment(plan.file, source, seed);
+  return { cells: [{ fault: '', title: `The run with seed ${seed}`, verdict: '', rerun, opened }], worst: '', files };
+}
+
+/** A page runs no code of the user's. */
+function isPlayable({ scenario }: PlannedSet): boolean {
+  return Object.keys(listHandlerModules(scenario)).length === 0;
 }
 
 /** The cell that a failure is about, or else the one with the most damage. */

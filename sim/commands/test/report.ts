@@ -99,7 +99,7 @@ const check = z.strictObject({
   expected: z.string(),
   /** If it failed, only what the failing seeds showed. */
   observed: z.string(),
-  /** `accepted`: it held, and allows damage that a run had. */
+  /** `accepted`: it held, and allows damage that a run had without requiring it. */
   result: z.enum(['passed', 'accepted', 'failed', 'undecided']),
   /** Absent unless it failed in single seeds. */
   failed_seeds: z.int().min(1).optional(),
@@ -293,6 +293,8 @@ const leadingRisk = z.strictObject({
 /** One scenario (a cell of a matrix is one) with all its seeds. */
 const caseReport = z.strictObject({
   scenario: z.string(),
+  /** On one line. Absent if the scenario has none, and in reports of earlier versions. */
+  description: z.string().optional(),
   nth: z.int().min(0),
   matrix: z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]).nullable()),
   /** As in a baseline: tells apart the cells that differ only in a secret. */
@@ -327,6 +329,8 @@ const caseReport = z.strictObject({
   fingerprint: fingerprint.optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   checks: z.array(check).optional(),
+  /** The columns in which the scenario requires damage, as `lost: 5` does. Absent if there are none. */
+  required: z.array(column).optional(),
   /** Absent for a skipped case, and in reports of earlier versions. */
   settings: storedSettings.optional(),
   /** Absent for a skipped case, and in reports of 3.0.0 and earlier. */

@@ -2,6 +2,7 @@
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import {
   capitalise,
+  extractFirstSentence,
   formatCounted,
   formatInSeconds,
   formatNumber,
@@ -60,7 +61,6 @@ import { listDamageColumns } from '../../output/checks/describe-pass.ts';
 export interface SuiteCase {
   readonly file: string;
   readonly report: CaseReport;
-  readonly description: string;
   /** The scenario has `other_damage: any`. */
   readonly allowsOtherDamage: boolean;
   /** The command for the run that shows the case best; empty if no run ended. */
@@ -69,6 +69,8 @@ export interface SuiteCase {
   readonly page: number | null;
   /** The page can open the cells of its grid. */
   readonly opensCells: boolean;
+  /** The page can simulate the run that shows the case best. */
+  readonly opensRun: boolean;
 }
 
 /** Of more runs, those that did not pass come first, and the rest are counted. */
@@ -158,9 +160,11 @@ interface SuiteRun {
   readonly name: string;
   readonly verdict: RunMetrics['verdict'];
   readonly scorecard: Scorecard;
+  /** The columns in which the run has to have damage. */
+  readonly required: readonly ScorecardColumn[];
 }
 
-function listRuns({ runs, varied_runs: varied = [], survival }: CaseReport): readonly SuiteRun[] {
+function listRuns({ runs, varied_runs: varied = [], survival, required }: CaseReport): readonly SuiteRun[] {
   const ofSeeds = [...runs.map((run) => ({ ...run, fault: null })), ...varied].map((run) => {
     const { seed, fault } = run;
     return {
@@ -176,6 +180,7 @@ function listRuns({ runs, varied_runs: varied = [], survival }: CaseReport): rea
     name,
     verdict,
     scorecard: readScorecard({ scorecard }),
+    required: required ?? [],
   }));
 }
 
@@ -183,10 +188,12 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
   const columns = listShownColumns(
     entries.flatMap(({ report }) => listRuns(report).map((run) => run.scorecard)),
   );
-  const rows = entries.map(({ report, id }): TableRow => {
+  const rows = entries.map(({ file, report, id }, nth): TableRow => {
     const runs = listRuns(report);
     return {
       mark: markCase(report),
+      // The cells of a file share its description.
+      ...(entries[nth + 1]?.file !== file && { remark: extractFirstSentence(report.description ?? '') }),
       cells: [
         [{ text: formatCaseTitle(report), link: id }],
         countVerdicts(report, runs),
@@ -208,12 +215,18 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
   };
 }
 
-/** Damage in a run that has passed is damage that the scenario accepts. */
+/** Damage in runs that have passed is either required or accepted. */
+function listAllowedColumns(runs: readonly SuiteRun[]): readonly ScorecardColumn[] {
+  const hasPassed = runs.every(({ verdict }) => verdict === 'passed');
+  return hasPassed ? listDamageColumns(runs.map(({ scorecard }) => scorecard)) : [];
+}
+
+function isRequired(runs: readonly SuiteRun[], damage: ScorecardColumn): boolean {
+  return runs.every(({ required }) => required.includes(damage));
+}
+
 function isAccepted(runs: readonly SuiteRun[]): boolean {
-  return (
-    runs.every(({ verdict }) => verdict === 'passed') &&
-    listDamageColumns(runs.map(({ scorecard }) => scorecard)).length > 0
-  );
+  return listAllowedColumns(runs).some((each) => !isRequired(runs, each));
 }
 
 function hasAcceptedDamage(report: CaseReport): boolean {
@@ -253,10 +266,11 @@ function listHeadings(
 
 function listCells(runs: readonly SuiteRun[], columns: readonly ScorecardColumn[]): readonly Inline[] {
   const scorecards = runs.map(({ scorecard }) => scorecard);
-  const accepted = isAccepted(runs) ? listDamageColumns(scorecards) : [];
+  const allowed = listAllowedColumns(runs);
   return columns.map((each) => {
     const { text, mark, value } = formatScorecardCell(scorecards, each, formatInSeconds);
-    if (accepted.includes(each)) return [text, ' ', tint('unsure', 'accepted')];
+    if (allowed.includes(each))
+      return [text, ' ', isRequired(runs, each) ? tint('muted', 'expected') : tint('unsure', 'accepted')];
     return mark === 'lost' ? [{ ...strong(text), tone: 'lost' }] : [value === 0 ? tint('muted', text) : text];
   });
 }
@@ -301,7 +315,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
       ' ',
       literal(first === undefined ? file : `${file}:${first.line}`),
     ]),
-    prose(entry.description),
+    prose(report.description ?? ''),
     describeOpening(report),
     describeMoves(report),
     describeCells(entry),
@@ -312,6 +326,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
       ? field('Baseline', verdict?.textBesideGrid ? `${verdict.label}: ${verdict.textBesideGrid}` : '')
       : field('Why', '', ofBaseline.why.map(paragraph)),
     describeChecks(entry),
+    linkTimeline(entry),
     describeRuns(entry),
     details(
       { title: 'Accept', summary: 'the expectation that would tolerate this failure' },
@@ -359,7 +374,7 @@ function describeSurvivor(entry: SuiteEntry): Blocks {
   return section(
     { id, title: capitalise(summariseCase(report)), tag: { text: mark.text, tone: mark.tone! } },
     paragraph([strong(formatCaseTitle(report)), ' ', literal(file)]),
-    prose(entry.description),
+    prose(report.description ?? ''),
     describeCells(entry),
     describeChecks(entry),
     describeRuns(entry),
@@ -374,8 +389,9 @@ function describePass(entry: SuiteEntry): Blocks {
   const summary = [...outcome, file, notes].filter(Boolean);
   return details(
     { id, title: formatCaseTitle(report), summary: summary.join('; ') },
-    prose(entry.description),
+    prose(report.description ?? ''),
     describeChecks(entry),
+    linkTimeline(entry),
     describeCells(entry),
     describeRuns(entry),
   );
@@ -387,6 +403,11 @@ function describeChecks({ report, allowsOtherDamage }: SuiteEntry): Blocks {
     allowsOtherDamage &&
       field('Not checked', ['Any other damage, because of ', literal('other_damage: any'), '.']),
   ];
+}
+
+function linkTimeline({ report, number, opensRun }: SuiteEntry): Blocks {
+  const view = { query: `scenario=${number}`, name: formatCaseTitle(report) };
+  return opensRun && group(paragraph([{ text: 'Show the timeline', view }]));
 }
 
 function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): Blocks {

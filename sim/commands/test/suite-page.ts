@@ -13,7 +13,7 @@ import { describeSuite } from './suite-document.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { rebuildVariation } from './varied-faults.ts';
 import { isGood } from './wording.ts';
-import { describeOpenableGrid } from './openable-cells.ts';
+import { describeOpenableGrid, describeOpenableRun } from './openable-cells.ts';
 import type { CarriedReport } from '../../../reports/suite/draw-suite.ts';
 
 /** Each takes another run, and makes the file larger. */
@@ -39,9 +39,11 @@ export async function renderSuitePage(
       reports.map((report) => {
         const own = planned[nth]!.cases.find((each) => each.nth === report.nth)!;
         const grid = form === 'static' ? null : describeOpenableGrid(report, own.plan);
-        const { description, expect } = own.plan.scenario;
-        const about = { description, allowsOtherDamage: expect?.otherDamage === 'any' };
-        return { file, report, ...about, grid, shown: findTellingRun(report, own, load) };
+        const allowsOtherDamage = own.plan.scenario.expect?.otherDamage === 'any';
+        const shown = findTellingRun(report, own, load);
+        const isAlone = form !== 'static' && grid === null && shown !== null;
+        const timeline = isAlone ? describeOpenableRun(shown) : null;
+        return { file, report, allowsOtherDamage, grid, timeline, shown };
       }),
     )
     .toSorted((a, b) => Number(isGood(a.report)) - Number(isGood(b.report)));
@@ -59,6 +61,7 @@ export async function renderSuitePage(
   const entries = cases.map((each) => ({
     ...each,
     opensCells: each.grid !== null,
+    opensRun: each.timeline !== null,
     rerun: each.shown?.rerun ?? '',
     page: carried.includes(each) ? carried.indexOf(each) : null,
   }));
@@ -69,7 +72,7 @@ export async function renderSuitePage(
     describeSuite(suite, entries),
     drawSuite(
       pages,
-      cases.map(({ grid }) => grid),
+      cases.map(({ grid, timeline }) => grid ?? timeline),
     ),
   );
 }

@@ -169,7 +169,8 @@ function listAllowedParts(report: CaseReport): readonly string[] {
     ...varied.flatMap((run) => run.accepted ?? []),
     ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
   ];
-  return describePass({ scorecards: listScorecards(report), hazards, ignored: report.unmodelled });
+  const { required, unmodelled: ignored } = report;
+  return describePass({ scorecards: listScorecards(report), required, hazards, ignored });
 }
 
 /** For formats whose line only names the case: what a pass allowed, or what a failure lost. Empty if nothing. */

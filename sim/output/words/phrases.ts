@@ -145,3 +145,7 @@ export function splitAtNames(prose: string): readonly ProsePart[] {
     .map((text, index) => ({ text, isName: index % 2 === 1 }))
     .filter(({ text }) => text !== '');
 }
+
+export function extractFirstSentence(text: string): string {
+  return /^.*?[.!?](?=\s|$)/s.exec(text)?.[0] ?? text;
+}

@@ -15,6 +15,7 @@ import type {
   TestReport,
 } from '../../../commands/test/report.ts';
 import type { MakeReporter, Reporter } from './reporter.ts';
+import { makeClaims } from './reporters/claims.ts';
 import { makeDefault } from './reporters/default.ts';
 import { makeDot } from './reporters/dot.ts';
 import { makeGithub } from './reporters/github.ts';
@@ -23,6 +24,7 @@ import { makeTap } from './reporters/tap.ts';
 
 const makers: ReadonlyMap<string, MakeReporter> = new Map<string, MakeReporter>([
   ['default', makeDefault],
+  ['claims', makeClaims],
   ['dot', makeDot],
   ['json', ({ write }) => ({ ended: (report) => write(`${JSON.stringify(report)}\n`) })],
   ['junit', makeJunit],

@@ -1,6 +1,6 @@
 /** The one line about a set of runs whose check has passed. */
 import { type Blocks, field, group } from '../../../output/document/blocks.ts';
-import { describePass } from '../../../output/checks/describe-pass.ts';
+import { describePass, listRequiredColumns } from '../../../output/checks/describe-pass.ts';
 import { listUnmodelledNames } from '../../../output/caveats/ignored-settings.ts';
 import type { SeedSet } from '../seed-set.ts';
 
@@ -9,6 +9,7 @@ export function listAllowed({ checkedRuns, survival, plan }: SeedSet): readonly 
   const cells = survival?.cells.map(({ outcome }) => outcome) ?? [];
   return describePass({
     scorecards: [...checkedRuns, ...cells].flatMap(({ scorecard }) => scorecard ?? []),
+    required: listRequiredColumns(plan.scenario.expect),
     hazards: cells.flatMap(({ acceptedHazards }) => acceptedHazards),
     ignored: listUnmodelledNames(plan.scenario),
   });

@@ -4,11 +4,11 @@ import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { PlayExperiment } from '../../adapters/playground/experiment.ts';
 import {
   readDescription,
-  extractFirstSentence,
   renderDescription,
   stripHazardId,
   toSearchText,
 } from '../text/descriptions.ts';
+import { extractFirstSentence } from '../../../output/words/phrases.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 
 export type Choosable = Omit<PlayExperiment, 'seed'>;

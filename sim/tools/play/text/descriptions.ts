@@ -22,10 +22,6 @@ export function readDescription(text: string): string {
   }
 }
 
-export function extractFirstSentence(text: string): string {
-  return /^.*?[.!?](?=\s|$)/s.exec(text)?.[0] ?? text;
-}
-
 /** Sets what stands between backticks in code type. */
 export function renderDescription(text: string): Html {
   return html`${text.split(/`([^`]*)`/).map((part, nth) => (nth % 2 === 0 ? part : html`<code>${part}</code>`))}`;
