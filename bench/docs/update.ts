@@ -1,7 +1,7 @@
 /**
  * `npm run docs:update [-- --no-screenshots] [-- NAME...]` regenerates whatever the documentation quotes from the
- * program: command output, lists, the table of partitions, the index of scenarios, screenshots and other images.
- * NAME selects pages by a part of their path. Exits with 1 if a page could not be followed; the other pages are still
+ * program: command output, lists, the tables of partitions and claims, the index of scenarios, screenshots and other
+ * images. NAME selects pages by a part of their path. Exits with 1 if a page could not be followed; the other pages are still
  * updated.
  */
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,6 +10,7 @@ import path from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import pMap from 'p-map';
+import { CLAIMS_PAGE, fillClaimsTable } from '../ha-semantics/release-table.ts';
 import { launchChromium } from '../shared/chromium.ts';
 import { fillLists } from './lists.ts';
 import { manualPages } from './pages.ts';
@@ -38,6 +39,7 @@ function update(file: string, text: string): void {
 for (const page of manualPages.filter(isSelected)) update(page, fillLists(readFileSync(page, 'utf8')));
 if (isSelected(PARTITION_GUIDE))
   update(PARTITION_GUIDE, fillPartitionTable(readFileSync(PARTITION_GUIDE, 'utf8')));
+if (isSelected(CLAIMS_PAGE)) update(CLAIMS_PAGE, fillClaimsTable(readFileSync(CLAIMS_PAGE, 'utf8')));
 if (isSelected(SCENARIO_INDEX)) update(SCENARIO_INDEX, formatScenarioIndex());
 if (isSelected(RESULT_SCHEMA)) update(RESULT_SCHEMA, formatResultSchema());
 if (isSelected(REPLAY_IMAGE)) update(REPLAY_IMAGE, replaySvg());

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { idPattern } from '../../sim/catalog/rules/registry.ts';
+import { CLAIMS_FOLDER } from '../ha-semantics/claims.ts';
 
 const mutantFolder = 'test/mutants';
 
@@ -17,6 +18,8 @@ const mutant = z.strictObject({
     .optional(),
   /** The wrong behaviour of the mutated engine, in words: `promotes the youngest mirror`. */
   breaks: z.string().min(10),
+  /** The claim in scenarios/ha-semantics that fails with the mutant, as `GROUP/NAME`. It can replace `noticed_by`. */
+  claim: z.string().optional(),
   file: z.string().startsWith('sim/'),
   /** The original code. It occurs exactly once in the file; differences in white space do not count. */
   original: z.string().min(1),
@@ -34,6 +37,8 @@ export interface Mutant {
   readonly name: string;
   readonly rule: string | null;
   readonly breaks: string;
+  /** The file of the claim that fails with it. */
+  readonly claimFile: string | null;
   readonly file: string;
   readonly original: string;
   readonly replacement: string;
@@ -51,14 +56,24 @@ export function readMutants(): readonly Mutant[] {
       z
         .array(mutant)
         .parse(parse(readFileSync(`${mutantFolder}/${file}`, 'utf8')))
-        .map(({ rule, noticed_by, survives, ...one }) => ({
+        .map(({ rule, claim, noticed_by, survives, ...one }) => ({
           ...one,
           rule: rule ?? null,
           name: `${file.replace('.yaml', '')}/${one.breaks.toLowerCase().replace(/[^a-z0-9]+/g, '-')}`,
-          noticedBy: noticed_by ?? null,
+          claimFile: claim === undefined ? null : locateClaim(claim),
+          noticedBy: noticed_by ?? (claim === undefined ? null : findClaimTest(claim)),
           survives: survives ?? null,
         })),
     );
+}
+
+function locateClaim(claim: string): string {
+  return `${CLAIMS_FOLDER}/${claim}.yaml`;
+}
+
+function findClaimTest(claim: string): Mutant['noticedBy'] {
+  const test = `${locateClaim(claim)} the scenario meets its expectations`;
+  return { file: 'test/bundled/networks.scenarios.test.ts', test };
 }
 
 /** The text for a noticed mutant in the tables of evidence. */

@@ -65,6 +65,7 @@
 
 - rule: BRK-14
   breaks: 'says that a queue does not exist while its node is down'
+  claim: 1-cluster/durable-queue-waits-for-its-node
   file: sim/rabbitmq/broker/declarations/with-queue.ts
   original: 'if (durable === undefined) return [''not_found'', errors.queueNotFound(name)];'
   replacement: 'if (durable === undefined || durable !== null) return [''not_found'', errors.queueNotFound(name)];'
@@ -93,6 +94,7 @@
 
 - rule: BRK-19
   breaks: 'writes transient messages to the disk'
+  claim: 1-cluster/persistent-messages-survive-a-restart
   file: sim/rabbitmq/queues/classic/variable-queue.ts
   original: 'if (this.index !== undefined && message.properties.persistent)'
   replacement: 'if (this.index !== undefined)'
@@ -364,3 +366,10 @@
   original: '!config.syncsMessageStore'
   replacement: 'false'
   noticed_by: { file: test/rabbitmq/queues/classic/storage.test.ts, test: 'BRK-88: with' }
+
+- rule: BRK-33
+  breaks: 'keeps a delivery for a consumer with automatic acknowledgements'
+  claim: 5-clients/automatic-acks-lose-messages
+  file: sim/rabbitmq/queues/classic/queue-consumers.ts
+  original: 'this.noAck = spec.noAck;'
+  replacement: 'this.noAck = false;'

@@ -76,3 +76,10 @@
   original: 'if (hasAnswered)'
   replacement: 'if (true)'
   noticed_by: { file: test/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a deletion after' }
+
+- rule: C4-1
+  breaks: 'mirrors classic queues in RabbitMQ 4'
+  claim: 9-quorum-and-khepri/rabbitmq-4-does-not-mirror
+  file: sim/rabbitmq/node/parts.ts
+  original: 'mirrorsQueues ? createMirroring() : null'
+  replacement: 'createMirroring()'

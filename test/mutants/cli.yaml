@@ -30,6 +30,7 @@
 
 - rule: CLI-19
   breaks: 'does not publish again what was unanswered'
+  claim: 5-clients/republishing-makes-duplicates
   file: sim/clients/publisher.ts
   original: 'if (this.resendsAfterReconnect) this.unanswered = [...this.unanswered, ...open].toSorted((a, b) => a - b);'
   replacement: ''

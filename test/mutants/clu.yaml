@@ -79,6 +79,7 @@
 
 - rule: CLU-12
   breaks: 'takes itself for the last if any other node went down before'
+  claim: 1-cluster/last-node-down-starts-first
   file: sim/rabbitmq/metadata/mnesia/loading.ts
   original: 'others.every((node) => mnesia.directory.downs.has(node))'
   replacement: 'others.some((node) => mnesia.directory.downs.has(node))'
@@ -131,7 +132,7 @@
   file: sim/rabbitmq/node/mnesia/membership.ts
   original: 'this.forceBoot();'
   replacement: ''
-  noticed_by: { file: test/bundled/networks.scenarios.test.ts, test: 'scenarios/seeds/forget-cluster-node-offline.yaml the scenario meets its expectations' }
+  noticed_by: { file: test/bundled/other-chapters.scenarios.push.test.ts, test: 'scenarios/failover/forget-cluster-node-offline.yaml the scenario meets its expectations' }
 
 - rule: CLU-21
   breaks: 'accepts a forgotten node that still believes in its cluster'
@@ -175,3 +176,17 @@
   original: 'Math.max(user, operator)'
   replacement: 'Math.min(user, operator)'
   noticed_by: { file: test/rabbitmq/broker/policies/operator-policies.test.ts, test: 'CLU-31: the wider replication' }
+
+- rule: CLU-33
+  breaks: 'keeps the queues of a forgotten node'
+  claim: 1-cluster/forgetting-a-node-deletes-its-queues
+  file: sim/rabbitmq/queues/mirrored/rehome.ts
+  original: 'forgetQueueRecords(transaction, new Set(deleted));'
+  replacement: ''
+
+- rule: CLU-19
+  breaks: 'deletes a forgotten node''s queue although a stopped node has a mirror'
+  claim: 4-promotion/forgetting-a-leader-promotes-a-stopped-mirror
+  file: sim/rabbitmq/queues/mirrored/rehome.ts
+  original: 'if (home === undefined) deleted.push(name);'
+  replacement: 'if (home !== deadNode) deleted.push(name);'

@@ -167,3 +167,10 @@
   original: 'isNew && database.group !== undefined'
   replacement: 'false'
   noticed_by: { file: test/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a binding to a missing' }
+
+- rule: K-4
+  breaks: 'lets an isolated leader commit a declaration'
+  claim: 9-quorum-and-khepri/khepri-has-no-split-brain
+  file: sim/world/raft/replicating.ts
+  original: 'return have * 2 > peers.length + 1 - state.learners.length;'
+  replacement: 'return have >= 1;'

@@ -9,6 +9,7 @@
 
 - rule: MIR-2
   breaks: 'leaves one node without a mirror under ha-mode all'
+  claim: 2-placement/all-mirrors-on-every-node
   file: sim/rabbitmq/queues/mirrored/placement.ts
   original: 'possible.filter((node) => node !== actual.leader)'
   replacement: 'possible.filter((node) => node !== actual.leader).slice(0, 1)'
@@ -23,6 +24,7 @@
 
 - rule: MIR-4
   breaks: 'keeps a leader that ha-mode nodes does not list'
+  claim: 2-placement/nodes-moves-an-unlisted-leader
   file: sim/rabbitmq/queues/mirrored/mirror-set.ts
   original: 'if (suggestNodes(context, record).leader === leaderNode) return;'
   replacement: 'if (leaderNode !== undefined) return;'
@@ -107,6 +109,7 @@
 
 - rule: MIR-16
   breaks: 'promotes the youngest mirror'
+  claim: 4-promotion/oldest-mirror-is-promoted
   file: sim/rabbitmq/queues/mirrored/removal.ts
   original: 'const [leader, ...mirrors] = alive.length > 0 ? alive :'
   replacement: 'const [leader, ...mirrors] = alive.length > 0 ? alive.toReversed() :'
@@ -115,6 +118,7 @@
 
 - rule: MIR-17
   breaks: 'promotes an unsynchronised mirror under when-synced'
+  claim: 4-promotion/promote-on-failure
   file: sim/rabbitmq/queues/mirrored/removal.ts
   original: 'before.syncSlavePids.length === 0 &&'
   replacement: 'before.syncSlavePids.length < 0 &&'
@@ -136,6 +140,7 @@
 
 - rule: MIR-19
   breaks: 'replaces no dead mirror'
+  claim: 2-placement/exactly-replaces-a-lost-mirror
   file: sim/rabbitmq/queues/mirrored/removal.ts
   original: 'if (extra.length > 0) context.vm.markRule(MIR_19); return extra;'
   replacement: 'return extra.slice(0, 0);'
@@ -150,6 +155,7 @@
 
 - rule: MIR-21
   breaks: 'hands over to an unsynchronised mirror at a clean stop'
+  claim: 4-promotion/promote-on-shutdown
   file: sim/rabbitmq/queues/mirrored/create-mirroring.ts
   original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();'
   replacement: 'if (getMirrors(record).slavePids.length > 0 || mayPromote) return done();'
@@ -157,6 +163,7 @@
 
 - rule: MIR-21
   breaks: 'gives way to nobody at a clean stop'
+  claim: 4-promotion/shutdown-needs-a-synchronised-mirror
   file: sim/rabbitmq/queues/mirrored/create-mirroring.ts
   original: 'if (getMirrors(record).syncSlavePids.length > 0 || mayPromote) return done();'
   replacement: 'if (mayPromote) return done();'
@@ -199,6 +206,7 @@
 
 - rule: MIR-28
   breaks: 'serves its clients during a synchronisation'
+  claim: 3-synchronisation/synchronisation-blocks-the-queue
   file: sim/rabbitmq/queues/mirrored/leader-sync.ts
   original: 'process.receiveOnly((message) => this.accepts(message));'
   replacement: "process.receiveOnly((message) => message.type === 'info');"
@@ -220,6 +228,7 @@
 
 - rule: MIR-30
   breaks: 'confirms when the first replica has'
+  claim: 2-placement/confirms-wait-for-every-mirror
   file: sim/rabbitmq/queues/classic/unconfirmed.ts
   original: 'if ((mask & REPLICA_BITS) !== 0) this.masks[at] = mask; else'
   replacement: 'if (mask === 0) this.masks[at] = mask; else'
@@ -241,6 +250,7 @@
 
 - rule: MIR-33
   breaks: 'forgets at its promotion what the dead leader had out'
+  claim: 5-clients/unacknowledged-messages-come-again
   file: sim/rabbitmq/queues/mirrored/promotion.ts
   original: 'const requeued = requeueAll(mirror);'
   replacement: 'const requeued: number[] = [];'
@@ -255,6 +265,7 @@
 
 - rule: MIR-34
   breaks: 'flags nothing after a failover'
+  claim: 5-clients/promotion-flags-every-message
   file: sim/rabbitmq/queues/mirrored/execution.ts
   original: 'mirror.content.publish(message, properties, true, channel);'
   replacement: 'mirror.content.publish(message, properties, false, channel);'
@@ -311,6 +322,7 @@
 
 - rule: MIR-42
   breaks: 'does not count what was handed out unacknowledged'
+  claim: 3-synchronisation/consumers-synchronise-a-mirror
   file: sim/rabbitmq/queues/mirrored/execution.ts
   original: 'return !ackRequired && mirror.shrinkDelta(count - dropped);'
   replacement: 'return false;'
@@ -413,3 +425,52 @@
   original: '''expires'') === null'
   replacement: '''expires'') !== null'
   noticed_by: { file: test/recordings/clauses.recorded.push.test.ts, test: 'has the real counts of messages' }
+
+- rule: MIR-1
+  breaks: 'mirrors a queue without a policy'
+  claim: 1-cluster/messages-stay-on-the-home-node
+  file: sim/rabbitmq/queues/mirrored/placement.ts
+  original: 'const name = readPolicyKey(record, ''ha-mode'');'
+  replacement: 'const name = readPolicyKey(record, ''ha-mode'') ?? ''all'';'
+
+- rule: MIR-4
+  breaks: 'places mirrors on nodes that ha-mode nodes does not list'
+  claim: 2-placement/nodes-uses-only-listed-nodes
+  file: sim/rabbitmq/queues/mirrored/placement.ts
+  original: 'const available = wanted.filter((node) => possible.includes(node));'
+  replacement: 'const available = possible;'
+
+- rule: MIR-28
+  breaks: 'synchronises a new mirror under ha-sync-mode manual'
+  claim: 3-synchronisation/new-mirror-starts-empty
+  file: sim/rabbitmq/queues/mirrored/mirror-set.ts
+  original: 'readPolicyKey(record, ''ha-sync-mode'') !== ''automatic'' || record.pid === null'
+  replacement: 'record.pid === null'
+
+- rule: MIR-28
+  breaks: 'answers sync_queue without synchronising'
+  claim: 3-synchronisation/sync-queue-copies-the-backlog
+  file: sim/rabbitmq/queues/mirrored/operator-calls.ts
+  original: 'askLeader(caller, record, SYNC_MIRRORS, done);'
+  replacement: 'done(''ok'');'
+
+- rule: MIR-17
+  breaks: 'promotes no mirror at all under when-synced'
+  claim: 4-promotion/when-synced-still-fails-over
+  file: sim/rabbitmq/queues/mirrored/removal.ts
+  original: 'before.syncSlavePids.length === 0 &&'
+  replacement: ''
+
+- rule: MIR-43
+  breaks: 'ignores x-cancel-on-ha-failover'
+  claim: 5-clients/consumers-follow-the-new-leader
+  file: sim/rabbitmq/broker/channels/consuming.ts
+  original: 'spec.arguments[''x-cancel-on-ha-failover''] === true'
+  replacement: 'false'
+
+- rule: MIR-5
+  breaks: 'declares an exclusive queue without its owner, so that it gets mirrors'
+  claim: 2-placement/exclusive-queues-are-not-mirrored
+  file: sim/rabbitmq/broker/declarations/queue-methods.ts
+  original: 'exclusiveOwner: method.exclusive ? operation.connection : null,'
+  replacement: 'exclusiveOwner: null,'

@@ -16,6 +16,7 @@
 
 - rule: NET-3
   breaks: 'gives a silent link up one look early'
+  claim: 6-detection/silent-node-is-detected-by-the-tick
   file: sim/world/erlang/net-ticktime.ts
   original: 'if (peer.silentLooks >= LOOKS_PER_TICKTIME)'
   replacement: 'if (peer.silentLooks >= LOOKS_PER_TICKTIME - 1)'
@@ -44,6 +45,7 @@
 
 - rule: NET-7
   breaks: 'forgets what waited through a cut'
+  claim: 6-detection/short-partition-goes-unnoticed
   file: sim/world/network/tcp-stream.ts
   original: 'this.lastArrivalUs = simulation.nowUs;'
   replacement: 'this.lastArrivalUs = simulation.nowUs; this.segments.queue.clear();'

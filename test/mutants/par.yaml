@@ -30,6 +30,7 @@
 
 - rule: PAR-5
   breaks: 'stops a side under ignore'
+  claim: 7-split-brain/ignore-leaves-a-split-brain
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'nodeDown: () => port.vm.markRule(PAR_5),'
   replacement: 'nodeDown: () => actions.pauseUntil(() => true),'
@@ -37,6 +38,7 @@
 
 - rule: PAR-6
   breaks: 'takes half of the members for a majority'
+  claim: 8-pausing/pause-minority-stops-both-of-two
   file: sim/rabbitmq/partitions/alive.ts
   original: '2 * alive.length > port.members().length'
   replacement: '2 * alive.length >= port.members().length'
@@ -45,6 +47,7 @@
 
 - rule: PAR-6
   breaks: 'pauses at every nodedown, majority or not'
+  claim: 8-pausing/pause-minority-stops-the-minority
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'if (hasMajority(port, node)) return;'
   replacement: ''
@@ -122,6 +125,7 @@
 
 - rule: PAR-17
   breaks: 'heals nothing'
+  claim: 7-split-brain/autoheal-discards-the-losing-side
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'heals: true,'
   replacement: 'heals: false,'
@@ -164,6 +168,7 @@
 
 - rule: PAR-21
   breaks: 'lets the larger side win, whoever the clients are at'
+  claim: 7-split-brain/autoheal-counts-connections-then-nodes
   file: sim/rabbitmq/partitions/autoheal.ts
   original: 'b.connections - a.connections || b.nodes.length - a.nodes.length'
   replacement: 'b.nodes.length - a.nodes.length || b.connections - a.connections'
@@ -227,6 +232,7 @@
 
 - rule: PAR-28
   breaks: 'wants to see all of the listed nodes'
+  claim: 8-pausing/pause-if-all-down-with-both-sides-listed
   file: sim/rabbitmq/partitions/strategies.ts
   original: 'listAliveMembers(port, listed).some((node) => node !== exceptDown)'
   replacement: 'listed.every((node) => node !== exceptDown && listAliveMembers(port).includes(node))'
@@ -294,3 +300,10 @@
   original: 'if (this.isSuspended) this.vm.markRule(PAR_39);'
   replacement: 'this.shutdown();'
   noticed_by: { file: test/rabbitmq/node/versions/partition-handling.test.ts, test: 'PAR-39: a pausing node' }
+
+- rule: PAR-28
+  breaks: 'pauses the minority instead of the side without a listed node'
+  claim: 8-pausing/pause-if-all-down-follows-its-list
+  file: sim/rabbitmq/partitions/strategies.ts
+  original: 'if (!preferred(node)) actions.pauseUntil(() => preferred());'
+  replacement: 'if (!hasMajority(port, node)) actions.pauseUntil(() => hasMajority(port));'

@@ -9,6 +9,7 @@
 
 - rule: QQ-3
   breaks: 'commits what one member has'
+  claim: 9-quorum-and-khepri/quorum-minority-confirms-nothing
   file: sim/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have > 0;'
@@ -74,6 +75,7 @@
 
 - rule: QQ-6
   breaks: 'takes no notice of a leader that is silent'
+  claim: 9-quorum-and-khepri/quorum-needs-only-a-majority
   file: sim/world/raft/member.ts
   original: "if (event === 'down') this.timer.setElection('long'); else this.cancelElectionTimer();"
   replacement: ''
@@ -319,6 +321,7 @@
 
 - rule: QQ-27
   breaks: 'begins with an empty log after a restart'
+  claim: 9-quorum-and-khepri/quorum-followers-keep-their-log
   file: sim/world/raft/raft-log.ts
   original: 'this.truncateAfter(Math.max(this.written, this.first - 1));'
   replacement: 'this.truncateAfter(0);'

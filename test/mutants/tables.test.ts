@@ -1,6 +1,7 @@
 // The tables of mutants are complete. `npm run bench -- mutants` checks that each mutant finds its line and its test.
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { listClaimFiles } from '../../bench/ha-semantics/claims.ts';
 import { readMutants } from '../../bench/mutants/table.ts';
 import { rules } from '../../sim/catalog/rules/registry.ts';
 import { notModelled } from '../../sim/catalog/rules/rule-status.ts';
@@ -23,4 +24,8 @@ test('each mutant has its own name, and an existing test file or a reason why no
     expect([name, (noticedBy === null) !== (survives === null)]).toEqual([name, true]);
     if (noticedBy !== null) expect([name, existsSync(noticedBy.file)]).toEqual([name, true]);
   }
+});
+
+test('each claim of the suite on high availability has one mutant', () => {
+  expect(mutants.flatMap(({ claimFile }) => claimFile ?? []).toSorted()).toEqual(listClaimFiles());
 });
