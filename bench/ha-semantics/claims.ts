@@ -12,7 +12,13 @@ export function listClaimFiles(): readonly string[] {
 }
 
 /** `NAME.json`, or `NAME.VALUE.json` for a cell of a matrix. */
-export function locateRecording({ name, matrix }: { readonly name: string; readonly matrix: object }): string {
+export function locateRecording({
+  name,
+  matrix,
+}: {
+  readonly name: string;
+  readonly matrix: object;
+}): string {
   const values = Object.values(matrix).map((value) => String(value).replaceAll(/[^a-z0-9]+/g, '-'));
   return `${CLAIM_RECORDINGS_FOLDER}/${[name, ...values].join('.')}.json`;
 }

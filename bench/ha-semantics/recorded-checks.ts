@@ -27,17 +27,30 @@ const EVENT_QUESTIONS: Readonly<Record<string, RegExp>> = {
   queue_promoted: /^(?<node>\S+) queue_promoted (?<queue>\S+)$/,
   autoheal_winner: /^autoheal_winner (?<winner>\S+)$/,
   consumer_cancelled: /^(?<workload>\S+) consumer_cancelled$/,
+  operator: /^rabbitmqctl \S+ on (?<on>\S+)$/,
   amqp_reply: /^(?<method>\S+) via (?<node>\S+) #\d+$/,
 };
 
-const QUEUE_VIEW = /^master (?<leader>\w+), mirrors \[(?<mirrors>.*)\], synchronised \[(?<synchronised_mirrors>.*)\]$/;
+const QUEUE_VIEW =
+  /^master (?<leader>\w+), mirrors \[(?<mirrors>.*)\], synchronised \[(?<synchronised_mirrors>.*)\]$/;
 
-export function checkRecordedRun(scenario: Scenario, recording: ConformanceRecording): readonly RecordedCheck[] {
+export function checkRecordedRun(
+  scenario: Scenario,
+  recording: ConformanceRecording,
+): readonly RecordedCheck[] {
   if (recording.repeats !== 1) throw new Error(`${recording.name} must be recorded with --repeat 1`);
   const expect = scenario.expect!;
   const counters = takeFirstRun(recording.figures);
   const events = listEvents(recording);
-  const unanswerable = [expect.queues, expect.anyOf, expect.causes, expect.series, expect.services, expect.guarantee, expect.sometimes];
+  const unanswerable = [
+    expect.queues,
+    expect.anyOf,
+    expect.causes,
+    expect.series,
+    expect.services,
+    expect.guarantee,
+    expect.sometimes,
+  ];
   return [
     ...(expect.scorecard ?? []).map((each) => checkColumn(each, scenario, recording)),
     ...(expect.outcomes ?? []).flatMap((each) =>
@@ -49,8 +62,10 @@ export function checkRecordedRun(scenario: Scenario, recording: ConformanceRecor
       checkMetrics(figures, takeFirstRun(recording.workload_figures?.[name] ?? {})),
     ),
     ...expect.at.flatMap((row) => checkEnd(row, recording)),
-    ...expect.timeline.map((row) => (row.event in EVENT_QUESTIONS ? checkTimeline(row, events) : leaveUnanswered(row))),
-    ...unanswerable.flatMap((each) => each ?? []).map(() => leaveUnanswered(expect)),
+    ...expect.timeline.map((row) =>
+      row.event in EVENT_QUESTIONS ? checkTimeline(row, events) : leaveUnanswered(row),
+    ),
+    ...unanswerable.flat().filter(Boolean).map(() => leaveUnanswered(expect)),
   ].map(({ line, observed, held }) => ({ line, observed, held }));
 }
 
@@ -62,7 +77,11 @@ function takeFirstRun(figures: ConformanceRecording['figures']): Record<string, 
   return Object.fromEntries(Object.entries(figures).map(([name, [value]]) => [name, value]));
 }
 
-function checkColumn(expected: ColumnExpectation, { nodes }: Scenario, { runs }: ConformanceRecording): RecordedCheck {
+function checkColumn(
+  expected: ColumnExpectation,
+  { nodes }: Scenario,
+  { runs }: ConformanceRecording,
+): RecordedCheck {
   const { line } = expected;
   const run: Readonly<Record<string, number | undefined>> = runs![0]!;
   if (expected.column !== 'ends') {
@@ -97,13 +116,14 @@ function checkEnd(row: MomentExpectation, { answers }: ConformanceRecording): re
   });
 }
 
-/** A recording has the time of the first event of each question. Replies have no time, and their code as the answer. */
+/** A recording has the time of the first event of each question. Replies have only their outcome. */
 function listEvents({ answers, times }: ConformanceRecording): readonly KeptEvent[] {
   return Object.entries(EVENT_QUESTIONS).flatMap(([event, pattern]) =>
     Object.entries(answers).flatMap(([question, given]) => {
       const fields = pattern.exec(question)?.groups;
       if (fields === undefined) return [];
-      const reply = event === 'amqp_reply' && { code: Number(Object.keys(given)[0]) };
+      const [answer] = Object.keys(given);
+      const reply = { operator: { exit: Number(answer !== 'ok') }, amqp_reply: { code: Number(answer) } }[event];
       return { event, timeUs: (times[question]?.[0] ?? 0) * SECOND_US, fields: { ...fields, ...reply } };
     }),
   );

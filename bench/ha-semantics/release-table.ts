@@ -35,8 +35,16 @@ export function fillClaimsTable(text: string): string {
 
 function formatGroup(folder: string): string {
   const name = path.posix.basename(folder);
-  const rows = listClaimFiles().filter((file) => file.startsWith(`${folder}/`)).map(formatRow);
-  return [`## ${GROUPS[name] ?? name}`, '', '| Claim | Holds in | Recorded on |', '|---|---|---|', ...rows].join('\n');
+  const rows = listClaimFiles()
+    .filter((file) => file.startsWith(`${folder}/`))
+    .map(formatRow);
+  return [
+    `## ${GROUPS[name] ?? name}`,
+    '',
+    '| Claim | Holds in | Recorded on |',
+    '|---|---|---|',
+    ...rows,
+  ].join('\n');
 }
 
 function formatRow(file: string): string {

@@ -42,6 +42,16 @@ export function testExpectations(file: BundledFile): void {
 function countExpectations({ expect: expected }: Scenario): number {
   if (expected === null) return 0;
   const { messages, outcomes = [], scorecard = [], at, timeline, anyOf, hazard, guarantee } = expected;
-  const all = [...expected.availability, ...messages, ...outcomes, ...scorecard, ...at, ...timeline, ...anyOf, hazard, guarantee];
+  const all = [
+    ...expected.availability,
+    ...messages,
+    ...outcomes,
+    ...scorecard,
+    ...at,
+    ...timeline,
+    ...anyOf,
+    hazard,
+    guarantee,
+  ];
   return all.filter(Boolean).length;
 }

@@ -78,8 +78,8 @@
   noticed_by: { file: test/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a deletion after' }
 
 - rule: C4-1
-  breaks: 'mirrors classic queues in RabbitMQ 4'
+  breaks: 'accepts a policy with ha-mode in RabbitMQ 4'
   claim: 9-quorum-and-khepri/rabbitmq-4-does-not-mirror
-  file: sim/rabbitmq/node/parts.ts
-  original: 'mirrorsQueues ? createMirroring() : null'
-  replacement: 'createMirroring()'
+  file: sim/rabbitmq/node/operator/policy-validation.ts
+  original: "hasMirrors ? known : known.filter((key) => !key.startsWith('ha-')),"
+  replacement: 'known,'

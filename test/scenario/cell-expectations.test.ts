@@ -1,6 +1,6 @@
 // `expect.when` gives each cell of a matrix its own expectations.
 import { expect, test } from 'vitest';
-import { inspectText, loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../../sim/scenario/load.ts';
 import type { Override } from '../../sim/scenario/settings/overrides.ts';
 
 const SETUP = `name: cells
@@ -54,7 +54,6 @@ test.each([
   [`${SETUP}expect: { when: { ignore: { lots: 0 } } }`, 'lots'],
   ['name: one\nnodes: [a]\nexpect: { when: { ignore: { lost: 0 } } }', '"when" needs a matrix'],
 ])('a mistake is refused at its line: %#', (text, message) => {
-  expect(inspectText('cells.yaml', text).problems).toMatchObject([
-    { line: text.split('\n').length, message: expect.stringContaining(message) },
-  ]);
+  const line = text.split('\n').length;
+  expect(() => loadText('cells.yaml', text)).toThrow(new RegExp(`^cells.yaml:${line}:\\d+: .*${message}`));
 });

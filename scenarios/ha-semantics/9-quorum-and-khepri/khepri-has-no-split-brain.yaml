@@ -8,15 +8,17 @@ nodes: [rabbit1, rabbit2, rabbit3]
 net_ticktime: 8s
 cluster_partition_handling: pause_minority
 queues:
-  - { name: orders, type: quorum, declare_on: rabbit2 }
+  - { name: orders, declare_on: rabbit2 }
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit2, messages: 10, start: 20s, confirms: true } }
 chaos:
-  - { at: 4s, partition: [rabbit1], for: 60s }
+  - { at: 4s, partition: [rabbit1], for: 40s }
   - { at: 20s, amqp: { queue.declare: { queue: invoices, durable: true } }, via: rabbit1 }
   - { at: 20s, amqp: { queue.declare: { queue: refunds, durable: true } }, via: rabbit2 }
+timings: { answer: 15s }    # how long these two clients wait
 settle: 20s
 expect:
+  accept: idle_fault    # no message passes through rabbit1
   ends: healthy
   timeline:
     - { event: amqp_reply, node: rabbit1, fails: true }

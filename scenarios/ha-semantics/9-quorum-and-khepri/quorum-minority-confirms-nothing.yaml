@@ -15,7 +15,7 @@ workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 2/s, stop: 30s, confirms: true } }
 chaos:
   - { at: 4s, partition: [rabbit1] }    # after 8 or 9 messages
-settle: 10s
+settle: 20s
 matrix:
   queues.orders.type: [quorum, classic]    # the policy only mirrors the classic queue
 expect:

@@ -76,7 +76,8 @@ function acceptsProblem(
   scorecard: Scorecard,
   required: readonly ScorecardColumn[],
 ): boolean {
-  if (column !== undefined) return !required.includes(column) && listDamageColumns([scorecard]).includes(column);
+  if (column !== undefined)
+    return !required.includes(column) && listDamageColumns([scorecard]).includes(column);
   const hasSome = typeof observed === 'number' && observed > 0;
   return problems.some(
     ({ outcomes, wanted }) => hasSome && !wanted && outcomes.some((outcome) => outcome !== 'duplicated'),

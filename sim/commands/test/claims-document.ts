@@ -17,7 +17,10 @@ const CHECK_REMARKS = {
 export function describeClaim(file: string, cases: readonly CaseReport[]): Blocks {
   const { heading, names } = nameCells(cases);
   const rows = cases.flatMap((report, nth) =>
-    listRows(report).map((cells, row) => [...(heading === null ? [] : [row === 0 ? names[nth]! : '']), ...cells]),
+    listRows(report).map((cells, row) => [
+      ...(heading === null ? [] : [row === 0 ? names[nth]! : '']),
+      ...cells,
+    ]),
   );
   const columns = [
     ...(heading === null ? [] : [column('text', heading)]),
@@ -54,7 +57,9 @@ function listRows(report: CaseReport): readonly (readonly Inline[])[] {
   const telling = checks.filter(({ line, result }) => line !== undefined || result !== 'passed');
   const rows = (telling.length > 0 ? telling : checks).map(describeCheckRow);
   // A case can also fail by its further runs, its baseline or a limit.
-  const isExplained = isGood(report) ? survival === undefined : checks.some(({ result }) => result === 'failed');
+  const isExplained = isGood(report)
+    ? survival === undefined
+    : checks.some(({ result }) => result === 'failed');
   if (rows.length > 0 && isExplained) return rows;
   const summary = summariseCase(report) || statuses[report.status].words;
   return [...rows, ['all runs pass', [isGood(report) ? summary : tint('bad', summary)]]];

@@ -36,13 +36,23 @@ export function describeOpenableGrid(report: CaseReport, plan: PlannedSet): Open
 }
 
 /** A grid with this run as its only cell. Null if a page cannot simulate it. */
-export function describeOpenableRun(
-  { plan, run: { seed }, rerun }: { readonly plan: PlannedSet; readonly run: { readonly seed: number }; readonly rerun: string },
-): OpenableGrid | null {
+export function describeOpenableRun({
+  plan,
+  run: { seed },
+  rerun,
+}: {
+  readonly plan: PlannedSet;
+  readonly run: { readonly seed: number };
+  readonly rerun: string;
+}): OpenableGrid | null {
   if (!isPlayable(plan)) return null;
   const { files, ...source } = redactCell(plan.scenario);
   const opened = toExperiment(plan.file, source, seed);
-  return { cells: [{ fault: '', title: `The run with seed ${seed}`, verdict: '', rerun, opened }], worst: '', files };
+  return {
+    cells: [{ fault: '', title: `The run with seed ${seed}`, verdict: '', rerun, opened }],
+    worst: '',
+    files,
+  };
 }
 
 /** A page runs no code of the user's. */

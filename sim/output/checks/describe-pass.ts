@@ -44,13 +44,19 @@ export function listRequiredColumns(expect: Expectations | null): ScorecardColum
   const columns = scorecard.filter((each) => !isUpperLimit(each)).map(({ column }) => column);
   const losesConfirmed = messages.some(
     ({ figure, bounds }) =>
-      figure === 'confirmed_lost' && bounds.some((bound) => typeof bound.than === 'number' && !satisfies(0, bound)),
+      figure === 'confirmed_lost' &&
+      bounds.some((bound) => typeof bound.than === 'number' && !satisfies(0, bound)),
   );
   return rankedColumns.filter((column) => columns.includes(column) || (column === 'lost' && losesConfirmed));
 }
 
 /** The parts of the line, each with the worst of all runs: `longest outage 12 s, 3 duplicates`, `accepts: 10 lost`. */
-export function describePass({ scorecards, required = [], hazards = [], ignored = [] }: PassedRuns): readonly string[] {
+export function describePass({
+  scorecards,
+  required = [],
+  hazards = [],
+  ignored = [],
+}: PassedRuns): readonly string[] {
   const worst = scorecards.length === 0 ? [] : [mergeScorecards(scorecards)];
   const costs = worst.flatMap((run) =>
     COST_COLUMNS.filter((column) => hasProblem(run, column)).map((column) => formatCost(run, column)),

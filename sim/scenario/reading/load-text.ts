@@ -265,7 +265,11 @@ function loadCell(
   if (Object.keys(values).length === 0) writtenData.set(source, written);
   const built = buildScenario(checker, parsed.data, source, values);
   const expect = expectsByCell && built.expect ? { ...built.expect, isOfCell: true as const } : built.expect;
-  const scenario = addWarnings(checker, { ...built, expect, matrix: concealCellCookies(built.matrix, source) });
+  const scenario = addWarnings(checker, {
+    ...built,
+    expect,
+    matrix: concealCellCookies(built.matrix, source),
+  });
   return { scenario, found: checker.file.problems, checked: checker.file };
 }
 

@@ -23,7 +23,8 @@ const characterLimit = 8_000_000;
 export function expandMatrix(document: SourceDocument, read: () => SourceDocument): readonly ExpandedCell[] {
   const axes = readAxes(document);
   checkCellNames(document);
-  if (axes.length === 0) return [{ document, values: {}, expectsByCell: applyCellExpectations(document, []) }];
+  if (axes.length === 0)
+    return [{ document, values: {}, expectsByCell: applyCellExpectations(document, []) }];
   if (axes.some(({ path }) => path === 'definitions'))
     fail(document, ['matrix', 'definitions'], 'a matrix cannot vary the definitions file');
   const count = axes.reduce((product, { length }) => product * length, 1);

@@ -17,7 +17,10 @@ export const makeClaims: MakeReporter = ({ print, quiet }) => {
     if (open !== null && !(quiet && open.cases.every(isGood))) {
       const { dir, base } = path.parse(toPrintable(open.file));
       const folder = dir || '.';
-      print([folder !== shownFolder && group(paragraph([strong(`${folder}/`)])), describeClaim(base, open.cases)]);
+      print([
+        folder !== shownFolder && group(paragraph([strong(`${folder}/`)])),
+        describeClaim(base, open.cases),
+      ]);
       shownFolder = folder;
     }
     open = null;
