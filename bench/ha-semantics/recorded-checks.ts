@@ -65,7 +65,10 @@ export function checkRecordedRun(
     ...expect.timeline.map((row) =>
       row.event in EVENT_QUESTIONS ? checkTimeline(row, events) : leaveUnanswered(row),
     ),
-    ...unanswerable.flat().filter(Boolean).map(() => leaveUnanswered(expect)),
+    ...unanswerable
+      .flat()
+      .filter(Boolean)
+      .map(() => leaveUnanswered(expect)),
   ].map(({ line, observed, held }) => ({ line, observed, held }));
 }
 
@@ -123,7 +126,9 @@ function listEvents({ answers, times }: ConformanceRecording): readonly KeptEven
       const fields = pattern.exec(question)?.groups;
       if (fields === undefined) return [];
       const [answer] = Object.keys(given);
-      const reply = { operator: { exit: Number(answer !== 'ok') }, amqp_reply: { code: Number(answer) } }[event];
+      const reply = { operator: { exit: Number(answer !== 'ok') }, amqp_reply: { code: Number(answer) } }[
+        event
+      ];
       return { event, timeUs: (times[question]?.[0] ?? 0) * SECOND_US, fields: { ...fields, ...reply } };
     }),
   );

@@ -57,13 +57,18 @@ function formatRow(file: string): string {
   return `| [${cells[0]!.description}](../../${file}) | ${holding} | ${[...new Set(brokers)].join(', ')} |`;
 }
 
-/** False, too, if that release refuses the scenario. */
+/** Only the written expectations count: without mirrors, a fault may miss the traffic and still show the claim. */
 function holdsIn(file: string, release: string): boolean {
   try {
     return loadFile(file, { overrides: [['rabbitmq', `"${release}"`]] }).every((cell) =>
-      SEEDS.every((seed) => simulate(cell, { seed }).result.verdict === 'passed'),
+      SEEDS.every((seed) =>
+        simulate(cell, { seed }).judgement.checked.every(
+          ({ held, impliedBy }) => held || impliedBy !== undefined,
+        ),
+      ),
     );
   } catch (error) {
+    // The release refuses the scenario.
     if (error instanceof ScenarioError) return false;
     throw error;
   }

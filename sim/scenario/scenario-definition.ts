@@ -2083,7 +2083,7 @@ interface DefinedExpectUnderFaults {
   readonly proxy_power_off?: DefinedExpectUnderFaultsKill;
 }
 
-interface DefinedExpectWhen {
+interface DefinedExpectAnyOf {
   /** messages that a failure destroyed unprocessed, without their publisher being told */
   readonly lost?: number | string | DefinedExpectLost;
   /** messages that were sent, but neither confirmed nor processed */
@@ -2147,7 +2147,7 @@ interface DefinedExpectHazard {
   /** the matrix values for which the hazard must occur; it must not occur for any others */
   readonly cells?: { readonly [key: string]: DefinedValue } | ReadonlyArray<{ readonly [key: string]: DefinedValue }>;
   /** the symptoms of a hazard that affects no individual message; they must be absent from the other matrix cells */
-  readonly shows?: DefinedExpectWhen;
+  readonly shows?: DefinedExpectAnyOf;
   /** the hazard is timing-dependent, so only one seed per matrix cell has to show it (default: false) */
   readonly sometimes?: boolean;
 }
@@ -2215,14 +2215,14 @@ interface DefinedExpect {
   readonly receives?: { readonly [key: string]: string | ReadonlyArray<string> | { readonly [key: string]: string | ReadonlyArray<string> } };
   /** like `receives`, and the consumer must get no other key */
   readonly receives_only?: { readonly [key: string]: string | ReadonlyArray<string> | { readonly [key: string]: string | ReadonlyArray<string> } };
-  /** by a value of the `matrix`: what must also hold in the cells with that value */
-  readonly when?: { readonly [key: string]: DefinedExpectWhen };
   /** alternative outcomes: every seed must match at least one of these blocks */
-  readonly any_of?: ReadonlyArray<DefinedExpectWhen>;
+  readonly any_of?: ReadonlyArray<DefinedExpectAnyOf>;
   /** every block of `any_of` must be matched by at least one seed (default: false) */
   readonly all_reached?: boolean;
   /** a block that at least one seed must match; with a list, this applies to each block */
-  readonly sometimes?: DefinedExpectWhen | ReadonlyArray<DefinedExpectWhen>;
+  readonly sometimes?: DefinedExpectAnyOf | ReadonlyArray<DefinedExpectAnyOf>;
+  /** by a value of the `matrix`: what must also hold in the cells with that value */
+  readonly when?: { readonly [key: string]: DefinedExpectAnyOf };
   /** the hazard that the scenario demonstrates, and the matrix cells in which it occurs */
   readonly hazard?: DefinedExpectHazard;
 }

@@ -40,7 +40,10 @@ describe.each(cells.map((cell) => [locateRecording(cell), cell] as const))('%s',
     );
     expect({
       agrees,
-      differences: [...rows.filter(({ verdict }) => verdict === 'unexplained'), ...matches!.real[0]!.differences],
+      differences: [
+        ...rows.filter(({ verdict }) => verdict === 'unexplained'),
+        ...matches!.real[0]!.differences,
+      ],
     }).toEqual({ agrees: true, differences: [] });
   });
 });

@@ -120,7 +120,11 @@ test.skipIf(opener === null).each([1280, 390])(
   'a link opens a scenario with its heading, description and checks, and accepted damage reads as such (%i px)',
   async (width) => {
     const others = ['b', 'c', 'd', 'e', 'f', 'g'].map((name) => writeRestart(`sound-${name}`, 'true', ''));
-    const accepting = writeRestart('accepting', 'false', 'expect: { lost: 8, messages: { published: 8 } }');
+    const accepting = writeRestart(
+      'accepting',
+      'false',
+      'expect: { lost: "<= 8", messages: { published: 8 } }',
+    );
     const page = await openPage(['test', accepting, ...others], simulate, width);
     await page.setViewportSize({ width, height: 400 });
     const readRow = (name: string) => page.locator('#scenarios tr', { hasText: name }).innerText();
@@ -132,7 +136,7 @@ test.skipIf(opener === null).each([1280, 390])(
     await part.getByText('The only node restarts').waitFor();
     expect((await part.locator('summary').boundingBox())!.y).toBeGreaterThanOrEqual(0);
     expect(await readChecks(part)).toEqual([
-      ['lost = 8 (line 10)', '8', '~ accepted'],
+      ['lost <= 8 (line 10)', '8', '~ accepted'],
       ['published = 8 (line 10)', '8', '✓ passed'],
       ['no other damage (by default)', 'none', '✓ passed'],
     ]);
@@ -144,16 +148,26 @@ test.skipIf(opener === null).each([1280, 390])(
 const DEMANDS_LOSS =
   'matrix: { workloads.till.publish.persistent: [true, false] }\nexpect: { lost: { min: 1 } }';
 
-test.skipIf(opener === null)(
-  'a suite gives no tick to the cell of a matrix that loses as expected',
-  async () => {
-    const page = await openPage(['test', writeRestart('cells', 'true', DEMANDS_LOSS)], simulate);
-    expect(await page.locator('#scenarios').innerText()).not.toContain('✓');
-    const failed = page.locator('.entry');
-    expect(await failed.locator('h2').first().innerText()).toContain('Expected lost >= 1, observed 0');
-    expect((await readChecks(failed))[0]).toEqual(['lost >= 1 (line 11)', '0', '✗ failed in 2 of 2 seeds']);
-  },
-);
+test.skipIf(opener === null)('a required loss reads as expected, and a link opens its timeline', async () => {
+  const page = await openPage(['test', writeRestart('claim', 'false', 'expect: { lost: 8 }')], simulate, 390);
+  expect(await page.locator('#scenarios').innerText()).toMatch(
+    /✓ claim[^]*8 expected[^]*The only node restarts/,
+  );
+  await page.getByRole('link', { name: 'claim', exact: true }).click();
+  await page.getByRole('link', { name: 'Show the timeline' }).click();
+  expect(await page.locator('details .run-panel:has(.stack)').innerText()).toMatch(
+    /8 confirmed messages were lost/i,
+  );
+  expect(await barriers(page)).toEqual([]);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+});
+
+test.skipIf(opener === null)('a failed check comes first, with the seeds in which it failed', async () => {
+  const page = await openPage(['test', writeRestart('cells', 'true', DEMANDS_LOSS)], simulate);
+  const failed = page.locator('.entry');
+  expect(await failed.locator('h2').first().innerText()).toContain('Expected lost >= 1, observed 0');
+  expect((await readChecks(failed))[0]).toEqual(['lost >= 1 (line 11)', '0', '✗ failed in 2 of 2 seeds']);
+});
 
 test.skipIf(opener === null)(
   'a matrix names the expectation that failed, and marks no winner by it',

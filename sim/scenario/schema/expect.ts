@@ -337,10 +337,6 @@ export const expect = z.strictObject({
       'by consumer: the routing keys of which it must get every message, as topic patterns. A map gives them by exchange',
     ),
   receives_only: flows.optional().describe('like `receives`, and the consumer must get no other key'),
-  when: z
-    .record(z.string(), block)
-    .optional()
-    .describe('by a value of the `matrix`: what must also hold in the cells with that value'),
   any_of: z
     .array(block)
     .min(1, { error: 'the list must not be empty' })
@@ -350,6 +346,11 @@ export const expect = z.strictObject({
   sometimes: oneOrMore(block)
     .optional()
     .describe('a block that at least one seed must match; with a list, this applies to each block'),
+  // `cell-expectations.ts` merges these blocks into `expect` before validation, so no code needs their type.
+  when: z
+    .record(z.string(), block as z.ZodType)
+    .optional()
+    .describe('by a value of the `matrix`: what must also hold in the cells with that value'),
   hazard: hazard
     .optional()
     .describe('the hazard that the scenario demonstrates, and the matrix cells in which it occurs'),
