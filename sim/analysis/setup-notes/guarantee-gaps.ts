@@ -1,6 +1,7 @@
 /** Finds what a run lacks to prove a `guarantee`: processed messages at each consumer, and an end that has settled. */
 import type { RunEnding } from '../../scenario/run-ending.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import { guarantees } from '../../scenario/results.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { PendingChange } from '../../world/records/pending-change.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
@@ -16,6 +17,9 @@ export function listGuaranteeGaps(
 ): readonly FoundGap[] {
   // A run without messages, and one that a limit ended, already fail for that reason.
   if (ending.limitReached !== null || metrics.work.total === metrics.work.refused) return [];
+  // A guarantee that is broken needs no further proof.
+  const { name = 'at_least_once' } = scenario.expect?.guarantee ?? {};
+  if (guarantees[name].some((metric) => metrics.work[metric] > 0)) return [];
   return [...listIdleConsumers(scenario, metrics), ...findUnsettled(scenario, metrics, ending)];
 }
 
