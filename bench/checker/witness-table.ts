@@ -254,6 +254,8 @@ export const WITNESSES = {
   delay_node_away: 'test/analysis/causes/messages/witnesses/delayed-messages.yaml',
   late_by_delay: 'test/analysis/causes/messages/witnesses/delayed-messages.yaml',
   link_joined_routes: 'scenarios/hazards/HAZ-100-two-routes-lead-to-one-queue.yaml',
+  stranded_in_library: 'test/analysis/causes/messages/witnesses/stranded-in-library.yaml',
+  beyond_max_hops: 'test/recordings/clauses/more/l7-backlog-exceeds-lowered-hops.yaml',
   unwritten_at_exit: 'test/analysis/causes/messages/witnesses/unwritten-at-exit.yaml',
   dropped_mirror_promoted: 'scenarios/hazards/HAZ-88-dropped-mirror-is-promoted.yaml',
 };

@@ -20,6 +20,7 @@ import { negotiateHeartbeatUs } from './library.ts';
 
 /** The time that an orderly close waits for the server's answer. */
 const CLOSE_TIMEOUT_US = 2_000_000;
+const ACCESS_REFUSED = 403;
 const { CLI_2, CLI_3, CLI_26 } = rulesByName;
 
 /** Opens a connection in the client's protocol, to a simulated or a real node. */
@@ -123,7 +124,7 @@ export class AmqpConnection extends LibrarySocket<ServerMethod> implements Clien
       this.owner.connected();
     } else if (method.type === 'connection.close') {
       this.send({ type: 'connection.close-ok' });
-      this.owner.connectionRefused?.(method.text);
+      this.owner.connectionRefused?.(method.text, method.code === ACCESS_REFUSED ? method.because : 0);
       this.failConnecting(method.text);
     }
   }

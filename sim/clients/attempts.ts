@@ -199,6 +199,11 @@ export class HandlerAttempts implements HandlingContext {
   /** Ends a job as its handler has decided. */
   private conclude(job: Job): void {
     if (job.isRepeat) return this.settler.dismiss(job);
+    this.endHandled(job);
+    this.settler.answerAutoAcked(job);
+  }
+
+  private endHandled(job: Job): void {
     const { settle = 'ack', publish = [] } = job.handling;
     if (settle === 'crash') return this.die(job);
     const isCarriedOn = publish.some(({ role }) => role === 'copy');

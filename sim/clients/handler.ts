@@ -39,6 +39,8 @@ export interface Handling {
   readonly because?: number;
   /** Absent: a success is acknowledged, and a failure is left to the consumer's policy. */
   readonly settle?: Settlement;
+  /** True if the handler's own code has made the call for `settle`. */
+  readonly isSettledByHandler?: true;
   /** Published before the delivery is settled. After a failure, only if `settle` is given. */
   readonly publish?: readonly Publication[];
 }

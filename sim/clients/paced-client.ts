@@ -14,12 +14,13 @@ import type { ClientOptions } from './client-process.ts';
 import { Client } from './client.ts';
 import { Turns } from './turns.ts';
 import type { PublishOptions } from './workload-options.ts';
+import { publisherIdle } from '../world/records/applications.ts';
 
 /** The messages written before a pause of `BURST_INTERVAL_US`. Encoding a message takes about 10 µs. */
 export const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
 
-const { CLI_28, CLI_32 } = rulesByName;
+const { CLI_28, CLI_32, CLI_43 } = rulesByName;
 
 export abstract class PacedClient extends Client {
   readonly turns: Turns;
@@ -33,6 +34,8 @@ export abstract class PacedClient extends Client {
   /** The largest number of unconfirmed publishes at present. Null: no limit. */
   protected inFlightLimit: number | null;
   protected pumpEvent: EventHandle = 0;
+  /** After an overflow of the library's buffer: the last message that its session still sends (CLI-32). */
+  protected lastSendable = Infinity;
   private sendRetryEvent: EventHandle = 0;
 
   constructor(
@@ -45,7 +48,11 @@ export abstract class PacedClient extends Client {
       spec.ratePerSecond !== null && (spec.buffer !== undefined || spec.buffersWhileDisconnected === true);
     this.inFlightLimit = spec.maxInFlight;
     this.turns = new Turns(this.simulation, options, spec, () => {
-      if (!this.isFrozen) this.pump();
+      if (this.isFrozen) return;
+      this.pump();
+      // The library learns of a closed connection only after the application has published on it.
+      if (this.isBusy) this.setBusy(false);
+      this.idleUntilNextTurn();
     });
   }
 
@@ -53,6 +60,25 @@ export abstract class PacedClient extends Client {
   protected abstract pump(): void;
   /** The messages that were sent, and take room in the buffer because they may have to be sent again. */
   protected abstract get messagesKeptForRepublishing(): number;
+
+  /** True while the application waits inside its library for an answer of the broker. */
+  protected abstract get awaitsAnswer(): boolean;
+
+  /**
+   * Suspends a library that only runs inside its calls (CLI-43). Publishes that follow each other within the heartbeat
+   * timeout keep the connection alive themselves.
+   */
+  protected idleUntilNextTurn(): void {
+    const { blocksHeartbeats, ratePerSecond } = this.spec;
+    if (blocksHeartbeats !== true || ratePerSecond === null || this.isBusy || !this.hasChannel) return;
+    if (this.awaitsAnswer || this.turns.owed > 0 || !this.turns.areUnderWay) return;
+    const durationUs = this.turns.oldestUs - this.simulation.nowUs;
+    if (durationUs <= (this.connection!.heartbeatUs || Infinity)) return;
+    this.markRule(CLI_43);
+    const idle = this.journal.record(publisherIdle, { client: this.nameId, durationUs });
+    this.circumstances.blockingHandler = this.cite(idle, { blocks_heartbeats: true });
+    this.setBusy(true);
+  }
 
   protected override thawed(): void {
     this.pump();
@@ -150,7 +176,9 @@ export abstract class PacedClient extends Client {
     const { fullBuffer } = this.handling;
     if (fullBuffer.kind !== 'limited' || this.waitsAtSource || !this.hasChannel) return;
     if ((this.inFlightLimit ?? Infinity) <= fullBuffer.messages) return;
-    const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0));
+    const unsendable = Math.max(0, this.sequence - this.lastSendable);
+    const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0) - unsendable);
+    if (this.turns.owed > room) this.lastSendable = Math.min(this.lastSendable, this.sequence + room);
     this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_32);
   }
 

@@ -29,7 +29,7 @@ import { DueTime } from '../world/records/due-time.ts';
 import { connectsLazily } from './library.ts';
 import { recordNack } from './record-nack.ts';
 
-const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_35 } = rulesByName;
+const { CLI_12, CLI_19, CLI_28, CLI_31, CLI_32, CLI_35 } = rulesByName;
 
 /**
  * The pause after a refusal if the publisher never reconnects and therefore has no `reconnect` time. Without a pause,
@@ -94,6 +94,10 @@ export class Publisher extends PacedClient {
   protected override get messagesKeptForRepublishing(): number {
     if (!this.resendsAfterReconnect && !this.republishesNacked) return 0;
     return this.window.size + this.unanswered.length + this.retrying.messages;
+  }
+
+  protected override get awaitsAnswer(): boolean {
+    return this.window.size > 0 || this.ending !== null;
   }
 
   /** The number of messages after which routing keys and properties repeat. */
@@ -228,6 +232,7 @@ export class Publisher extends PacedClient {
   private stopPublishing(keepsUnsent: boolean): void {
     if (this.isParked && this.spec.buffer !== undefined) this.skipParkedTurns();
     this.stopped = true;
+    this.setBusy(false);
     if (keepsUnsent) this.turns.stop();
     else this.turns.end();
     if (this.hasChannel) this.endTransactionIfDue();
@@ -273,7 +278,14 @@ export class Publisher extends PacedClient {
     }
     if (spec.transaction !== undefined) this.uncommitted.push(sequence);
     if (spec.exit !== undefined && this.staysUnwritten(sequence)) this.unwritten.push(sequence);
+    else if (sequence > this.lastSendable) this.strandInLibrary(sequence);
     else this.connection!.send(method);
+  }
+
+  /** The library accepts the message, but its session sends nothing more since its buffer overflowed (CLI-32). */
+  private strandInLibrary(sequence: number): void {
+    const message = { publisher: this.nameId, sequence };
+    this.journal.record(records.publishDropped, { message, node: this.nodeId, rule: CLI_32, because: 0 });
   }
 
   protected publishAgain(sequence: number, because: number, isNacked = false): void {
@@ -359,7 +371,8 @@ export class Publisher extends PacedClient {
       case 'tx.rollback-ok':
         this.beginTransaction().forEach(this.onConfirmed);
         this.publishUnanswered();
-        return this.pump();
+        this.pump();
+        return this.idleUntilNextTurn();
       default:
     }
   }
@@ -368,6 +381,7 @@ export class Publisher extends PacedClient {
   private goOn(): void {
     if (this.turns.owed > 0 && this.pumpEvent === 0) this.pump();
     else if (this.spec.exit !== undefined) this.exitIfDone();
+    this.idleUntilNextTurn();
   }
 
   private readonly onConfirmed = (sequence: number): void => {
@@ -464,6 +478,7 @@ export class Publisher extends PacedClient {
     if (this.spec.transaction === undefined) this.resend();
     else this.publishUnanswered();
     this.pump();
+    this.idleUntilNextTurn();
   }
 
   /** Publishes the messages again that were open on an earlier channel. */
@@ -482,6 +497,7 @@ export class Publisher extends PacedClient {
 
     this.hadBegun = this.begun;
     this.hasLostChannel = true;
+    this.lastSendable = Infinity;
     this.begun = false;
     simulation.cancel(this.timeoutEvent);
     this.timeoutEvent = 0;

@@ -15,7 +15,14 @@ import type {
   ChannelMethodFromServer,
 } from '../rabbitmq/broker/amqp/methods.ts';
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
-import { requestAbandoned, returnsCounted, subscribedLate, traced } from '../world/records/applications.ts';
+import { deliveryLost } from '../world/records/messages.ts';
+import {
+  bodyRefused,
+  requestAbandoned,
+  returnsCounted,
+  subscribedLate,
+  traced,
+} from '../world/records/applications.ts';
 import { consumerCancelled, consumerLost, consumerStarted } from '../world/records/cluster.ts';
 import type { Wait } from '../world/records/reasons.ts';
 import type { QueueId } from '../world/records/names.ts';
@@ -31,7 +38,7 @@ import { findTraceRoot } from './trace.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 import { pollPlanned } from '../world/records/announcements.ts';
 
-const { CLI_5, CLI_7, CLI_11, CLI_27 } = rulesByName;
+const { CLI_5, CLI_7, CLI_11, CLI_27, CLI_40, CLI_41 } = rulesByName;
 
 /** The options of a consumer that never fails and declares no queue. */
 export const PLAIN_CONSUMER = {
@@ -74,6 +81,8 @@ class ChannelSubscription {
   isCancelled = false;
   /** True once the application has subscribed. From then on, a library with automatic recovery does it again. */
   isRecorded = false;
+  /** True once the present process has subscribed. */
+  hasSubscribed = false;
   /** Requests that prepare the channel and were not sent yet. Each waits for the answer to the one before. */
   preparations: (() => ChannelMethodFromClient)[] = [];
   /** The request that waits for its answer. */
@@ -170,6 +179,7 @@ export abstract class Subscriber extends Client {
   private forgetStart(): void {
     for (const subscription of this.subscriptions) {
       subscription.isStarted = false;
+      subscription.hasSubscribed = false;
       subscription.channel.restartUs = undefined;
     }
   }
@@ -212,9 +222,19 @@ export abstract class Subscriber extends Client {
     subscription.byTag.clear();
     subscription.cancelledTags.clear();
     subscription.abandoned = 0;
+    if (this.spec.subscribesOnce === true && subscription.hasSubscribed)
+      return this.stayUnsubscribed(subscription);
     if (declare !== null && this.library.name === 'java') this.markRule(CLI_5);
     subscription.preparations = this.listPreparations(subscription);
     this.sendNext(subscription);
+  }
+
+  private stayUnsubscribed(subscription: ChannelSubscription): void {
+    this.markRule(CLI_41);
+    subscription.isCancelled = true;
+    this.cite(this.recovery.begin('no_resubscribe', this.loss || this.channelError), {
+      resubscribe: 'never',
+    });
   }
 
   /**
@@ -268,6 +288,7 @@ export abstract class Subscriber extends Client {
   private prepared(subscription: ChannelSubscription): void {
     subscription.polled = null;
     subscription.isRecorded = true;
+    subscription.hasSubscribed = true;
     if (!subscription.isStarted) subscription.missing.watch();
     subscription.isStarted = true;
     subscription.refusals = 0;
@@ -318,7 +339,10 @@ export abstract class Subscriber extends Client {
   }
 
   protected override processRestarted(): void {
-    for (const subscription of this.subscriptions) subscription.isRecorded = false;
+    for (const subscription of this.subscriptions) {
+      subscription.isRecorded = false;
+      subscription.hasSubscribed = false;
+    }
     super.processRestarted();
   }
 
@@ -516,6 +540,7 @@ export abstract class Subscriber extends Client {
   private accept(delivery: Received, queue: SourceQueue, channel: ClientChannel): void {
     const { message, redelivered } = delivery;
     const { properties } = message;
+    if (message.bodyBytes > (this.spec.maxBodyBytes ?? Infinity)) return this.refuseBody(message, queue);
     this.heardUs = this.simulation.nowUs;
     const offset = properties.headers?.['x-stream-offset'];
     if (typeof offset === 'number')
@@ -527,6 +552,16 @@ export abstract class Subscriber extends Client {
     recordDelivered(this.journal, this.nameId, message, queue.id, this.nodeId, redelivered);
     if (properties.headers !== undefined) this.noteHeaders(message, properties.headers);
     this.received(delivery, queue, channel);
+  }
+
+  /** The library closes its connection before the application sees the message (CLI-40). */
+  private refuseBody(message: BasicMessage, { id: queue }: SourceQueue): void {
+    const { journal, nodeId: node } = this;
+    this.markRule(CLI_40);
+    const because = journal.record(bodyRefused, { client: this.nameId, bytes: message.bodyBytes });
+    if (this.spec.ack === 'auto')
+      journal.record(deliveryLost, { message, queue, node, rule: CLI_40, because });
+    this.breakOff('Message body is too large', because);
   }
 
   /** Notes deliveries that fast-forward has computed. */

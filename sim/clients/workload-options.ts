@@ -36,6 +36,8 @@ export interface PublishOptions {
   readonly maxInFlight: number | null;
   /** The time without a confirm after which the publisher reconnects. Absent: it keeps waiting. */
   readonly watchdogUs?: number;
+  /** True if the connection is neither read nor kept alive between two publishes (CLI-43). */
+  readonly blocksHeartbeats?: true;
   /** True if each message begins a trace in its headers. Absent: no message does. */
   readonly trace?: boolean;
   /** The transactions in which the messages are published. Absent: no transactions. */
@@ -120,6 +122,12 @@ export interface ConsumeOptions extends ApplicationOptions {
   /** True if the consumer skips redelivered messages, taking the flag as proof of a repeat. Absent: it does not. */
   readonly skipsRedelivered?: boolean;
   readonly resubscribe: boolean;
+  /** True if a process subscribes only on its first channel (CLI-41). Absent: on each new one. */
+  readonly subscribesOnce?: true;
+  /** The largest body that the library accepts (CLI-40). Absent: no limit. */
+  readonly maxBodyBytes?: number;
+  /** True if the handler's `settle` reaches the broker despite automatic acknowledgements (CLI-42). */
+  readonly answersAutoAcked?: true;
   /** True if the consumer stores its offset in a stream and continues there. Absent: it starts by its arguments. */
   readonly tracksOffset?: true;
   /** True if messages from a lost channel are acknowledged on the next one. Absent: they are dropped (CLI-6). */

@@ -149,6 +149,7 @@ export interface Topology {
   readonly users: readonly {
     readonly name: string;
     readonly tags: readonly string[];
+    readonly firstPassword?: string;
     readonly limits?: AccessLimits;
     readonly line: number;
   }[];

@@ -343,7 +343,7 @@ interface DefinedUsersLimits {
 interface DefinedUsers {
   /** the user name */
   readonly name: string;
-  /** checked when real applications connect to `watership serve`; simulated clients always authenticate successfully */
+  /** checked when real applications connect to `watership serve`. Simulated clients keep using it, so they cannot log in after a step has changed it */
   readonly password?: string;
   /** like `password`, as RabbitMQ exports it */
   readonly password_hash?: string;
@@ -632,6 +632,8 @@ interface DefinedWorkloadsPublish {
   readonly transaction?: number | string | DefinedWorkloadsPublishTransaction;
   /** reconnects to the next address of `via` after waiting this long for a confirm; by default, the client waits indefinitely. With Spring Boot, `address-shuffle-mode` chooses the address */
   readonly watchdog?: string;
+  /** whether the client sends no heartbeats between two publishes; defaults to `true` for pika, celery and symfony (default: false) */
+  readonly blocks_heartbeats?: boolean;
   /** starts a new trace in the headers of each message, as Spring Cloud Sleuth does (default: false) */
   readonly trace?: boolean;
   /** the protocol, if it is not AMQP 0-9-1; `mqtt` is MQTT 3.1.1. Each protocol has its own keys */
@@ -756,8 +758,10 @@ interface DefinedWorkloadsConsume {
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
   /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
-  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
-  readonly resubscribe?: boolean;
+  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny. With `never`, it does not subscribe on a new connection or channel either (default: true) */
+  readonly resubscribe?: boolean | 'never';
+  /** the largest message body that the client library accepts; a larger delivery closes the connection. Defaults to 64 MiB for the Java and .NET clients and their frameworks, and otherwise to no limit */
+  readonly max_body?: string;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
   /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */
@@ -947,8 +951,10 @@ interface DefinedWorkloadsService {
   readonly bind?: ReadonlyArray<DefinedWorkloadsConsumeBind>;
   /** `shared` stores each message ID for all of the queue's consumers, in one transaction with the handler's effect. That survives a crash and holds when two copies run at once. `true` only discards what this consumer has already finished; `by_flag` discards every redelivered message, processed or not (default: false) */
   readonly dedupe?: boolean | 'shared' | 'by_flag';
-  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny (default: true) */
-  readonly resubscribe?: boolean;
+  /** whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny. With `never`, it does not subscribe on a new connection or channel either (default: true) */
+  readonly resubscribe?: boolean | 'never';
+  /** the largest message body that the client library accepts; a larger delivery closes the connection. Defaults to 64 MiB for the Java and .NET clients and their frameworks, and otherwise to no limit */
+  readonly max_body?: string;
   /** whether the client supports consumer cancel notifications. If `false`, it is not notified, or its channel is closed (default: true) */
   readonly consumer_cancel_notify?: boolean;
   /** for streams: resumes at the first message that the consumer has not settled; otherwise the consumer restarts from `x-stream-offset` (default: false) */

@@ -373,3 +373,45 @@
   file: sim/rabbitmq/queues/classic/queue-consumers.ts
   original: 'this.noAck = spec.noAck;'
   replacement: 'this.noAck = false;'
+
+- rule: BRK-95
+  breaks: 'keeps its links running in a minority'
+  file: sim/rabbitmq/node/links/mirrored-supervisor.ts
+  original: 'isInMinority || owner !== this.pid'
+  replacement: 'owner !== this.pid'
+  noticed_by: { file: test/rabbitmq/node/links/ends.scenarios.push.test.ts, test: 'BRK-95' }
+
+- rule: BRK-96
+  breaks: 'always takes over after a healed partition'
+  file: sim/rabbitmq/node/links/mirrored-supervisor.ts
+  original: 'this.comesFirst(unmonitored)'
+  replacement: 'this.comesFirst([])'
+  noticed_by: { file: test/rabbitmq/node/links/ends.scenarios.push.test.ts, test: 'BRK-96' }
+
+- rule: BRK-97
+  breaks: 'forwards a message that has used up its hops'
+  file: sim/rabbitmq/node/links/exchange-link.ts
+  original: '.length >= this.upstream.maxHops'
+  replacement: '.length > this.upstream.maxHops'
+  noticed_by: { file: test/rabbitmq/node/links/ends.scenarios.push.test.ts, test: 'BRK-97' }
+
+- rule: BRK-98
+  breaks: 'admits a client with the former password'
+  file: sim/rabbitmq/broker/access/users.ts
+  original: 'user?.changedBy === undefined'
+  replacement: 'true'
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'BRK-98' }
+
+- rule: BRK-99
+  breaks: 'keeps the upstream queue when its channel is closed'
+  file: sim/rabbitmq/node/links/exchange-link.ts
+  original: 'side !== ''source'' || !this.isSetUp'
+  replacement: 'true'
+  noticed_by: { file: test/rabbitmq/node/links/ends.scenarios.push.test.ts, test: 'BRK-99' }
+
+- rule: BRK-100
+  breaks: 'finds cycles by the order of the deaths in every release'
+  file: sim/rabbitmq/broker/policies/dead-letter.ts
+  original: 'config.sortsDeathsByName ? byName : deaths'
+  replacement: 'deaths'
+  noticed_by: { file: test/rabbitmq/node/versions/dead-letters.test.ts, test: 'BRK-100' }

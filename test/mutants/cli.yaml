@@ -42,3 +42,38 @@
   original: 'if (!this.hasHandled(job.message, job.queueId) && !this.isLocked(job)) return false;'
   replacement: 'if (!this.hasHandled(job.message, job.queueId) || job.number > 0) return false;'
   noticed_by: { file: test/clients/consumer.test.ts, test: 'a consumer with dedupe drops messages that it has handled' }
+
+- rule: CLI-32
+  breaks: 'sends again after its buffer has overflowed'
+  file: sim/clients/publisher.ts
+  original: 'sequence > this.lastSendable'
+  replacement: 'false'
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-32: after an overflow' }
+
+- rule: CLI-40
+  breaks: 'accepts a body of any size'
+  file: sim/clients/subscriber.ts
+  original: 'this.spec.maxBodyBytes ?? Infinity'
+  replacement: 'Infinity'
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-40: with' }
+
+- rule: CLI-41
+  breaks: 'subscribes again on every new channel'
+  file: sim/clients/subscriber.ts
+  original: 'this.spec.subscribesOnce === true'
+  replacement: 'false'
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-41' }
+
+- rule: CLI-42
+  breaks: 'swallows the answer to an automatically acknowledged delivery'
+  file: sim/clients/attempts.ts
+  original: 'this.settler.answerAutoAcked(job);'
+  replacement: ''
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-42' }
+
+- rule: CLI-43
+  breaks: 'sends heartbeats between two publishes'
+  file: sim/clients/paced-client.ts
+  original: 'this.setBusy(true);'
+  replacement: ''
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-43: with' }

@@ -190,3 +190,10 @@
   file: sim/rabbitmq/queues/mirrored/rehome.ts
   original: 'if (home === undefined) deleted.push(name);'
   replacement: 'if (home !== deadNode) deleted.push(name);'
+
+- rule: CLU-37
+  breaks: 'routes by a binding that the cleanup has broken'
+  file: sim/rabbitmq/broker/routing/router.ts
+  original: 'binding.isUnindexed !== true'
+  replacement: 'true'
+  noticed_by: { file: test/rabbitmq/node/versions/removed-nodes.test.ts, test: 'CLU-37' }

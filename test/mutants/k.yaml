@@ -174,3 +174,10 @@
   file: sim/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have >= 1;'
+
+- rule: K-22
+  breaks: 'removes the buckets of a forgotten queue'
+  file: sim/rabbitmq/node/khepri/membership.ts
+  original: '{ keepsBuckets: true }'
+  replacement: '{ keepsBuckets: false }'
+  noticed_by: { file: test/rabbitmq/node/versions/removed-nodes.test.ts, test: 'K-22: a hash ring' }

@@ -5,6 +5,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { History } from '../facts/cluster/history.ts';
 import type { RunResult } from '../result/result.ts';
+import { isPublisher } from '../../scenario/workload-roles.ts';
 
 export interface GapFacts {
   readonly scenario: Scenario;
@@ -22,4 +23,8 @@ export function hasShown({ rabbitmq }: Scenario, behaviour: keyof typeof UNEXPLA
 
 export function isNode({ nodes }: Scenario, host: string): boolean {
   return nodes.some(({ name }) => name === host);
+}
+
+export function sumPublishingRates({ workloads }: Scenario): number {
+  return workloads.filter(isPublisher).reduce((sum, each) => sum + (each.ratePerSecond ?? 0) * each.count, 0);
 }

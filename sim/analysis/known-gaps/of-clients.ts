@@ -3,13 +3,16 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import { findFramework } from '../../scenario/frameworks/frameworks.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
-import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { computeLongestWorkUs, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import { SCRIPTED_LOSSES } from '../../world/records/scripted-losses.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../facts/cluster/recipients.ts';
 import type { Span } from '../facts/cluster/spans.ts';
 import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
-import type { GapFacts } from './gap-facts.ts';
+import { SECOND_US } from '../../time.ts';
+import { type GapFacts, sumPublishingRates } from './gap-facts.ts';
+
+type SubscribingWorkload = Extract<Workload, { readonly kind: 'consume' | 'service' }>;
 
 const PREFETCH_REDUCTION = 'worker_enable_prefetch_count_reduction';
 
@@ -113,26 +116,39 @@ function listRetryingDeadHost({ scenario, history }: GapFacts): readonly Workloa
   );
 }
 
-/** Only the limit of a whole channel recovers for a running consumer, and quorum queues have no such limit. */
-function listReducedWorkers({ scenario, history }: GapFacts): readonly Workload[] {
+/**
+ * At a reconnect, Celery lowers its prefetch by the share of its pool that is busy. Only the limit of a whole channel
+ * recovers for a running consumer, and quorum queues have no such limit.
+ */
+function listReducedWorkers({ scenario, history, metrics }: GapFacts): readonly Workload[] {
+  const tasksPerSecond = sumPublishingRates(scenario);
+  const mayFallBehind = (worker: SubscribingWorkload): boolean => {
+    const { name, prefetch, count, concurrency = 1 } = worker;
+    const tasks = metrics.byWorkload.get(name)?.delivered ?? 0;
+    const isBurst = scenario.workloads.some((each) => isPublisher(each) && each.ratePerSecond === null);
+    const needed = isBurst ? tasks : (tasksPerSecond * computeLongestWorkUs(worker)) / SECOND_US;
+    const busy = Math.min(concurrency, Math.ceil(needed / count));
+    return (prefetch / concurrency) * Math.max(1, concurrency - busy) < busy;
+  };
   return scenario.workloads
     .filter(isSubscriber)
     .filter(
       ({ framework }) => framework?.name === 'celery' && !framework.ignored.includes(PREFETCH_REDUCTION),
     )
     .filter(({ name, prefetch }) => prefetch > 0 && history.client(name).disconnections.size > 0)
+    .filter(mayFallBehind)
     .filter((each) => getWorkloadQueues(each).some((name) => history.queues.find(name)?.type === 'quorum'));
 }
 
-/** Finds the consumers that tried to subscribe while their queue was down, in a framework that may not try again. */
+/** Finds the consumers that lost a channel while their queue was down, in a framework that may not open another. */
 function findDetachedConsumers({ scenario, history }: GapFacts): readonly KnownGap[] {
   const wasTooEarly = (consumer: Workload): boolean => {
     const outages = getWorkloadQueues(consumer).flatMap((queue) => history.queue(queue).outages);
     return getWorkloadClients(consumer)
       .flatMap(({ name }) => history.waits.list('client', name))
-      .filter(({ kind }) => kind === 'reconnect' || kind === 'reopen')
+      .filter(({ kind }) => kind === 'reopen')
       .some((retry) =>
-        outages.some(({ fromUs, untilUs }) => fromUs < retry.untilUs && retry.untilUs < untilUs),
+        outages.some(({ fromUs, untilUs }) => fromUs <= retry.fromUs && retry.fromUs < untilUs),
       );
   };
   const consumers = scenario.workloads

@@ -1,11 +1,10 @@
 /** Finds the known gaps in nodes, replication, plugins and the network. */
 import { FRAGMENT_BYTES, QUORUM_TICK_US } from '../../catalog/versions/defaults.ts';
-import type { Scenario } from '../../scenario/model.ts';
 import { listUnsimulatedProbes } from '../../scenario/predictions/probes.ts';
-import { isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { SECOND_US } from '../../time.ts';
 import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
-import { type GapFacts, hasShown, isNode } from './gap-facts.ts';
+import { type GapFacts, hasShown, isNode, sumPublishingRates } from './gap-facts.ts';
 
 /** A backlog of this size is about as large as one full write-ahead log (WAL). */
 const LARGE_BACKLOG_BYTES = 500_000_000;
@@ -31,10 +30,6 @@ export function findClusterGaps(facts: GapFacts): readonly KnownGap[] {
 
 function listSaturatedNodeLinks({ scenario, history }: GapFacts) {
   return history.saturations.filter(({ from, to }) => isNode(scenario, from) && isNode(scenario, to));
-}
-
-function sumPublishingRates({ workloads }: Scenario): number {
-  return workloads.filter(isPublisher).reduce((sum, each) => sum + (each.ratePerSecond ?? 0) * each.count, 0);
 }
 
 /**

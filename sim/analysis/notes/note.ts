@@ -2,7 +2,6 @@
  * Declares notes: remarks on a run or a scenario file that neither the verdict nor the causes cover, such as a policy
  * that matches no queue. Each kind of note has its data here, and its sentence in sim/output.
  */
-import type { InboundBodyLimit } from '../../catalog/versions/client-limits.ts';
 import type { QueueTypeName } from '../../world/records/queue-types.ts';
 import type { BrokerVersion } from '../../catalog/versions/versions.ts';
 import type { CauseGroup } from '../causes/messages/cause-tally.ts';
@@ -126,14 +125,6 @@ interface FactsOfRun {
   };
   /** Faults silenced nodes, but not for long enough that any node gave up on another. */
   strategy_not_triggered: { strategy: string; netTicktimeUs: number };
-  /** A queue got messages that the library of its consumer would refuse. */
-  exceeds_client_limit: {
-    line: number;
-    workload: string;
-    queue: string;
-    bodyBytes: number;
-    limit: InboundBodyLimit;
-  };
   /** A step that should have repaired something waited for an event that never came. */
   step_waits: {
     line: number;

@@ -4,16 +4,12 @@
  */
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { collectDeclarations } from '../../scenario/declared.ts';
-import type { Scenario, Workload } from '../../scenario/model.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { createPolicyMatcher, matchesExchange } from '../../scenario/queries/policies-in-force.ts';
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
-import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
-import { describeRole } from '../../scenario/workload-roles.ts';
-import { INBOUND_BODY_LIMITS } from '../../catalog/versions/client-limits.ts';
 import { toPlainName } from '../../world/records/resource-name.ts';
 import { findShortestTicktimeUs } from '../../scenario/ticktimes.ts';
 import type { History } from '../facts/cluster/history.ts';
-import { listClientNames } from '../facts/messages/availability.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { Note } from '../notes/note.ts';
 import { areClusterPeers } from '../../scenario/clusters.ts';
@@ -77,41 +73,4 @@ export function noteQuorumChurn({ queues: { all } }: History): readonly Note[] {
 
 export function noteUntracedLosses({ untracedQueues: queues }: LedgerMetrics): readonly Note[] {
   return queues.length === 0 ? [] : [{ kind: 'losses_not_traced', queues }];
-}
-
-/** Notes on consumers whose queues got messages that their library would refuse. The model delivers them. */
-export function noteExceededClientLimits(
-  scenario: Scenario,
-  { queuesByPublisher }: LedgerMetrics,
-): readonly Note[] {
-  return scenario.workloads.flatMap((workload): readonly Note[] => {
-    const limit = INBOUND_BODY_LIMITS[workload.library ?? 'default'];
-    // A client that sets its own limit gets no note, since the caveat on ignored settings covers it.
-    if (limit === undefined || workload.framework?.ignored.includes(limit.setting) === true) return [];
-    const { name, line } = workload;
-    return getWorkloadQueues(workload).flatMap((queue): readonly Note[] => {
-      const bodyBytes = findLargestBodyBytes(scenario, queuesByPublisher, queue);
-      return bodyBytes < limit.bytes || describeRole(workload).intake === null
-        ? []
-        : [{ kind: 'exceeds_client_limit', line, workload: name, queue, bodyBytes, limit }];
-    });
-  });
-}
-
-function findLargestBodyBytes(
-  { workloads, topology }: Scenario,
-  queuesByPublisher: LedgerMetrics['queuesByPublisher'],
-  queue: string,
-): number {
-  const reaches = (workload: Workload): boolean =>
-    listClientNames(workload).some((client) =>
-      queuesByPublisher.get(client)?.some((name) => toPlainName(name) === queue),
-    );
-  const getBodyBytes = (workload: Workload): number =>
-    'bodyBytes' in workload ? workload.bodyBytes : (describeRole(workload).publishes?.bodyBytes ?? 0);
-  return Math.max(
-    0,
-    ...workloads.filter(reaches).map(getBodyBytes),
-    ...topology.queues.flatMap(({ name, backlog }) => (name === queue ? (backlog?.bodyBytes ?? []) : [])),
-  );
 }

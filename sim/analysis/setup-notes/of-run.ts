@@ -9,7 +9,6 @@ import { LONG_WAIT_US } from '../facts/messages/accounts.ts';
 import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import {
-  noteExceededClientLimits,
   noteQuorumChurn,
   noteUnappliedPolicies,
   noteUntracedLosses,
@@ -91,7 +90,6 @@ export function listRunNotes(
         !late.some((each) => 'line' in each && each.line === note.line && note.kind === 'expires_late'),
     ),
     ...noteUnappliedPolicies(scenario, ofFile),
-    ...noteExceededClientLimits(scenario, metrics),
     ...(atEnd === null ? [] : noteUntriggeredStrategy(scenario, performedChaos, history)),
     ...(atEnd === null ? [] : noteIdleFaults(judgeFaults(scenario, performedChaos, metrics, history))),
   ];

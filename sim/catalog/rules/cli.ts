@@ -91,7 +91,7 @@ CLI-31 A publisher that does not read
   Without confirms, php-amqp only writes. It misses that the broker closes its channel or connection, so its publishes return normally while the broker discards them. The broker closes the socket after waiting 30 s for connection.close-ok.
   php-amqp 1.11 AMQPExchange::publish | observed
 CLI-32 The send buffer of rhea
-  A session of rhea holds 2,048 deliveries that are unsent or unsettled, and send() throws beyond that. An application that does not ask sendable() first can send nothing more on that session.
+  A session of rhea holds 2,048 deliveries that are unsent or unsettled, and send() throws beyond that. The session still sends what it held then. It accepts later messages as far as it has room, but never sends them.
   rhea session.js CircularBuffer.push | observed
 CLI-33 The aio-pika client
   A robust connection has one address, no time limit for connecting, and fails if its first attempt does. It reconnects at once and then every 5 s, and restores channels and consumers, but not a consumer that the broker has cancelled. Its own heartbeat timeout of 60 s overrides the broker's, and it closes after three of them.

@@ -120,4 +120,13 @@ S4-24 Before 3.13, a stream takes only acknowledgements
 S4-25 Before 3.12, a stream ignores at-most-once dead letters
   A message that is dead-lettered to a stream is dropped without a trace, unless it comes from a quorum queue with the "at-least-once" strategy.
   rabbit_stream_queue:deliver/2 | observed
+CLU-37 The cleanup after a lost node can break a new binding
+  With Mnesia, a node deletes all of a lost node's queues before it notifies their exchanges. If a client has declared and bound such a queue again by then, a topic or consistent-hash exchange forgets the new binding. It is still listed, but routes nothing. The more queues the node had, the longer this window is.
+  rabbit_amqqueue:on_node_down/1, rabbit_binding:process_deletions/1 | observed
+BRK-98 A changed password only affects new connections
+  Open connections go on working. A client that connects with the former password is refused with 403, so the change shows at its next reconnect.
+  rabbit_auth_backend_internal:change_password/3 | observed
+BRK-100 A retry loop can be taken for a cycle
+  3.13.0 to 3.13.2 look through the deaths of a message in the order of their queues' names, and not the latest first. They drop a dead letter if its next queue comes before each queue in which it was rejected.
+  mc:is_death_cycle/2
 `;

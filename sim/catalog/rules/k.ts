@@ -61,7 +61,7 @@ K-21 A node is reset before it joins
   Joining a cluster first resets the node. If the application is running, the command stops it and restarts it afterwards. A majority of the cluster then has to accept the node; if there is none, the node has still lost its data.
   rabbit_db_cluster:join/2, khepri_cluster:join/3 | read | replaces CLU-2 CLU-3 CLU-5
 K-22 A forgotten node's classic queues are deleted
-  A node can only be forgotten while its application is down. It is removed from its quorum queues and streams, and then from the cluster. Its classic queues are deleted along with their bindings. If its VM is up, it is reset immediately.
+  A node can only be forgotten while its application is down. It is removed from its quorum queues and streams, and then from the cluster. Its classic queues are deleted along with their bindings, but a consistent-hash exchange keeps their buckets, and routes that share of its messages nowhere. If its VM is up, it is reset immediately.
   rabbit_khepri:remove_member/1, rabbit_amqqueue:forget_all/1 | observed | replaces CLU-19
 K-23 A node that is forgotten while down never finds out
   On its next start, the forgotten node requests votes that it never gets, and exits after 5 min. The messages of its classic queues are still on its disk.

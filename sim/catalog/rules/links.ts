@@ -28,12 +28,15 @@ BRK-94 Links stop without a Khepri majority
   When a node goes down, one survivor records in the metadata store that it takes over the node's links, even if there are none. Before 4.3.3, a timeout of that write ends the survivor's supervisor, with its own dynamic shovels and federation links. The return of the majority does not restart them, but a node that boots does.
   mirrored_supervisor:handle_info/2, rabbit_db_msup:update_all/2 | observed
 BRK-95 Links pause in a minority
-  From 4.3.3, a node in the minority of three or more takes over no links and stops its own. Links without an owner start once there is a majority. In earlier releases, a failed takeover restarts the supervisor of a static shovel. The model keeps the node's own links running in both cases.
+  From 4.3.3, a node in the minority of three or more takes over no links and stops its own. Links without an owner start once there is a majority. In earlier releases, a failed takeover restarts the supervisor of a static shovel. A node also stops a link that another node has taken over. The link of an exchange deletes its upstream queue when it is stopped (BRK-54).
   mirrored_supervisor:reconcile_children/3, rabbit_shovel_sup:init/1
 BRK-96 Links may not fail over after a healed partition
-  The supervisors of links monitor each other when they start, and not again after a partition. Before 4.3.3, the one that should take over can therefore miss the next failure. The model lets a supervisor that noticed it take over.
+  The supervisors of links monitor each other when they start, and not again after a partition. Before 4.3.3, the one that should take over can therefore miss the next failure. Its links then stay down until a node boots.
   mirrored_supervisor:handle_call/3, mirrored_supervisor:handle_info/2
 BRK-97 A federation link checks the hops again
-  The link of an exchange acknowledges and drops a message that has used up "max-hops", as can happen to a backlog after that limit is lowered. The model forwards it.
-  rabbit_federation_exchange_link:handle_info/2, rabbit_federation_util:should_forward/4
+  The link of an exchange acknowledges and drops a message that has used up "max-hops", as can happen to a backlog after that limit is lowered.
+  rabbit_federation_exchange_link:handle_info/2, rabbit_federation_util:should_forward/4 | observed
+BRK-99 A federation link cleans up when its upstream channel is closed
+  If the upstream closes a channel of the running link of an exchange, for example at "consumer_timeout", the link restarts in order. It deletes its upstream queue with the messages in it, unless "resource-cleanup-mode" is "never". A closed downstream channel crashes the link, which keeps the queue.
+  rabbit_federation_link_util:handle_upstream_down/3, rabbit_federation_exchange_link:terminate/2 | observed
 `;

@@ -190,7 +190,7 @@ export function getRule(id: string): Rule {
 }
 
 type Digit = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
-type RuleName = `${Chapter}_${Digit}` | `${Chapter}_${Digit}${Digit}`;
+type RuleName = `${Chapter}_${Digit}` | `${Chapter}_${Digit}${Digit}` | `BRK_1${Digit}${Digit}`;
 
 /** Every rule by its name in code, which has an underscore: `MIR_16`. An unknown name throws UnknownRuleError. */
 export const rulesByName = new Proxy({} as Readonly<Record<RuleName, Rule>>, {

@@ -22,7 +22,7 @@ export const notShown: ReadonlyMap<string, string> = new Map([
   ['U-HAZ-7', 'clients that republish a message with its headers are not modelled'],
   ['U-HAZ-14', 'Erlang versions are not modelled'],
   ['U-HAZ-19', 'these settings are not modelled'],
-  ['U-HAZ-30', 'the model forgets channels only after a lost link (HAZ4-Q-41), not after a restart'],
+  ['U-HAZ-30', 'real clusters have shown it only after a lost link (HAZ4-Q-41), and not after a restart'],
   ['U-HAZ-36', 'restoring a disk from a backup is not modelled'],
   ['U-HAZ-28', 'the time to convert a large queue has not been measured'],
   ['KB-HAZ-21', 'node names are unique in the model: the old node stops when the new one starts'],

@@ -77,6 +77,7 @@ const losses = [
   bug('stream', '3.13.1', '#10822', 'the log of a stream can be corrupted on Windows'),
   bug('dead_letter', '3.13.3', '#11159', 'a retry loop can be taken for a cycle, which drops the message', {
     since: '3.13.0',
+    rule: 'BRK-100',
   }),
   bug('direct_reply', '3.13.4', '#11401', 'a reply from a 3.12 node to a 3.13 node is lost', {
     since: '3.13.0',
@@ -439,5 +440,3 @@ export const KNOWN_BUGS: readonly KnownBug[] = [...ofOldReleases, ...losses, ...
 
 /** The oldest and the newest release whose notes were read. */
 export const NOTES_READ = { from: '3.10.0', to: '4.4.1' } as const;
-
-export const FALSE_CYCLE_BUG: KnownBug = KNOWN_BUGS.find(({ reference }) => reference === '#11159')!;

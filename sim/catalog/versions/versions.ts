@@ -128,7 +128,9 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['BRK-86', (version) => version.drainRestartsFederation],
   ['BRK-87', (version) => version.selfDeletingShovelsReconnect],
   ['BRK-88', ({ classicStorage }) => classicStorage === 1],
-  ...['BRK-89', 'BRK-90', 'BRK-91', 'BRK-92', 'BRK-97'].map((rule) => [rule, () => true] as const),
+  ...['BRK-89', 'BRK-90', 'BRK-91', 'BRK-92', 'BRK-97', 'BRK-98', 'BRK-99'].map(
+    (rule) => [rule, () => true] as const,
+  ),
   ['BRK-93', (version) => version.shovelsCloseChannelsFirst],
   ['BRK-94', (version) => version.metadataStore === 'khepri' && !version.reconcilesLinks],
   ['BRK-95', (version) => version.metadataStore === 'khepri'],
@@ -162,6 +164,8 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ['CLU-31', () => true],
   ['CLU-32', (version) => version.checksLivenessWhenConnected],
   ['CLU-33', canUseMnesia],
+  ['CLU-37', canUseMnesia],
+  ['BRK-100', ({ name }) => name === '3.13'],
   ['CLU-34', (version) => canUseMnesia(version) && version.asksWhoIsRunning],
   ['BRK-78', (version) => version.lowestMaxPriority !== null],
   ...['QQ-44', 'QQ-45', 'QQ-47', 'QQ-49', 'QQ-50', 'QQ-51', 'QQ-53', 'QQ-54', 'QQ-55'].map(

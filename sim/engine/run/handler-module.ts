@@ -210,6 +210,7 @@ function convertResult(
     durationUs: durationMs === undefined ? defaults.durationUs : Math.round(durationMs * 1_000),
     failed,
     ...(answer !== undefined && { settle: answer }),
+    ...(settle !== undefined && { isSettledByHandler: true }),
     publish: published.map((each) => ({ ...each, isFromModule: true })),
   };
 }

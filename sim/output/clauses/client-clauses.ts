@@ -14,6 +14,7 @@ import { describeDismissal } from './protocol-clauses.ts';
 import { SILENCES } from '../words/silences.ts';
 import { findWorkloadName } from '../../analysis/result/client-names.ts';
 import { CONNECTION_FORCED } from '../../analysis/causes/evidence/records/of-clients.ts';
+import { formatBytes } from '../words/bytes.ts';
 
 /** The first sentence of a reply. */
 function formatReply(code: string, text: string): string {
@@ -71,6 +72,16 @@ export const CLIENT_CLAUSES = [
       `The handler of "${client}" ${cited('processing_time') ? 'was busy with' : 'kept its client from sending heartbeats during'} a task of ${formatSeconds(Number(durationUs) / 1_000_000)}`,
   ),
   row(
+    applications.publisherIdle,
+    ({ client, durationUs }) =>
+      `The library of "${client}" sent no heartbeats in the ${formatSeconds(Number(durationUs) / 1_000_000)} between two publishes`,
+  ),
+  row(
+    applications.bodyRefused,
+    ({ client, bytes }) =>
+      `A message of ${formatBytes(Number(bytes))} exceeded the largest body that the library of "${client}" accepts (max_body)`,
+  ),
+  row(
     applications.pingHeldUp,
     ({ client }) =>
       `MQTT.js reads packets in order, so the keep-alive of "${client}" ran out while PINGRESP waited behind unprocessed deliveries`,
@@ -126,7 +137,7 @@ export const CLIENT_CLAUSES = [
   row(
     applications.clientRefused,
     ({ client, text }, { actor: server }) =>
-      `${server} refused the connection from "${client}": ${formatBrokerError(0, text)}`,
+      `${server} refused the connection from "${client}": ${formatBrokerError(0, text).replace(/\. For details.*/, '')}`,
   ),
   row(
     applications.clientStopped,
@@ -173,6 +184,16 @@ export const CLIENT_CLAUSES = [
     links.linkTakeoverFailed,
     ({ node }) =>
       `Without a Khepri majority, the supervisor of the links on ${node} timed out and stopped them`,
+  ),
+  row(links.linksStopped, ({ node, reason }) =>
+    reason === 'minority'
+      ? `${node} stopped its shovels and federation links, because it had no majority`
+      : `${node} stopped a link that another node had taken over`,
+  ),
+  row(
+    cluster.bindingCleanedUp,
+    ({ node, queue }) =>
+      `While it cleaned up after a lost node, ${node} broke the new binding of queue "${queue}"`,
   ),
   row(
     links.linkCleanedUp,

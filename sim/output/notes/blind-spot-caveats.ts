@@ -11,7 +11,6 @@ const BLIND_SPOTS: ReadonlySet<string> = new Set([
   'step_skipped',
   'step_outcome',
   // Limits of the model.
-  'exceeds_client_limit',
   'boots_as_with_few_queues',
   'quorum_churn',
   'losses_not_traced',

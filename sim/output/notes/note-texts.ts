@@ -3,7 +3,6 @@ import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { classifyReply, findInequivalentArgument } from '../../analysis/facts/cluster/replies.ts';
 import type { Note, NoteOf } from '../../analysis/notes/note.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import { formatConfiguredBytes } from '../words/bytes.ts';
 import { isFederationLink, nameLink } from '../words/names.ts';
 import {
   capitalise,
@@ -229,9 +228,6 @@ const sentences: NoteFormatters = {
   },
   strategy_not_triggered: ({ strategy, netTicktimeUs }) =>
     `No node detected a partition (net_ticktime is ${formatDurationUs(netTicktimeUs)}), so ${strategy} never acted`,
-  exceeds_client_limit: ({ workload, queue, bodyBytes, limit }) =>
-    `Queue "${queue}" got messages of ${formatConfiguredBytes(bodyBytes)}, which consumer "${workload}" would refuse: by default, ${limit.releases} ` +
-    `closes the connection on a body of over ${formatConfiguredBytes(limit.bytes)} (${limit.setting}). This limit is not modelled`,
 };
 
 /** Text such as `{id}` in a routing key, or in the binding that it nearly matches. Only `{n}` is replaced. */

@@ -28,7 +28,6 @@ import type {
 import type { Timeline } from '../../analysis/checks/timeline.ts';
 import { listLoopCaveats } from '../caveats/loop-caveat.ts';
 import { describeHealedFailures, listLuckCaveats } from '../caveats/luck-caveats.ts';
-import { listPasswordCaveats } from '../caveats/password-caveats.ts';
 import { listFrameworkCaveats } from '../caveats/framework-caveats.ts';
 import { listRecoveryAssumptions, listSourceCaveats } from '../caveats/library-caveats.ts';
 import type { MetQuestion } from '../../catalog/clients/handling-questions.ts';
@@ -74,6 +73,7 @@ import { describeUnboundKey } from '../notes/unbound-key.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 import type { KnownGap } from '../../analysis/notes/known-gap.ts';
 import { listFailingProbes } from '../../scenario/predictions/probes.ts';
+import { isUncompared } from '../../catalog/versions/old-releases/releases.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -281,7 +281,8 @@ export function buildRunResult(parts: ResultParts): {
           })
         : [],
       assumed: scenario.assumed,
-      seriesAssumptions: listSeriesAssumptions(listSeries(scenario)),
+      // That an old release runs on a later model qualifies every result, and not only one that looks safe.
+      seriesAssumptions: listSeriesAssumptions(listSeries(scenario).filter((each) => !isUncompared(each))),
       chaos: scenario.chaos,
       steps: parts.steps ?? [],
       stepCaveats: listStepCaveats(scenario, parts.steps),
@@ -313,7 +314,6 @@ function listCaveats(
   const { scenario, metrics, observation } = parts;
   return [
     ...(scenario.expect?.survival ? [SURVIVAL_CAVEAT] : []),
-    ...listPasswordCaveats(scenario),
     ...describeUnsettled(parts.unsettled, parts.durationUs),
     ...(scenario.lacking ?? []),
     ...listScenarioVersionCaveats(scenario, usedRules),

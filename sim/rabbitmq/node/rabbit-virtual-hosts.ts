@@ -11,7 +11,7 @@ import {
   type TopicPermissionSpec,
 } from '../broker/access/topic-access.ts';
 import { writeRow } from '../broker/rows.ts';
-import { deleteUser, toUserRow, type UserSpec } from '../broker/access/users.ts';
+import { deleteUser, toUserRow, type UserRecord, type UserSpec } from '../broker/access/users.ts';
 import {
   addVhost,
   deleteVhost,
@@ -123,10 +123,15 @@ export class RabbitVirtualHosts extends ApplicationCommands {
 }
 
 export class RabbitUsers extends ApplicationCommands {
-  add(name: string, done: Done): void {
+  add(name: string, done: Done, password?: string): void {
     this.run(done, (context, steps, over) => {
       if (this.broker.users.find(name) === undefined)
-        writeRow(context.database, steps, toUserRow({ name, tags: [] }), () => over());
+        writeRow(
+          context.database,
+          steps,
+          toUserRow(this.broker.users.create(name, password, context.vm.why.acts(steps))),
+          () => over(),
+        );
       else over({ reason: 'user_already_exists', detail: name });
     });
   }
@@ -136,16 +141,23 @@ export class RabbitUsers extends ApplicationCommands {
   }
 
   setTags(name: string, tags: readonly string[], done: Done): void {
-    this.write(done, toUserRow({ name, tags }), { user: name });
+    this.update(name, (user) => ({ ...user, tags }), done);
   }
 
-  /** Changes nothing, because simulated clients always know their password. */
-  changePassword(user: string, done: Done): void {
+  changePassword(name: string, password: string, done: Done): void {
+    this.update(
+      name,
+      (user, because) => ({ ...user, changedBy: password === user.firstPassword ? undefined : because }),
+      done,
+    );
+  }
+
+  private update(name: string, edit: (user: UserRecord, because: number) => UserRecord, done: Done): void {
     this.change(
       done,
-      ({ database }, steps, over) =>
-        writeRow(database, steps, toUserRow(this.broker.users.find(user)!), over),
-      { user },
+      ({ database, vm }, steps, over) =>
+        writeRow(database, steps, toUserRow(edit(this.broker.users.find(name)!, vm.why.acts(steps))), over),
+      { user: name },
     );
   }
 

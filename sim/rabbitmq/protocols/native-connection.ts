@@ -307,7 +307,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     const { node, context } = this;
     this.user = user;
     this.vhost = vhost;
-    if (user !== undefined && node.users.find(user) === undefined) return `login refused for user '${user}'`;
+    if (!node.users.admits(user, node.context.vm)) return `login refused for user '${user}'`;
     const refusal = yield* wait<ChannelError | null>((done) =>
       admitConnection(context, this, vhost, user, done),
     );

@@ -1,6 +1,7 @@
 /** Builds a consumer, or the consuming side of a service, and checks the rules between its fields. */
 import { toCamelCase } from '../text/camel-case.ts';
-import type { ConsumeSpec } from '../workload-model.ts';
+import { INBOUND_BODY_LIMITS } from '../../catalog/versions/client-limits.ts';
+import type { ClientSpec, ConsumeSpec } from '../workload-model.ts';
 import type { ConsumerParts } from '../frameworks/framework.ts';
 import { configureFramework } from '../frameworks/frameworks.ts';
 import { buildApplication, type WrittenConsumer } from './application.ts';
@@ -44,8 +45,13 @@ export function buildConsumer(place: WorkloadPlace, given: WrittenConsumer): Con
   const isAnswerGiven = refuseWith !== undefined || requeue !== undefined;
   const globalPrefetch =
     given.global_prefetch ?? (given.prefetch === undefined ? parts.globalPrefetch : undefined);
+  const client = buildClient(place, given, parts);
+  const maxBodyBytes = given.max_body ?? findDefaultMaxBodyBytes(client);
+  const resubscribe = given.resubscribe ?? parts.resubscribe ?? defaults.resubscribe;
+  // A framework or another protocol settles in its own way, whatever a handler returns.
+  const settlesDirectly = configured === undefined && !('protocol' in given && given.protocol);
   return {
-    ...buildClient(place, given, parts),
+    ...client,
     queue,
     ...(hasOthers && { otherQueues }),
     prefetch: given.prefetch ?? parts.prefetch ?? defaults.prefetch,
@@ -68,7 +74,12 @@ export function buildConsumer(place: WorkloadPlace, given: WrittenConsumer): Con
     dedupe: given.dedupe === true || given.dedupe === 'shared',
     ...(given.dedupe === 'shared' && { sharesDedupeStore: true as const }),
     ...(given.dedupe === 'by_flag' && { skipsRedelivered: true }),
-    resubscribe: given.resubscribe ?? parts.resubscribe ?? defaults.resubscribe,
+    resubscribe: resubscribe === true,
+    ...(resubscribe === 'never' && { subscribesOnce: true as const }),
+    ...(maxBodyBytes !== undefined && { maxBodyBytes }),
+    ...(ack === 'auto' &&
+      given.handler !== undefined &&
+      settlesDirectly && { answersAutoAcked: true as const }),
     ...(!given.consumer_cancel_notify && { consumerCancelNotify: false as const }),
     ...(given.track_offset && { tracksOffset: true as const }),
     ...(given.acks_on_new_channel && { acksOnNewChannel: true as const }),
@@ -83,6 +94,12 @@ export function buildConsumer(place: WorkloadPlace, given: WrittenConsumer): Con
       }),
     ...buildApplication(at, given, parts, place.queues),
   };
+}
+
+/** A framework's own setting is not modelled, so a consumer that has it is assumed to accept its messages. */
+function findDefaultMaxBodyBytes({ library, framework }: ClientSpec): number | undefined {
+  const limit = INBOUND_BODY_LIMITS[library ?? 'default'];
+  return limit === undefined || framework?.ignored.includes(limit.setting) ? undefined : limit.bytes;
 }
 
 /** Checks the keys about failed messages. Returns true if an attempt of the consumer can fail. */

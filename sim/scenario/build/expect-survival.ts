@@ -126,8 +126,10 @@ export function buildAllowances(
       return entry === kind ? [{ kind, subject: null }] : [];
     }),
   );
+  // The gap is the same loss as the hazard, which real clusters show more often than the model.
+  const implied = allow.includes('duplicate_federation_link') ? (['federation_at_heal'] as const) : [];
   return {
-    allowedGaps: allow.flatMap((entry) => proofGapKinds.filter((kind) => kind === entry)),
+    allowedGaps: [...allow.flatMap((entry) => proofGapKinds.filter((kind) => kind === entry)), ...implied],
     ...(ofCoverage.length > 0 && { allowedCoverageGaps: ofCoverage }),
   };
 }

@@ -1,7 +1,12 @@
 /** Checks a scenario against a release that is older than its model. `Checker.uses` does so for single keys. */
-import { lacks, QUORUM_QUEUES, ROLLING_UPGRADES } from '../../catalog/versions/old-releases/additions.ts';
+import {
+  findLacking,
+  lacks,
+  QUORUM_QUEUES,
+  ROLLING_UPGRADES,
+} from '../../catalog/versions/old-releases/additions.ts';
 import { isOldRelease, isPatchOfOldestModel } from '../../catalog/versions/old-releases/releases.ts';
-import { compareVersions } from '../../catalog/versions/versions.ts';
+import { compareVersions, getVersion } from '../../catalog/versions/versions.ts';
 import { readQueueType } from '../checks/arguments.ts';
 import type { Checker } from '../checks/checker.ts';
 import type { Scenario } from '../model.ts';
@@ -48,11 +53,15 @@ export function checkOldTopology(
   for (const queue of [...scenario.topology.queues, ...declared]) {
     if (readQueueType(queue.arguments) !== 'quorum') continue;
     const own = scenario.topology.policies.filter(({ vhost }) => vhost === queue.vhost);
-    const findPolicy = createPolicyFinder(own, checker.file.version.defaults.queueOptions);
+    const findPolicy = createPolicyFinder(own, getVersion(checker.file.version.name).defaults.queueOptions);
     const policy = findPolicy({ name: toResourceName(queue.vhost, queue.name), type: 'quorum' });
     const index = written.queues.findIndex(({ name }) => name === queue.name);
     const at = index === -1 ? checker.in('workloads').key : checker.in('queues', index);
-    for (const key of Object.keys({ ...queue.arguments, ...policy?.definition }))
-      at.uses(`quorum queue with ${key.replace(/^x-/, '')}`);
+    for (const key of Object.keys(queue.arguments)) at.uses(`quorum queue with ${key.replace(/^x-/, '')}`);
+    for (const key of Object.keys(policy?.definition ?? {})) {
+      const row = findLacking(release, `quorum queue with ${key}`);
+      if (row !== undefined)
+        at.noteLack(row, `so a policy with ${key} does not apply to queue "${queue.name}"`);
+    }
   }
 }

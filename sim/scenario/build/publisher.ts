@@ -77,6 +77,9 @@ export function buildPublisher(
     maxInFlight: given.max_in_flight ?? ofConfirming.maxInFlight ?? null,
     ...(watchdog !== undefined && { watchdogUs: watchdog }),
     ...(given.exit && { exit: { losesLastTurn: UNWRITTEN_AT_EXIT[given.client] === 'last_turn' } }),
+    ...((given.blocks_heartbeats ?? MESSAGE_HANDLING[given.client].reading.kind !== 'always') && {
+      blocksHeartbeats: true,
+    }),
     ...(given.trace && { trace: true as const }),
     ...(transaction !== undefined && { transaction }),
     ...(queueDeclaration && { queueDeclaration }),

@@ -136,10 +136,16 @@ function expandToClusters<Row extends InClusters>(
 type Built<List extends keyof Topology> = NonNullable<Topology[List]>[number];
 
 function buildUser({
-  row: { name, tags, limits },
+  row: { name, tags, limits, password },
   at,
 }: LocatedRow<Written['users'][number]>): Built<'users'> {
-  return { name, tags: parseTags(tags), ...(limits !== undefined && { limits }), line: at.line };
+  return {
+    name,
+    tags: parseTags(tags),
+    ...(password !== undefined && { firstPassword: password }),
+    ...(limits !== undefined && { limits }),
+    line: at.line,
+  };
 }
 
 function buildPermission({ row, at }: LocatedRow<Written['permissions'][number]>): Built<'permissions'> {

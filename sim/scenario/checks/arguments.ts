@@ -17,7 +17,6 @@ import type { Version } from '../../catalog/versions/versions.ts';
 import type { Checker } from './checker.ts';
 import { compilePattern, PatternError } from '../../rabbitmq/broker/amqp/pattern.ts';
 import { findLacking, lacks, QUORUM_QUEUES } from '../../catalog/versions/old-releases/additions.ts';
-import { isUncompared } from '../../catalog/versions/old-releases/releases.ts';
 
 interface ValueCheck {
   /** Returns what is wrong, with a hint if there is one; null if the value is valid. */
@@ -214,7 +213,7 @@ export function addTypeArguments(at: Checker, { type, arguments: written }: Type
 /** A broker accepts the arguments of later releases, and ignores them. */
 function omitIgnored(at: Checker, table: FieldTable): FieldTable {
   const { release } = at.file;
-  if (!isUncompared(release)) return table;
+  if (release === undefined) return table;
   return Object.fromEntries(
     Object.entries(table).filter(([name, value]) => {
       const row = findLacking(release, `queue argument ${name}`);

@@ -42,7 +42,7 @@ import {
   describeAddition,
   findLacking,
 } from '../../catalog/versions/old-releases/additions.ts';
-import { findArrival, isUncompared } from '../../catalog/versions/old-releases/releases.ts';
+import { findArrival } from '../../catalog/versions/old-releases/releases.ts';
 
 const kindWords: Readonly<Record<NameKind, string>> = {
   node: 'node',
@@ -272,13 +272,10 @@ export class Checker {
     );
   }
 
-  /** Scenarios for the compared series have always had every feature of their model, so they only get a warning. */
   #checkRelease(part: string): void {
     const { release = '' } = this.file;
     const row = findLacking(release, part);
     if (row === undefined) return;
-    if (!isUncompared(release))
-      return this.noteLack(row, 'so this does not work on a real broker, although the run simulates it');
     const instead = row.equivalent === undefined ? row.instead : `use "${row.equivalent}"`;
     this.mistake(
       `RabbitMQ ${release} lacks ${row.name}`,

@@ -6,7 +6,7 @@ export const UNMODELLED_CONCEPTS: readonly Idiom[] = [
     words: 'password credential secret token oauth ldap auth authentication',
     within: ['', 'workloads', 'chaos'],
     meaning:
-      'passwords and tokens are not modelled: a client logs in as long as its "user" exists. For refused logins, delete the user, which also closes its connections',
+      'tokens and other credentials are not modelled: a client logs in as long as its "user" exists and has its first password. For refused logins, run "rabbitmqctl change_password"',
     step: '{ at: 20s, rabbitmqctl: delete_user guest }',
   },
   {

@@ -57,7 +57,7 @@ const user = z.strictObject({
       .string()
       .optional()
       .describe(
-        'checked when real applications connect to `watership serve`; simulated clients always authenticate successfully',
+        'checked when real applications connect to `watership serve`. Simulated clients keep using it, so they cannot log in after a step has changed it',
       ),
   ),
   password_hash: fact(z.string().optional().describe('like `password`, as RabbitMQ exports it')),

@@ -21,6 +21,7 @@ export function formatRabbitmqConf(
     'listeners.tcp.default = 5672',
     'loopback_users = none',
     ...formatConfLines(scenario, config, {
+      clusterName: config.clusterName ?? '',
       peers: [...addresses.keys()].filter((name) => peers.includes(name)),
       toErlangName: (name) => addresses.get(name)?.erlangName ?? `rabbit@${name}`,
     }),

@@ -40,6 +40,7 @@ timer:sleep(rand:uniform(min(IntervalMs, 15000))),
 Ticker ! {new_ticktime, IntervalMs}.`;
 
 const linkPlugins = ['rabbitmq_shovel', 'rabbitmq_federation'];
+const hashPlugin = 'rabbitmq_consistent_hash_exchange';
 
 export class RealCluster {
   /** Addresses of nodes and proxies, by name. */
@@ -119,6 +120,9 @@ export class RealCluster {
     node.prepare({
       plugins: [
         ...(needsLinks(this.scenario) && !this.hasStaticShovels ? linkPlugins : []),
+        ...(this.scenario.topology.exchanges.some(({ type }) => type === 'x-consistent-hash')
+          ? [hashPlugin]
+          : []),
         ...(this.hasMetrics ? [METRICS_PLUGIN] : []),
       ],
       sparePlugins: this.hasStaticShovels ? linkPlugins : [],

@@ -310,3 +310,5 @@ export const connectionForgotten = record(
   'subject on because',
   takes<{ subject: string; on: string }>(),
 );
+/** The cleanup after a lost node has broken a binding that was made again since its queue's deletion (CLU-37). */
+export const bindingCleanedUp = record('binding_cleaned_up', 'node queue because');

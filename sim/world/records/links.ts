@@ -28,9 +28,11 @@ export const linkRefused = record('link_refused', 'link code text');
 export const linkCleanedUp = record('link_cleaned_up', 'link node queue because');
 /** The destination has nacked a message, which the link therefore requeues in its source `queue`. */
 export const linkRequeued = record('link_requeued', 'message link queue because');
-/** The destination has refused a message as too large, and the link removes it from its source `queue`. */
+/** A link removes a message from its source `queue` without forwarding it. `rule` says why. */
 export const linkDropped = record('link_dropped', 'message link node queue rule because');
 /** A change that stops federation links. `reason` says of what: `policy`, `upstream` or `upstream_set` (BRK-90). */
 export const federationChanged = record('federation_changed', 'node reason because');
 /** A node could not record the takeover of a lost peer's links in time, and stops its own (BRK-94). */
 export const linkTakeoverFailed = record('link_takeover_failed', 'node because');
+/** A node stops its links. `reason` is `minority`, or `owned_elsewhere` if another node has taken them over (BRK-95). */
+export const linksStopped = record('links_stopped', 'node reason because');

@@ -75,8 +75,11 @@ chaos: [{ at: 2s, kill: a, for: 20s }]`,
   },
   prefetchReduction: {
     gap: 'framework_recovery',
-    scenario: consume('client: celery').replace('name: jobs', 'name: jobs, type: quorum'),
-    miss: ['{ at: 2s, restart: a }', ''],
+    scenario: consume('client: celery, processing_time: 5s, settings: { worker_concurrency: 8 }').replace(
+      'name: jobs',
+      'name: jobs, type: quorum',
+    ),
+    miss: ['processing_time: 5s', 'processing_time: 1s'],
   },
   readsAfterClose: {
     gap: 'extra_duplicates',

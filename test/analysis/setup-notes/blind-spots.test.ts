@@ -59,11 +59,6 @@ describe('a blind spot is a caveat', () => {
       { consumer: 'start: 8s', more: 'chaos: [{ at: 6s, freeze_client: depot, for: 1s }]' },
       /client "depot" is not connected/,
     ],
-    [
-      'a body that the Java client refuses',
-      { publisher: 'messages: 1, body: 70MB', consumer: 'client: java' },
-      /70 MB.*"depot".*64 MiB/,
-    ],
   ])('%s', (_, parts, sentence) => {
     expect(listBlindSpots(parts)).toEqual([expect.stringMatching(sentence)]);
   });
@@ -76,14 +71,6 @@ describe('there is no blind spot', () => {
     [
       'with a fault while a message is being processed',
       { consumer: 'processing_time: 1.5s', more: 'chaos: [{ at: 11s, freeze: a, for: 1s }]' },
-    ],
-    ['with a large body for a library without a limit', { publisher: 'messages: 1, body: 70MB' }],
-    [
-      "with a limit of the application's own",
-      {
-        publisher: 'messages: 1, body: 70MB',
-        consumer: 'client: spring-boot, settings: { spring.rabbitmq.max-inbound-message-body-size: 100MB }',
-      },
     ],
   ])('%s', (_, parts) => {
     expect(listBlindSpots(parts)).toEqual([]);

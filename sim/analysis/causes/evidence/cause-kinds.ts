@@ -112,6 +112,8 @@ export type FateCauseKind =
   | 'never_reached_replicas'
   | 'unread'
   | 'unwritten_at_exit'
+  | 'stranded_in_library'
+  | 'beyond_max_hops'
   | 'reply_to_nobody'
   | 'routed_nowhere_by_link'
   | 'too_large_for_link'

@@ -180,9 +180,11 @@ export class LossCauses {
         queueIsReadable: this.queueEnds.get(copy.account)?.readable === true,
       }),
     );
-    const kind = decisions.at(endDecision)?.kind;
+    const { kind, ackMode } = decisions.at(endDecision) ?? {};
+    // A link that drops a message decides without a mode of acknowledgement.
+    const wasForwarded = kind === 'forwarded' && Boolean(ackMode);
     const isStoredElsewhere = range.copies.some((other) => other !== copy && isStored(other));
-    const hasGoneOn = kind === 'dead_lettered' || (kind === 'forwarded' && isStoredElsewhere);
+    const hasGoneOn = kind === 'dead_lettered' || (wasForwarded && isStoredElsewhere);
     return { cause, queue, endDecision, hasGoneOn };
   }
 

@@ -56,6 +56,20 @@ export const beforeQueues: LossCauseRows = [
     hazard: 'HAZ-21',
   },
   {
+    kind: 'stranded_in_library',
+    identity: [],
+    when: all(endedAs('publish_dropped'), cites('CLI-32')),
+    hazard: '',
+    rule: 'CLI-32',
+  },
+  {
+    kind: 'beyond_max_hops',
+    identity: ['link'],
+    when: all(endedAs('forwarded'), cites('BRK-97')),
+    hazard: '',
+    rule: 'BRK-97',
+  },
+  {
     kind: 'reply_to_nobody',
     identity: [],
     when: ({ queue }) => queue?.name === DIRECT_REPLY_TO,

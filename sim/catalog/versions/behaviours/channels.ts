@@ -275,4 +275,19 @@ export const channels = {
       '4.3': recorded(false, 'B4-18 fixed', { before: { patch: 6, value: true, bug: 'B4-18' } }),
     },
   }),
+  /** True if the search for a dead-letter cycle goes by the names of the queues, and not by the order of the deaths. */
+  sortsDeathsByName: defineRow({
+    rules: ['BRK-100'],
+    source: 'mc:is_death_cycle',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7', { before: { patch: 3, value: true, bug: 'BRK-100' } }),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+    },
+  }),
 };

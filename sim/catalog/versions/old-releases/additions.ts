@@ -6,7 +6,7 @@ import { names } from '../names.ts';
 import { settingRows } from '../settings/rows.ts';
 import { compareVersions } from '../versions.ts';
 import { CLI_SYNTAX } from './cli-syntax.ts';
-import { findArrival } from './releases.ts';
+import { findArrival, QUORUM_KEYS_SINCE } from './releases.ts';
 
 export interface Addition {
   /** As it reads within a sentence. Advice names what it needs by this. */
@@ -41,10 +41,10 @@ function queueKey(key: string, since: string, more?: AdditionDetails): Addition 
   return policyKey(key, since, { parts: [`policy key ${key}`, `queue argument x-${key}`], ...more });
 }
 
-function quorumKey(key: string, since: string, more?: AdditionDetails): Addition {
+function quorumKey(key: keyof typeof QUORUM_KEYS_SINCE, more?: AdditionDetails): Addition {
   return {
     name: `${key} on quorum queues`,
-    since,
+    since: QUORUM_KEYS_SINCE[key],
     parts: [`quorum queue with ${key}`],
     syntax: new RegExp(`x-${key}|${key}"?:`),
     classicQueuesHaveIt: true,
@@ -150,8 +150,8 @@ const features: readonly Addition[] = [
     syntax: /(?<![.{/-])\bload_definitions\b(?!\.\w)/,
     equivalent: 'management.load_definitions',
   },
-  quorumKey('overflow', '3.8.10', { rules: ['BRK-41'] }),
-  quorumKey('expires', '3.8.10'),
+  quorumKey('overflow', { rules: ['BRK-41'] }),
+  quorumKey('expires'),
   {
     name: 'limits of users',
     since: '3.8.10',
@@ -168,8 +168,8 @@ const features: readonly Addition[] = [
     rules: ['S4'],
   },
   { name: 'the settings definitions.*', since: '3.9.4', syntax: /definitions\.(?:import_backend|local)/ },
-  quorumKey('message-ttl', '3.10.0', { rules: ['BRK-39', 'QQ-1'] }),
-  quorumKey('queue-leader-locator', '3.10.0', { syntax: /queue-leader-locator/ }),
+  quorumKey('message-ttl', { rules: ['BRK-39', 'QQ-1'] }),
+  quorumKey('queue-leader-locator', { syntax: /queue-leader-locator/ }),
   queueKey('dead-letter-strategy', '3.10.0', {
     rules: ['QQ-25', 'HAZ-27'],
   }),

@@ -12,6 +12,14 @@ import {
 /** The oldest series that has run beside the model. */
 const FIRST_COMPARED = '3.8';
 
+/** The keys of policies and arguments that quorum queues gained after their first release. */
+export const QUORUM_KEYS_SINCE = {
+  overflow: '3.8.10',
+  expires: '3.8.10',
+  'message-ttl': '3.10.0',
+  'queue-leader-locator': '3.10.0',
+} as const;
+
 /** Here and below, `release` is a series or a patch release. */
 export function isOldRelease(release: string | undefined): boolean {
   return OLD_SERIES.has(parseMinorVersion(release ?? '') ?? '');
@@ -54,7 +62,12 @@ export function applyFormerDefaults(version: Version, release: string | undefine
     const found = formerDefaults.find(({ before }) => findArrival(before, release) !== undefined);
     return found === undefined || field === undefined ? [] : [[field, found.value] as const];
   });
-  return former.length === 0
-    ? version
-    : { ...version, defaults: { ...version.defaults, ...Object.fromEntries(former) } };
+  const lacking = Object.entries(QUORUM_KEYS_SINCE).flatMap(([key, since]) =>
+    findArrival(since, release) ? key : [],
+  );
+  if (former.length + lacking.length === 0) return version;
+  const { quorum, ...others } = version.defaults.queueOptions;
+  const unsupportedPolicyKeys = [...quorum.unsupportedPolicyKeys, ...lacking];
+  const queueOptions = { ...others, quorum: { ...quorum, unsupportedPolicyKeys } };
+  return { ...version, defaults: { ...version.defaults, queueOptions, ...Object.fromEntries(former) } };
 }

@@ -10,6 +10,7 @@ import type { Observation } from '../../../world/records/observation.ts';
 import { computeLongestUs } from './consumer-load.ts';
 import type { FlowFacts } from './steady-flow.ts';
 import { PROTOCOL_TITLES } from '../../../world/records/protocols.ts';
+import { SECOND_US } from '../../../time.ts';
 
 /** The ledger's state words have room for this many replicas. */
 const NODES_MAX = 12;
@@ -37,6 +38,9 @@ function findWorkloadObstacle(workload: Workload, workloads: readonly Workload[]
     if (workload.transaction !== undefined) return 'uses transactions';
     if (workload.arrivals === 'random') return 'publishes at random times';
     if (workload.exit !== undefined) return 'exits after its last message';
+    const pauseUs = SECOND_US / (workload.ratePerSecond ?? Infinity);
+    if (workload.blocksHeartbeats && pauseUs > (workload.heartbeatUs || Infinity))
+      return 'may miss heartbeats';
     return workload.countdownUs === undefined ? null : 'delays its messages';
   }
   if (!isSubscriber(workload)) return 'is neither a publisher, a consumer nor a service';

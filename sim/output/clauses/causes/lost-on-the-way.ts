@@ -61,6 +61,9 @@ export const onTheWayTexts = {
   never_reached_replicas: ({ queue }) => `Messages that were routed to ${queue} never reached a replica`,
   unread: ({ node }) => `Messages were still in flight when the connection to ${node} was lost`,
   unwritten_at_exit: () => 'A publisher exited before its library had written these messages to the socket',
+  stranded_in_library: () =>
+    'The send buffer of rhea had overflowed, after which its session accepts messages but never sends them',
+  beyond_max_hops: ({ link }) => `${capitalise(link)} dropped messages that had already used up its max-hops`,
   reply_to_nobody: () => 'These replies never reached their caller, and Direct Reply-To does not queue them',
   routed_nowhere_by_link: ({ link }) =>
     `${capitalise(link)} published messages to an exchange that routes them to no queue`,

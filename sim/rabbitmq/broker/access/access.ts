@@ -3,7 +3,7 @@
  * names that a user may configure, write to or read from. An empty pattern allows no name.
  *
  * A changed permission applies to connections that are opened later. In RabbitMQ, open channels also notice the change,
- * for resources that they have not checked yet. Passwords are not modelled.
+ * for resources that they have not checked yet.
  */
 import { compilePattern, type Pattern } from '../amqp/pattern.ts';
 import type { ChannelMethodFromClient } from '../amqp/methods.ts';

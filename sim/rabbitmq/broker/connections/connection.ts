@@ -4,7 +4,6 @@
  * Methods of a channel go to the channel's process unchanged. The socket is read as data comes in, unless a channel is
  * too slow.
  *
- * Passwords are not modelled.
  */
 import type { ChannelError } from '../errors.ts';
 import type { BasicMessage } from '../amqp/basic-message.ts';
@@ -222,12 +221,13 @@ export class Connection
   /** Accepts or refuses the login. Connections that set an experiment up have no user name and may do everything. */
   logIn(user: string | undefined): boolean {
     this.user = user;
-    const isKnown = user === undefined || this.node.users.find(user) !== undefined;
+    const isKnown = this.node.users.admits(user, this.node.context.vm);
     this.node.context.counters?.loggedIn(isKnown);
     if (isKnown) return true;
     const refusal =
       'Login was refused using authentication mechanism PLAIN. For details see the broker logfile.';
-    this.refuseClient(403, refusal);
+    const because = this.node.users.find(user!)?.changedBy ?? 0;
+    this.sayLast({ type: 'connection.close', code: 403, text: formatReplyText(403, refusal), because });
     return false;
   }
 

@@ -9,13 +9,16 @@
  *
  * Every surviving node does this cleanup, from a list of queue names made at the beginning. A client can declare a
  * queue again after the first survivor has deleted the queue. The next survivor then deletes the new queue because of
- * its name, although the new queue's process lives and has consumers (BRK-57).
+ * its name, although the new queue's process lives and has consumers (BRK-57). With Mnesia, exchanges hear of the
+ * deleted bindings only after the last queue, which breaks those that a client has made again since (CLU-37).
  */
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { Pid } from '../../../world/erlang/message.ts';
-import { queueDeleted, queueDown } from '../../../world/records/cluster.ts';
+import { toDisplayName } from '../../../world/records/resource-name.ts';
+import { CONSISTENT_HASH, getRoutingType, rabbitExchange } from '../routing/exchange.ts';
+import { bindingCleanedUp, bindingRemoved, queueDeleted, queueDown } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
-import { rabbitRoute, removeBindingsTo } from '../routing/binding.ts';
+import { type BindingRecord, rabbitRoute, removeBindingsTo, unindexBindings } from '../routing/binding.ts';
 import type { NodeContext } from '../node-context.ts';
 import { isReplicated } from '../queue-facts.ts';
 import { rabbitDurableQueue, rabbitQueue, type QueueRecord } from '../queue-record.ts';
@@ -23,7 +26,7 @@ import { mayHaveLiveProcesses } from '../running-nodes.ts';
 import type { Vm } from '../../../world/erlang/vm.ts';
 import { cite } from '../../../world/records/reasons.ts';
 
-const { BRK_14, BRK_15, BRK_57, CLU_17, V40_1 } = rulesByName;
+const { BRK_14, BRK_15, BRK_57, CLU_17, CLU_37, V40_1 } = rulesByName;
 
 const QUEUES_PER_TRANSACTION = 10;
 /** The locks for each queue: one for its record and one for its bindings. */
@@ -61,7 +64,7 @@ export function purgeDeadQueues(
     if (pid !== null && pid.node === deadNode && !isReplicated(context, record) && !isKept(context, record))
       candidates.push({ name, pid });
   }
-  keepDead(context, caller, deadNode, candidates, (dead) => purgeFrom(context, caller, dead, 0, done));
+  keepDead(context, caller, deadNode, candidates, (dead) => purgeFrom(context, caller, dead, 0, [], done));
 }
 
 function isKept({ config, vm }: NodeContext, { durable }: QueueRecord): boolean {
@@ -91,10 +94,11 @@ function purgeFrom(
   caller: ErlangProcess,
   dead: readonly DeadQueueCandidate[],
   from: number,
+  unbound: readonly BindingRecord[],
   done: () => void,
 ): void {
   const batch = dead.slice(from, from + QUEUES_PER_TRANSACTION);
-  if (batch.length === 0) return done();
+  if (batch.length === 0) return notifyExchanges(context, caller, unbound, dead[0], done);
   const locks = [...batch.map(({ name }) => `${rabbitQueue.name}/${name}`), rabbitRoute.name];
   context.database.transaction(
     caller,
@@ -113,12 +117,43 @@ function purgeFrom(
         removed.push({ name, durable, node, ended: !pid.process.alive, isNamesake, because });
       }
       const names = removed.map(({ name }) => name);
-      if (names.length > 0) removeBindingsTo(transaction, 'queue', names, 'transient');
-      return removed;
+      const bindings = names.length > 0 ? removeBindingsTo(transaction, 'queue', names, 'transient') : [];
+      return { removed, bindings };
     },
-    (removed) => {
+    ({ removed, bindings }) => {
       for (const queue of removed) noteRemoval(context, queue);
-      purgeFrom(context, caller, dead, from + QUEUES_PER_TRANSACTION, done);
+      purgeFrom(context, caller, dead, from + QUEUES_PER_TRANSACTION, [...unbound, ...bindings], done);
+    },
+  );
+}
+
+/** Updates the indexes of topic and consistent-hash exchanges. Other types route by the bindings themselves. */
+function notifyExchanges(
+  context: NodeContext,
+  caller: ErlangProcess,
+  unbound: readonly BindingRecord[],
+  dead: DeadQueueCandidate | undefined,
+  done: () => void,
+): void {
+  const { database, vm, node } = context;
+  const indexed = unbound.filter(({ source }) => {
+    const exchange = database.read(rabbitExchange, source);
+    return exchange !== undefined && ['topic', CONSISTENT_HASH].includes(getRoutingType(exchange));
+  });
+  if (indexed.length === 0 || database.group !== undefined) return done();
+  database.transaction(
+    caller,
+    { locks: [rabbitRoute.name] },
+    (transaction) => unindexBindings(transaction, indexed),
+    (broken) => {
+      const { journal } = vm.simulation;
+      for (const { source, destination } of broken) {
+        vm.markRule(CLU_37);
+        const queue = context.queueId(destination);
+        const because = journal.record(bindingCleanedUp, { node, queue, because: vm.why.gone(dead!.pid) });
+        journal.record(bindingRemoved, { exchange: toDisplayName(source), queue, node, because });
+      }
+      done();
     },
   );
 }

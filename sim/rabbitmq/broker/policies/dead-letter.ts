@@ -28,7 +28,7 @@ import type { DeadLetterTarget } from './queue-settings.ts';
 import { SECOND_US } from '../../../time.ts';
 import { DueTime } from '../../../world/records/due-time.ts';
 
-const { B4_13, BRK_40, BRK_59, BRK_63, QQ_25, QQ_47 } = rulesByName;
+const { B4_13, BRK_40, BRK_100, BRK_59, BRK_63, QQ_25, QQ_47 } = rulesByName;
 
 const NO_HEADERS: FieldTable = {};
 
@@ -56,7 +56,7 @@ export function publishDeadLetter(
   const letter = createDeadLetter(context, message, reason, target, queue);
   const { found, isDelayed } = routeDeadLetter(context, letter, target, queue, reason);
   if (found.length === 0 && !isDelayed) noteUnrouted(context, letter, target, queue, 'dropped');
-  const queues = dropCycles(found, letter, reason);
+  const queues = dropCycles(context, found, letter, reason);
   noteCycles(context, letter, queue, found, queues, 'dropped');
   sendDeadLetter(context, letter, reason, queue, queues, (group) =>
     getQueueType(context, group[0]!).deliverUntracked(context, process, group, letter),
@@ -76,7 +76,7 @@ export const repeatDeadLetter: typeof publishDeadLetter = (
   vm.markRule(QQ_47);
   const letter = createDeadLetter(context, message, reason, target, queue);
   const { found } = routeDeadLetter(context, letter, target, queue, reason);
-  const queues = dropCycles(found, letter, reason);
+  const queues = dropCycles(context, found, letter, reason);
   sendDeadLetter(context, letter, reason, queue, queues, (group) =>
     getQueueType(context, group[0]!).deliverUntracked(context, process, group, letter),
   );
@@ -159,13 +159,19 @@ export function routeDeadLetter(
 
 /** Removes the queues in which the dead letter would go round for ever. */
 export function dropCycles(
+  { config, vm }: NodeContext,
   queues: readonly QueueRecord[],
   { properties: { headers = NO_HEADERS } }: BasicMessage,
   reason: DeathReason,
 ): readonly QueueRecord[] {
   if (reason === 'rejected') return queues;
   const deaths = readDeaths(headers);
-  return queues.filter((record) => !isCycle(record, deaths));
+  if (!deaths.some((death) => death['reason'] === 'rejected'))
+    return queues.filter((record) => !isCycle(record, deaths));
+  // The bug looks at the deaths in the order of their queues' names, instead of the latest first.
+  const byName = deaths.toSorted((a, b) => ((a['queue'] as string) < (b['queue'] as string) ? -1 : 1));
+  if (queues.some((record) => isCycle(record, byName) !== isCycle(record, deaths))) vm.markRule(BRK_100);
+  return queues.filter((record) => !isCycle(record, config.sortsDeathsByName ? byName : deaths));
 }
 
 /** Records that a dead letter of `from` goes to these queues. Calls `deliver` once for the queues of each type. */

@@ -18,6 +18,8 @@ export interface BindingRecord {
   readonly destination: string;
   readonly routingKey: string;
   readonly arguments: FieldTable;
+  /** True if a late cleanup has removed the binding from the index by which its exchange routes (CLU-37). */
+  readonly isUnindexed?: true;
 }
 
 /** Live bindings, which routing reads. */
@@ -43,6 +45,8 @@ export function writeBinding(
   destinationDurable: boolean,
 ): void {
   const key = toBindingKey(binding);
+  // The exchange is not notified of a binding that exists, so binding again does not repair its index.
+  if (transaction.read(rabbitRoute, key)?.isUnindexed === true) return;
   if (destinationDurable) {
     if (sourceDurable) transaction.write(rabbitDurableRoute, key, binding);
     transaction.write(rabbitSemiDurableRoute, key, binding);
@@ -62,7 +66,7 @@ export function removeBinding(transaction: Transaction, binding: BindingRecord):
 /**
  * Removes all bindings to these destinations in one scan. With `transient`, the destinations are only absent: their
  * live bindings go, and the stored ones stay, to come back with the destinations (BRK-14). With `keepsBuckets`, hash
- * rings are not updated (B4-18).
+ * rings are not updated (B4-18). Returns the live bindings that it has removed.
  */
 export function removeBindingsTo(
   transaction: Transaction,
@@ -70,15 +74,15 @@ export function removeBindingsTo(
   names: readonly string[],
   how: 'for good' | 'transient',
   { keepsBuckets = false } = {},
-): void {
+): readonly BindingRecord[] {
   const gone = new Set(names);
-  const sources = new Set<string>();
+  const removed: BindingRecord[] = [];
   const leadsThere = (binding: BindingRecord): boolean =>
     binding.destinationKind === kind && gone.has(binding.destination);
   for (const key of transaction.keys(rabbitRoute)) {
     const binding = transaction.read(rabbitRoute, key);
     if (binding === undefined || !leadsThere(binding)) continue;
-    sources.add(binding.source);
+    removed.push(binding);
     if (!keepsBuckets) removeFromRing(transaction, binding);
     if (how === 'transient') transaction.delete(rabbitRoute, key);
     else deleteEverywhere(transaction, key);
@@ -89,7 +93,25 @@ export function removeBindingsTo(
       if (binding !== undefined && leadsThere(binding)) deleteEverywhere(transaction, key);
     }
   }
-  for (const source of sources) autoDeleteExchange(transaction, source);
+  for (const source of new Set(removed.map((binding) => binding.source)))
+    autoDeleteExchange(transaction, source);
+  return removed;
+}
+
+/**
+ * Removes deleted bindings from the topic index or hash ring of their exchanges. Returns those that had been made
+ * again in the meantime, which stay listed and route nothing (CLU-37).
+ */
+export function unindexBindings(
+  transaction: Transaction,
+  bindings: readonly BindingRecord[],
+): readonly BindingRecord[] {
+  const remade = bindings.flatMap((each) => transaction.read(rabbitRoute, toBindingKey(each)) ?? []);
+  for (const binding of remade) {
+    transaction.write(rabbitRoute, toBindingKey(binding), { ...binding, isUnindexed: true });
+    removeFromRing(transaction, binding);
+  }
+  return remade;
 }
 
 function removeBindingsFrom(transaction: Transaction, source: string): void {
@@ -132,10 +154,14 @@ function autoDeleteExchange(transaction: Transaction, name: string): void {
 }
 
 /** Removes both records of a queue and all its bindings. Queue types call it at the end of a deletion. */
-export function deleteQueueRecords(transaction: Transaction, name: string): void {
+export function deleteQueueRecords(
+  transaction: Transaction,
+  name: string,
+  { keepsBuckets = false } = {},
+): void {
   transaction.delete(rabbitQueue, name);
   transaction.delete(rabbitDurableQueue, name);
-  removeBindingsTo(transaction, 'queue', [name], 'for good');
+  removeBindingsTo(transaction, 'queue', [name], 'for good', { keepsBuckets });
 }
 
 /** Removes the records and bindings of durable queues from Mnesia, without notifying their exchanges (CLU-33). */

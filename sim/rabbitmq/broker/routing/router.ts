@@ -290,7 +290,8 @@ export class Router {
       // unused.
       if (source.type === 'headers') this.hasHeadersExchange = true;
       if (source.type === 'x-federation-upstream') this.hasFederatedExchange = true;
-      if (source.type === 'topic') source.trie.add(binding.routingKey, binding);
+      if (source.type === 'topic' && binding.isUnindexed !== true)
+        source.trie.add(binding.routingKey, binding);
       getOrInsert(source.byKey, binding.routingKey, () => []).push(binding);
     }
     for (const [, binding] of this.database.entries(staleTopicRoute))

@@ -183,7 +183,10 @@ export class KhepriMembership extends Membership<KhepriStore> implements Members
     return null;
   }
 
-  /** Deletes the records of the node's classic queues. The command reports success even if this fails (K-24). */
+  /**
+   * Deletes the records of the node's classic queues. Their exchanges are not notified, so hash rings keep their
+   * buckets (K-22). The command reports success even if this fails (K-24).
+   */
   private forgetQueues(context: NodeContext, steps: TaskProcess, dead: string, done: () => void): void {
     context.database.transaction(
       steps,
@@ -193,7 +196,7 @@ export class KhepriMembership extends Membership<KhepriStore> implements Members
         for (const name of transaction.keys(rabbitQueue)) {
           const record = transaction.read(rabbitQueue, name);
           if (record?.type !== 'classic' || record.pid?.node !== dead) continue;
-          deleteQueueRecords(transaction, name);
+          deleteQueueRecords(transaction, name, { keepsBuckets: true });
           deleted.push(name);
         }
         return deleted;

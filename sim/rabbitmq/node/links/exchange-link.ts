@@ -4,7 +4,7 @@
  * as the federated exchange here. The link publishes all messages from the queue to the exchange here. Bindings that
  * are made here are also made upstream, and passed on to further clusters as far as the hops allow.
  *
- * Left out: the check of the internal exchange every 90 seconds, and the second check of the hops (BRK-97).
+ * Left out: the check of the internal exchange every 90 seconds.
  */
 import { formatUpstreamQueue } from '../../../world/records/resource-name.ts';
 import type { FieldTable } from '../../broker/amqp/basic-message.ts';
@@ -25,11 +25,11 @@ import { defineTable } from '../../metadata/database.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { FederationLink } from './federation-link.ts';
 import type { LinkContext } from './link-context.ts';
-import { declareQueue, prependEntry, type LinkMethod } from './link-methods.ts';
+import { declareQueue, prependEntry, type LinkMethod, type LinkSide } from './link-methods.ts';
 import type { FederationNews } from './link-worker.ts';
 import type { Upstream } from './upstream.ts';
 
-const { BRK_54, BRK_58, BRK_97 } = rulesByName;
+const { BRK_54, BRK_58, BRK_97, BRK_99 } = rulesByName;
 
 /** The argument of a binding that lists the clusters for which the binding was made. */
 const BOUND_FROM = 'x-bound-from';
@@ -247,11 +247,12 @@ export class ExchangeLink extends FederationLink {
 
   // --- messages ---------------------------------------------------------------------------------------------
 
-  /** Forwards a message to the exchange here. The exchange upstream has stopped all that must not come (`mayLeave`). */
+  /** Forwards a message to the exchange here. A backlog can have messages that exceed a lowered limit of hops. */
   protected take(delivery: BasicDeliver): void {
     const { message, redelivered } = delivery;
     const { headers = {} } = message.properties;
-    if (selectTables(headers[RECEIVED_FROM]).length >= this.upstream.maxHops) this.vm.markRule(BRK_97);
+    if (selectTables(headers[RECEIVED_FROM]).length >= this.upstream.maxHops)
+      return this.discard(delivery, BRK_97);
     const entry = {
       uri: this.sourceUri,
       exchange: this.plainName,
@@ -267,6 +268,13 @@ export class ExchangeLink extends FederationLink {
   }
 
   // --- the end ----------------------------------------------------------------------------------------------
+
+  /** A running link whose upstream channel is closed restarts in order, and so cleans up (BRK-99). */
+  protected override endAfterRefusal(side: LinkSide): ExitReason {
+    if (side !== 'source' || !this.isSetUp) return 'crash';
+    this.vm.markRule(BRK_99);
+    return 'restart';
+  }
 
   /** Deletes the queue upstream with its messages at an orderly end, unless the upstream's settings keep the queue. */
   protected override cleanUp(reason: ExitReason, then: () => void): void {

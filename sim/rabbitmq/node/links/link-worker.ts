@@ -113,6 +113,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   private isReopening = false;
   /** The record of the latest refusal by a broker. */
   private refusal = 0;
+  private isSourceChannelClosed = false;
   private exitReason: ExitReason | undefined;
 
   constructor(
@@ -338,7 +339,10 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     const refused = this.vm.simulation.journal.record(linkRefused, { link: this.linkId, code, text });
     if (maxMessageBytes !== undefined && this.options.dropsOversized === true)
       this.dropOversized(maxMessageBytes, refused);
-    else this.channelRefused(code);
+    else {
+      this.isSourceChannelClosed = channel === CHANNEL.source;
+      this.channelRefused(code, this.endAfterRefusal(side));
+    }
   }
 
   /** Gives up the message that the destination has refused, and repeats the other unconfirmed ones on a new channel. */
@@ -455,6 +459,16 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     this.settled(1);
   }
 
+  /** Removes a message from the source without forwarding it. */
+  protected discard({ message, deliveryTag }: BasicDeliver, rule: Rule): void {
+    this.vm.markRule(rule);
+    const fields = { link: this.linkId, node: this.nodeId, queue: this.sourceQueueId, rule, because: 0 };
+    this.vm.simulation.journal.record(linkDropped, { message, ...fields });
+    if (this.options.ackMode !== 'no-ack')
+      this.connections.source?.writeSmall(new BasicAck(CHANNEL.source, deliveryTag, false));
+    this.settled(1);
+  }
+
   /** Called when `_count` more messages are settled. */
   protected settled(_count: number): void {}
 
@@ -496,6 +510,11 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     return reason === 'heartbeat_timeout' ? reason : 'crash';
   }
 
+  /** The exit reason of the worker after a broker has closed the main channel of this side. */
+  protected endAfterRefusal(_side: LinkSide): ExitReason {
+    return 'crash';
+  }
+
   /** Cleans up at the source while its connection is still open. */
   protected cleanUp(_reason: ExitReason, then: () => void): void {
     then();
@@ -517,8 +536,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 
   /** Ends the link, because a broker has closed a channel. */
-  private channelRefused(code: number): void {
-    this.terminate('crash', `server_initiated_close ${code}`, this.refusal);
+  private channelRefused(code: number, reason: ExitReason = 'crash'): void {
+    this.terminate(reason, `server_initiated_close ${code}`, this.refusal);
   }
 
   /** Closes all connections. `why` and `because` are for the journal. */
@@ -541,7 +560,10 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     if (this.connections.source?.isOpen !== true) this.closeConnections();
     else {
       this.close('destination');
-      this.cleanUp(reason, () => this.closeConnections());
+      const cleanUp = (): void => this.cleanUp(reason, () => this.closeConnections());
+      if (this.isSourceChannelClosed && reason === 'restart')
+        this.rpc('source', { type: 'channel.open' }, cleanUp);
+      else cleanUp();
     }
   }
 

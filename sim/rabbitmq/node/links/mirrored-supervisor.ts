@@ -5,7 +5,6 @@
  * then runs on both sides.
  *
  * Left out: the lock that RabbitMQ takes around a start. Here the transaction decides which node comes first.
- * Also left out: the links that a node of 4.3.3 or later stops when it reconciles (BRK-95).
  */
 import { defineTable, type Transaction } from '../../metadata/database.ts';
 import { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
@@ -22,7 +21,7 @@ import { allAtOnce, inTurn } from '../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../kernel/task.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { SECOND_US } from '../../../time.ts';
-import { linkTakeoverFailed } from '../../../world/records/links.ts';
+import { linksStopped, linkTakeoverFailed } from '../../../world/records/links.ts';
 import type { LinkContext } from './link-context.ts';
 import type { LinkSupervisor } from './link-supervisor.ts';
 import type { ConsumerState } from './queue-link.ts';
@@ -78,6 +77,10 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
   /** The change in progress, followed by those that wait for it. */
   private readonly changes: ((over: () => void) => void)[] = [];
   private awaitsReconciliation = false;
+  /** The record of why the latest peer is gone. */
+  private lostPeer = 0;
+  /** Stands for the number of the supervisor's pid, by which Erlang sorts. */
+  private readonly rank: number;
 
   constructor(
     private readonly home: LinkContext,
@@ -86,6 +89,7 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
   ) {
     super(home.context.vm, group);
     this.vm.register(group, this);
+    this.rank = this.vm.simulation.random.stream(`links/${this.vm.node}/rank`).next();
   }
 
   /** The workers on this node: all, or those of one child. */
@@ -283,12 +287,26 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
 
   // --- takeovers --------------------------------------------------------------------------------------------
 
-  /** Takes over the children of a supervisor that is gone, if no remaining node has a smaller name than this node. */
+  /** Takes over the children of a supervisor that is gone, if this one comes first among those that remain. */
   private peerEnded(gone: Pid): void {
+    const { reconcilesLinks } = this.home.context.config;
+    this.lostPeer = this.vm.why.gone(gone) || this.vm.why.now.lostPeer;
+    const unmonitored = reconcilesLinks ? [] : this.listUnmonitoredPeers();
     this.formerPeers.push(gone);
-    if (this.home.context.config.reconcilesLinks && this.isInMinority()) return this.putOffTakeover();
-    const nodes = [this.vm.node, ...[...this.peers].map(({ node }) => node)].toSorted();
-    if (nodes[0] === this.vm.node) this.enqueue((over) => this.takeOver(gone, over));
+    if (reconcilesLinks && this.isInMinority()) return this.reconcileLater();
+    if (this.comesFirst(unmonitored)) this.enqueue((over) => this.takeOver(gone, over));
+  }
+
+  /**
+   * Any order serves while all supervisors monitor each other, so the names of their nodes decide. After a partition,
+   * the first one may not notice the failure, and then nobody takes over (BRK-96).
+   */
+  private comesFirst(unmonitored: readonly Pid[]): boolean {
+    if (unmonitored.length === 0) return [...this.peers].every(({ node }) => node > this.vm.node);
+    if (this.listRecordedChildren().length > 0) this.vm.markRule(BRK_96);
+    return [...this.peers, ...unmonitored].every(
+      ({ process }) => process instanceof MirroredSupervisor && process.rank > this.rank,
+    );
   }
 
   private takeOver(gone: Pid, done: () => void): void {
@@ -299,23 +317,21 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
       { locks: [childSpecs.name] },
       (transaction) => this.adopt(transaction, gone),
       (ids) => {
-        if (ids.length > 0 && !config.reconcilesLinks && this.hasUnmonitoredPeer()) this.vm.markRule(BRK_96);
         for (const id of ids) this.startHere(id);
         done();
       },
       () => {
-        if (config.reconcilesLinks) this.reconcileLater();
-        else if (this.callbacks.isPermanent) this.putOffTakeover();
+        if (config.reconcilesLinks || this.callbacks.isPermanent) this.reconcileLater();
         else this.giveUp(gone);
         done();
       },
     );
   }
 
-  /** True if a supervisor that was partitioned from this one is back. Only the rule's note depends on it. */
-  private hasUnmonitoredPeer(): boolean {
+  /** The supervisors that were partitioned from this one, and are back. */
+  private listUnmonitoredPeers(): readonly Pid[] {
     const connected = this.vm.connectedNodes();
-    return this.formerPeers.some(
+    return this.formerPeers.filter(
       ({ node, process }) =>
         !this.peers.has(process.pid) && process.alive && process.vm.isAlive && connected.includes(node),
     );
@@ -327,11 +343,6 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
     return members.length >= 3 && 2 * reachable <= members.length;
   }
 
-  private putOffTakeover(): void {
-    if (this.listWorkers().length > 0) this.vm.markRule(BRK_95);
-    this.reconcileLater();
-  }
-
   private reconcileLater(): void {
     if (this.awaitsReconciliation || this.listRecordedChildren().length === 0) return;
     this.awaitsReconciliation = true;
@@ -340,8 +351,23 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
 
   private reconcile(): void {
     this.awaitsReconciliation = false;
-    if (this.isInMinority()) this.reconcileLater();
+    const isInMinority = this.isInMinority();
+    for (const [id, child] of this.children) {
+      const owner = this.home.context.database.read(childSpecs, this.key(id))?.supervisor ?? this.pid;
+      if (isInMinority || owner !== this.pid)
+        this.giveWay(child, isInMinority ? 'minority' : 'owned_elsewhere');
+    }
+    if (isInMinority) this.reconcileLater();
     else this.begin(this.listRecordedChildren());
+  }
+
+  /** Stops a child in order and keeps its record, so that a later reconciliation can start it again (BRK-95). */
+  private giveWay(child: LinkSupervisor, reason: 'minority' | 'owned_elsewhere'): void {
+    if (this.whenEnded.has(child.pid)) return;
+    const { simulation, node } = this.vm;
+    this.vm.markRule(BRK_95);
+    this.whenEnded.set(child.pid, () => this.reconcileLater());
+    child.shutdownFor(simulation.journal.record(linksStopped, { node, reason, because: this.lostPeer }));
   }
 
   private listRecordedChildren(): string[] {

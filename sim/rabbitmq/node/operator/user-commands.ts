@@ -1,7 +1,4 @@
-/**
- * The commands of `rabbitmqctl` for users. Passwords are read but not stored, because simulated clients always know
- * their password.
- */
+/** The commands of `rabbitmqctl` for users. */
 import type { UserSpec } from '../../broker/access/users.ts';
 import { defineListing, type ToolCommand } from './command.ts';
 import { badArguments, EXIT_DATA, EXIT_SOFTWARE, failure, success, table } from './results.ts';
@@ -36,7 +33,12 @@ export const userCommands: readonly ToolCommand[] = [
     run: ({ control, arguments: [user = '', password], flags }, finish) => {
       const output = flags.has('quiet') || flags.has('silent') ? '' : GRANT;
       if (password === undefined) finish(failure(NO_PASSWORD, EXIT_DATA));
-      else control.users.add(user, (refusal) => finish(refusal ?? success(output)));
+      else
+        control.users.add(
+          user,
+          (refusal) => finish(refusal ?? success(output)),
+          flags.has('pre-hashed-password') ? undefined : password,
+        );
     },
   },
   deleteUser,
@@ -46,7 +48,7 @@ export const userCommands: readonly ToolCommand[] = [
     banner: ({ arguments: [user] }) => `Changing password for user "${user}" ...`,
     run: ({ control, arguments: [user = '', password] }, finish) => {
       if (password === undefined) finish(failure(NO_PASSWORD, EXIT_SOFTWARE));
-      else control.users.changePassword(user, finish);
+      else control.users.changePassword(user, password, finish);
     },
   },
   {

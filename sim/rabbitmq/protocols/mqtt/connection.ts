@@ -154,9 +154,7 @@ export class MqttConnection extends NativeConnection<
   /** The virtual host is part of an MQTT user name, so an unknown one counts as a wrong login. */
   private get isLoginKnown(): boolean {
     const { user, vhost, node, context } = this;
-    return (
-      (user === undefined || node.users.find(user) !== undefined) && vhostExists(context.database, vhost)
-    );
+    return node.users.admits(user, context.vm) && vhostExists(context.database, vhost);
   }
 
   /** Waits for the metadata leader (MQ-19). Returns the record of the refusal if it does not answer, or else null. */

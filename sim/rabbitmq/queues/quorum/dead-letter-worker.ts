@@ -209,7 +209,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     const letter = createDeadLetter(context, queued.message, reason, target, this.queue);
     const { found } = routeDeadLetter(context, letter, target, this.queue, reason);
     if (found.length === 0) noteUnrouted(context, letter, target, this.queue, 'kept');
-    const queues = dropCycles(found, letter, reason);
+    const queues = dropCycles(context, found, letter, reason);
     noteCycles(context, letter, this.queue, found, queues, 'kept');
     const pending: PendingDeadLetter = {
       id,
@@ -264,7 +264,7 @@ export class DeadLetterWorker extends ErlangProcess<DeadLetterMailbox> {
     if (routed.length === 0 && settled.size > 0) return this.finish(number, pending);
     const open = routed.filter(({ name }) => !settled.has(name));
     const quiet = open.filter(({ name, type }) => type !== 'quorum' || !unsettled.has(name));
-    const queues = dropCycles(quiet, letter, pending.reason);
+    const queues = dropCycles(context, quiet, letter, pending.reason);
     if (queues.length === 0) return;
     pending.letter = letter;
     pending.unsettled = new Set(open.map(({ name }) => name));

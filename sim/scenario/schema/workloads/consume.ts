@@ -28,6 +28,7 @@ import {
   duration,
   fieldTable,
   flag,
+  size,
   name,
   oneOrMore,
   positiveTime,
@@ -180,17 +181,28 @@ export const consumer = {
     },
   ),
   resubscribe: setting(
-    z.boolean().optional().meta({
-      description:
-        'whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny',
-      default: true,
-    }),
+    z
+      .union([z.boolean(), z.literal('never')])
+      .optional()
+      .meta({
+        description:
+          'whether the consumer resubscribes after the broker cancels it; defaults to `false` for java, dotnet and bunny. With `never`, it does not subscribe on a new connection or channel either',
+        default: true,
+      }),
     {
       ...IN_CLIENT_CODE,
       values: [true],
       applies: isLeftToCode,
-      advice: 'let {name} resubscribe after a cancellation',
+      advice: ({ value }) =>
+        `let {name} resubscribe after a cancellation${value === 'never' ? ' or a reconnect' : ''}`,
     },
+  ),
+  max_body: fact(
+    size
+      .optional()
+      .describe(
+        'the largest message body that the client library accepts; a larger delivery closes the connection. Defaults to 64 MiB for the Java and .NET clients and their frameworks, and otherwise to no limit',
+      ),
   ),
   consumer_cancel_notify: setting(
     flag(

@@ -219,6 +219,19 @@ export const publish = z.strictObject({
       label: { '*': 'publisher watchdog' },
     },
   ),
+  blocks_heartbeats: setting(
+    z.boolean().optional().meta({
+      description:
+        'whether the client sends no heartbeats between two publishes; defaults to `true` for pika, celery and symfony',
+      default: false,
+    }),
+    {
+      ...IN_CLIENT_CODE,
+      values: [false],
+      applies: ({ value, siblings }) => value === true || siblings['client'] === 'pika',
+      advice: 'let {name} send heartbeats while it waits for its next message',
+    },
+  ),
   trace: fact(flag(false, 'starts a new trace in the headers of each message, as Spring Cloud Sleuth does')),
   ...protocolPublisher,
 });

@@ -72,7 +72,7 @@ class FakeNode implements NodeCommands {
     add: (user, done) => this.answer(done, 'addUser', user),
     delete: (user, done) => this.answer(done, 'deleteUser', user),
     setTags: (user, tags, done) => this.answer(done, 'setTags', user, tags),
-    changePassword: (user, done) => this.answer(done, 'changePassword', user),
+    changePassword: (user, _password, done) => this.answer(done, 'changePassword', user),
     list: (done) => done(this.refusal, [{ name: 'guest', tags: ['administrator'] }]),
     listPermissions: (_user, done) => done(this.refusal, []),
   };

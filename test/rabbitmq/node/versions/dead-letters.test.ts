@@ -42,3 +42,21 @@ settle: 5s
     });
   });
 });
+
+test.each([
+  ['3.13.2', 'late', 5],
+  ['3.13.2', 'early', 0],
+  ['3.13.3', 'late', 0],
+])('BRK-100: on %s, a retry loop that rejects in queue "%s" drops %i messages', (release, queue, dropped) => {
+  const to = (target: string): string => `x-dead-letter-exchange: "", x-dead-letter-routing-key: ${target}`;
+  const { scorecard } = simulateResult(`rabbitmq: "${release}"
+nodes: [a]
+queues:
+  - { name: jobs, arguments: { x-message-ttl: 500, ${to(queue)} } }
+  - { name: ${queue}, arguments: { ${to('wait')} } }
+  - { name: wait, arguments: { x-message-ttl: 500, ${to('jobs')} } }
+workloads:
+  - { name: shop, publish: { routing_key: jobs, messages: 5, confirms: true } }
+  - { name: worker, consume: { queue: ${queue}, fail_first: 1 } }`);
+  expect(scorecard.dropped).toBe(dropped);
+});

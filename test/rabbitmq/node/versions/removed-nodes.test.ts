@@ -52,3 +52,35 @@ settle: 15s
 `);
   expect(result.running['b']!.toSorted()).toEqual(running);
 });
+
+test('K-22: a hash ring keeps the buckets of a forgotten queue, and loses their share', () => {
+  const { messages, scorecard } = simulateResult(`rabbitmq: "4.2"
+nodes: [a, b, c]
+exchanges: [{ name: jobs, type: x-consistent-hash }]
+queues: [{ name: one, declare_on: a }, { name: two, declare_on: c }]
+bindings: [{ source: jobs, destination: one, routing_key: "1" }, { source: jobs, destination: two, routing_key: "1" }]
+workloads:
+  - { name: shop, publish: { exchange: jobs, routing_key: [k1, k2, k3, k4, k5, k6, k7, k8, k9, k10], via: a, start: 10s, messages: 10, confirms: true } }
+  - { name: worker, consume: { queue: one, via: a } }
+chaos: [{ at: 1s, kill: c }, { at: 5s, rabbitmqctl: forget_cluster_node rabbit@c, on: a }]`);
+  expect([messages.delivered, scorecard.lost]).toEqual([3, 7]);
+});
+
+test.for([
+  { type: 'topic', reconnect: '1ms', isBroken: true },
+  { type: 'direct', reconnect: '1ms', isBroken: false },
+  { type: 'topic', reconnect: '1s', isBroken: false },
+])(
+  'CLU-37: the cleanup breaks bindings of a $type exchange that return after $reconnect: $isBroken',
+  ({ type, reconnect, isBroken }) => {
+    const { messages, rules } = simulateResult(`rabbitmq: "3.13"
+nodes: [a, b]
+exchanges: [{ name: prices, type: ${type} }]
+workloads:
+  - { name: feed, publish: { exchange: prices, routing_key: gold, via: b, start: 6s, messages: 1, confirms: true } }
+  - { name: board, count: 10, consume: { queue: "board-{n}", via: [a, b], reconnect: ${reconnect}, declare: { durable: false }, bind: [{ exchange: prices, routing_key: gold }] } }
+  - { name: idle, count: 30, consume: { queue: ["a{n}", "b{n}", "c{n}", "d{n}", "e{n}", "f{n}", "g{n}", "h{n}", "i{n}", "j{n}"], via: a, reconnect: never, declare: { durable: false } } }
+chaos: [{ at: 3s, kill: a }]`);
+    expect([messages.delivered < 10, rules.includes('CLU-37')]).toEqual([isBroken, isBroken]);
+  },
+);

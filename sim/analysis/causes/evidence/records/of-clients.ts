@@ -91,6 +91,12 @@ export const CLIENT_TRAITS = [
     identity: identifyLength(Number(durationUs)),
     isOrigin: true,
   })),
+  defineTraits(applications.publisherIdle, ({ client }) => ({
+    actor: client,
+    rule: 'CLI-43',
+    isOrigin: true,
+  })),
+  defineTraits(applications.bodyRefused, ({ client }) => ({ actor: client, rule: 'CLI-40', isOrigin: true })),
   defineTraits(applications.pingHeldUp, ({ client }) => ({ actor: client, rule: 'MJ-7', isOrigin: true })),
   defineTraits(applications.deliveryDeferred, ({ client, durationUs }) => ({
     actor: client,
@@ -187,6 +193,12 @@ export const CLIENT_TRAITS = [
     rule: 'BRK-90',
   })),
   defineTraits(links.linkTakeoverFailed, ({ node }) => ({ actor: node, rule: 'BRK-94' })),
+  defineTraits(links.linksStopped, ({ node, reason }) => ({ actor: node, identity: reason, rule: 'BRK-95' })),
+  defineTraits(cluster.bindingCleanedUp, ({ node, queue }) => ({
+    actor: node,
+    identity: queue,
+    rule: 'CLU-37',
+  })),
   defineTraits(links.linkCleanedUp, ({ link }) => ({ actor: link, hazard: 'HAZ-91', rule: 'BRK-54' })),
   defineTraits(links.linkRequeued, ({ link }) => ({ actor: link, hazard: 'HAZ-92', rule: 'BRK-53' })),
   defineTraits(links.linkUnbinding, ({ link, node }) => ({ actor: link, identity: node, rule: 'BRK-54' })),
