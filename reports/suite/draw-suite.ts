@@ -10,7 +10,8 @@ const STYLE = `
 .open-run{display:inline-block;margin:6px 0;padding:5px 14px;border-radius:6px;background:var(--ink);color:var(--page);font-weight:600;text-decoration:none}
 .entry>.scroll{max-width:none}.entry .fields code{overflow-wrap:anywhere}
 .opens{display:block;border-radius:4px;text-decoration:none}.opens>span{display:block;min-width:2.2em;padding:3px 8px;border-radius:inherit;text-align:center;background:color-mix(in srgb,currentColor 10%,transparent);print-color-adjust:exact}
-.entry:has(.run-panel .topic:not(.has-unsure)) [id^=why-],.entry:has(.run-panel) [id^=rerun-]{display:none}.grid-and-run>.group>.prose{margin:4px 0;font-size:13px}
+.entry:has(.run-panel .topic:not(.has-unsure)) [id^=why-],:is(.entry,.fold):has(.run-panel) [id^=rerun-]{display:none}.grid-and-run>.group>.prose{margin:4px 0;font-size:13px}
+p>.opens{display:inline-block;padding:2px 4px;margin-inline:-4px;font-weight:600;text-decoration:underline}
 .opens:hover{outline:1px solid var(--ink)}.grid:has(.opens) :is(td,tbody th){padding-block:3px;vertical-align:middle}
 ${RUN_PANEL_STYLE}.entry>.grid-and-run{max-width:none}.run-panel{min-height:420px;padding-inline:0;border-width:1px 0;border-radius:0}.opens[aria-current=true]{outline:2px solid var(--accent)}
 @media screen and (min-width:1280px){.grid-and-run{display:flex;flex-wrap:wrap;gap:0 20px;align-items:start}.grid-and-run>.group{flex:1 1 min-content}

@@ -21,5 +21,5 @@ matrix:
 expect:
   other_damage: any
   when:
-    quorum: { messages: { confirmed: "< 10" } }
+    quorum: { unconfirmed: "> 45", messages: { confirmed: "< 10" } }
     classic: { messages: { confirmed: "> 50" } }

@@ -193,7 +193,7 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
     return {
       mark: markCase(report),
       // The cells of a file share its description.
-      ...(entries[nth + 1]?.file !== file && { remark: extractFirstSentence(report.description ?? '') }),
+      ...(entries[nth + 1]?.file !== file && { remark: markCode(extractFirstSentence(report.description ?? '')) }),
       cells: [
         [{ text: formatCaseTitle(report), link: id }],
         countVerdicts(report, runs),
@@ -213,6 +213,11 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
     ],
     rows,
   };
+}
+
+/** Sets what stands between backticks in code type. */
+function markCode(text = ''): Inline {
+  return text === '' ? '' : text.split(/`([^`]*)`/).map((part, nth) => (nth % 2 === 0 ? part : literal(part)));
 }
 
 /** Damage in runs that have passed is either required or accepted. */
@@ -315,7 +320,7 @@ function describeFailure(entry: SuiteEntry): Blocks {
       ' ',
       literal(first === undefined ? file : `${file}:${first.line}`),
     ]),
-    prose(report.description ?? ''),
+    prose(markCode(report.description)),
     describeOpening(report),
     describeMoves(report),
     describeCells(entry),
@@ -374,7 +379,7 @@ function describeSurvivor(entry: SuiteEntry): Blocks {
   return section(
     { id, title: capitalise(summariseCase(report)), tag: { text: mark.text, tone: mark.tone! } },
     paragraph([strong(formatCaseTitle(report)), ' ', literal(file)]),
-    prose(report.description ?? ''),
+    prose(markCode(report.description)),
     describeCells(entry),
     describeChecks(entry),
     describeRuns(entry),
@@ -389,7 +394,7 @@ function describePass(entry: SuiteEntry): Blocks {
   const summary = [...outcome, file, notes].filter(Boolean);
   return details(
     { id, title: formatCaseTitle(report), summary: summary.join('; ') },
-    prose(report.description ?? ''),
+    prose(markCode(report.description)),
     describeChecks(entry),
     linkTimeline(entry),
     describeCells(entry),
@@ -410,7 +415,7 @@ function linkTimeline({ report, number, opensRun }: SuiteEntry): Blocks {
   return opensRun && group(paragraph([{ text: 'Show the timeline', view }]));
 }
 
-function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): Blocks {
+function describeRuns({ report, rerun, page, id, hasOwnGuesses, opensRun }: SuiteEntry): Blocks {
   // The grid has the other runs.
   const all = listRuns({ ...report, survival: undefined });
   const columns = listShownColumns(all.map(({ scorecard }) => scorecard));
@@ -429,10 +434,10 @@ function describeRuns({ report, rerun, page, id, hasOwnGuesses }: SuiteEntry): B
     hasOwnGuesses && describeAssumed(report),
     report.notes.map((note) => field('Note', note)),
     page !== null && figure(`run ${page}`),
-    // The run of a cell has its command too.
+    // An opened run has its command too.
     rerun !== '' &&
       section(
-        report.survival?.cells.some(({ replay }) => replay === rerun) ? { id: `rerun-${id}` } : {},
+        opensRun || report.survival?.cells.some(({ replay }) => replay === rerun) ? { id: `rerun-${id}` } : {},
         command('Rerun', page === null ? `${rerun} --report run.html` : rerun),
       ),
     report.survival === undefined && isGood(report)
