@@ -65,7 +65,6 @@
 
 - rule: BRK-14
   breaks: 'says that a queue does not exist while its node is down'
-  claim: 1-cluster/durable-queue-waits-for-its-node
   file: sim/rabbitmq/broker/declarations/with-queue.ts
   original: 'if (durable === undefined) return [''not_found'', errors.queueNotFound(name)];'
   replacement: 'if (durable === undefined || durable !== null) return [''not_found'', errors.queueNotFound(name)];'
@@ -415,3 +414,10 @@
   original: 'config.sortsDeathsByName ? byName : deaths'
   replacement: 'deaths'
   noticed_by: { file: test/rabbitmq/node/versions/dead-letters.test.ts, test: 'BRK-100' }
+
+- rule: BRK-14
+  breaks: 'takes a durable queue for a transient one'
+  claim: 1-cluster/durable-queue-waits-for-its-node
+  file: sim/rabbitmq/broker/declarations/queue-methods.ts
+  original: 'type: type.name, durable,'
+  replacement: 'type: type.name, durable: false,'

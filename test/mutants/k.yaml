@@ -169,11 +169,11 @@
   noticed_by: { file: test/rabbitmq/node/versions/absent-nodes.test.ts, test: 'a binding to a missing' }
 
 - rule: K-4
-  breaks: 'lets an isolated leader commit a declaration'
+  breaks: 'sends every change to the first member, so that a majority without it declares nothing'
   claim: 9-quorum-and-khepri/khepri-has-no-split-brain
-  file: sim/world/raft/replicating.ts
-  original: 'return have * 2 > peers.length + 1 - state.learners.length;'
-  replacement: 'return have >= 1;'
+  file: sim/rabbitmq/metadata/khepri/khepri.ts
+  original: 'return this.member?.state.leader ?? this.vm.node;'
+  replacement: 'return this.member?.state.members.toSorted()[0] ?? this.vm.node;'
 
 - rule: K-22
   breaks: 'removes the buckets of a forgotten queue'

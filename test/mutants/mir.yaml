@@ -206,7 +206,6 @@
 
 - rule: MIR-28
   breaks: 'serves its clients during a synchronisation'
-  claim: 3-synchronisation/synchronisation-blocks-the-queue
   file: sim/rabbitmq/queues/mirrored/leader-sync.ts
   original: 'process.receiveOnly((message) => this.accepts(message));'
   replacement: "process.receiveOnly((message) => message.type === 'info');"
@@ -474,3 +473,10 @@
   file: sim/rabbitmq/broker/declarations/queue-methods.ts
   original: 'exclusiveOwner: method.exclusive ? operation.connection : null,'
   replacement: 'exclusiveOwner: null,'
+
+- rule: MIR-28
+  breaks: 'handles every message during a synchronisation'
+  claim: 3-synchronisation/synchronisation-blocks-the-queue
+  file: sim/rabbitmq/queues/mirrored/leader-sync.ts
+  original: 'process.receiveOnly((message) => this.accepts(message));'
+  replacement: ''

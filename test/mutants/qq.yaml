@@ -9,7 +9,6 @@
 
 - rule: QQ-3
   breaks: 'commits what one member has'
-  claim: 9-quorum-and-khepri/quorum-minority-confirms-nothing
   file: sim/world/raft/replicating.ts
   original: 'return have * 2 > peers.length + 1 - state.learners.length;'
   replacement: 'return have > 0;'
@@ -77,7 +76,7 @@
   breaks: 'takes no notice of a leader that is silent'
   claim: 9-quorum-and-khepri/quorum-needs-only-a-majority
   file: sim/world/raft/member.ts
-  original: "if (event === 'down') this.timer.setElection('long'); else this.cancelElectionTimer();"
+  original: "this.waits.suspect(node); this.timer.setElection('long');"
   replacement: ''
   noticed_by: { file: test/rabbitmq/queues/quorum/elections.scenarios.push.test.ts, test: 'a quorum queue replaces an unreachable leader before the net tick' }
 
@@ -390,3 +389,10 @@
   original: 'else if (state.config.singleActive) takeFromFormerActive(state, context, consumer);'
   replacement: ''
   noticed_by: { file: test/rabbitmq/queues/quorum/departures.test.ts, test: 'gives up its message' }
+
+- rule: QQ-4
+  breaks: 'confirms a publish without waiting for its commit'
+  claim: 9-quorum-and-khepri/quorum-minority-confirms-nothing
+  file: sim/rabbitmq/queues/quorum/fifo-client.ts
+  original: "this.nextEnqueueNumber += 1; this.send(command, 'low', confirmNumber);"
+  replacement: "this.nextEnqueueNumber += 1; this.send(command, 'low', 0); this.port.confirmed(this.queue, [confirmNumber]);"

@@ -3,7 +3,7 @@ name: all-mirrors-on-every-node
 description: >-
   With `ha-mode: all`, every other node has a mirror, and a node that restarts gets a new one.
 rabbitmq: "3.13"
-nodes: [rabbit1, rabbit2, rabbit3]
+nodes: [rabbit1, rabbit2, rabbit3, rabbit4]
 policies:
   - { name: ha, pattern: ^orders$, definition: { ha-mode: all, ha-sync-mode: automatic } }
 queues:
@@ -14,4 +14,4 @@ chaos:
   - { at: 4s, kill: rabbit3, for: 3s }
 settle: 20s
 expect:
-  at: [{ time: end, queues: { orders: { leader: rabbit1, mirrors: [rabbit2, rabbit3] } } }]
+  at: [{ time: end, queues: { orders: { leader: rabbit1, synchronised_mirrors: [rabbit2, rabbit3, rabbit4] } } }]

@@ -17,5 +17,6 @@ chaos:
 settle: 10s
 expect:
   lost: 0
+  unconfirmed: 0
   outage: ">= 9s"
   timeline: [{ event: nodedown, never: true }]
