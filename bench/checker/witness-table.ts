@@ -162,7 +162,6 @@ export const WITNESSES = {
   not_sent_again: 'scenarios/hazards/HAZ4-Q-05-stream-publisher-without-confirms.yaml',
   writer_never_chosen: 'scenarios/hazards/HAZ4-Q-53-restart-stops-a-stream.yaml',
   routed_nowhere_by_link: 'test/analysis/causes/messages/witnesses/routed-nowhere-by-link.yaml',
-  too_large_for_link: 'test/analysis/causes/messages/witnesses/too-large-for-link.yaml',
   sent_by_link: 'scenarios/hazards/HAZ-67-link-acks-before-it-is-safe.yaml#1',
   unsafe_behind_link: 'test/analysis/causes/messages/witnesses/taken-by-link.yaml',
   taken_by_link: 'test/analysis/causes/messages/witnesses/taken-by-link.yaml',

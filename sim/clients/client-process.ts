@@ -124,6 +124,17 @@ export abstract class ClientProcess {
     return true;
   }
 
+  /** Only the client's end of the connection gets a reset, and the process goes on. False if there was none. */
+  resetOwnEnd(): boolean {
+    const { connection } = this;
+    const { because } = this.simulation;
+    if (connection?.isOpen !== true) return false;
+    if (connection.cutOff === undefined) return this.host.resetOwnEndsTo(connection.node, because);
+    connection.cutOff();
+    this.breakOff(this.library.closeTexts.reset, because);
+    return true;
+  }
+
   /** The process ends with its host. Its peer is not notified (NET-9). */
   powerOff(): void {
     const { host } = this;

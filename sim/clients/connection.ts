@@ -116,6 +116,8 @@ export interface ClientConnection {
    * sends the written data. But if the process has left received data unread, the kernel sends a reset.
    */
   abort(because?: number): void;
+  /** Lets no packet of a real connection pass any more, so that the server misses its end. */
+  cutOff?(): void;
   /** Freezes the client's process or lets it run again. Its kernel continues to answer TCP. */
   freeze(frozen: boolean): void;
 }

@@ -115,7 +115,7 @@ export class ProxySession {
   private assign(avoid: ProxyServer | null): void {
     const server = this.proxy.choose(avoid);
     this.leaveServer();
-    if (server === null) return this.turnAway('no server is up');
+    if (server === null) return this.turnAway(this.proxy.describeNoServer());
     this.server = server;
     server.sessions += 1;
     this.connect(server);

@@ -8,47 +8,28 @@
  */
 import { AMQP_PORT } from '../rabbitmq/broker/amqp/methods.ts';
 import { Priority, type Simulation } from '../kernel/virtual-clock.ts';
-import type { Dialling, DialFailure, DialRequest } from '../world/network/dial.ts';
+import type { Dialling, DialRequest } from '../world/network/dial.ts';
 import type { NetworkHost, TcpEnd } from '../world/network/tcp.ts';
 import * as records from '../world/records/proxies.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
 import type { ClientContext } from './connection.ts';
+import { type CheckOptions, type CheckSpec, findLastingFailure, runCheck } from './haproxy-check.ts';
 import { ProxySession, type SessionLimits } from './haproxy-session.ts';
 import { addCause, cite } from '../world/records/reasons.ts';
 import type { ProxyName, NodeName } from '../world/records/names.ts';
 import type { TextId } from '../kernel/record-values.ts';
 import { PROTOCOL_PORTS } from '../world/records/protocols.ts';
 
-const { CLI_14, CLI_15, CLI_17, CLI_18 } = rulesByName;
+const { CLI_14, CLI_15, CLI_17, CLI_18, CLI_45 } = rulesByName;
 
 /** The proxy serves each protocol with the same settings. A node opens and closes its ports together. */
 const PORTS = new Set([AMQP_PORT, ...Object.values(PROTOCOL_PORTS)]);
 
-export interface CheckSpec {
-  /** Without checks, every server counts as up. */
-  readonly isOff?: true;
-  readonly interUs: number;
-  /** The interval between checks while the server is neither fully up nor fully down. Null: the same as `interUs`. */
-  readonly fastInterUs: number | null;
-  /** The interval between checks while the server is down. Null: the same as `interUs`. */
-  readonly downInterUs: number | null;
-  readonly rise: number;
-  readonly fall: number;
-  /** `on-marked-down shutdown-sessions`: established connections end when the server is marked down (CLI-17). */
-  readonly shutdownSessions: boolean;
-}
-
-const REASONS: Readonly<Record<DialFailure, string>> = {
-  refused: 'Layer4 connection problem, info: "Connection refused"',
-  timeout: 'Layer4 timeout',
-};
-
-export interface ProxyOptions {
+export interface ProxyOptions extends CheckOptions {
   readonly name: string;
   readonly balance: Balance;
   /** The nodes in the order of the configuration. Never empty. */
   readonly servers: readonly string[];
-  readonly check: CheckSpec;
   readonly limits: SessionLimits;
 }
 
@@ -149,6 +130,12 @@ export class ProxyProcess {
       const listens = context.internet.host(server).findAcceptor(AMQP_PORT) !== undefined;
       return new ProxyServer(this, server, check, listens ? 'full' : 'none');
     });
+    if (check.http !== undefined) context.markRule(CLI_45);
+    // A proxy that has run for a while has long marked down the servers that can never pass.
+    for (const server of phaseUs === null ? [] : this.servers) {
+      const failure = findLastingFailure(options, server.name);
+      if (failure !== null) server.markDown(failure);
+    }
     // The first checks are spread over one interval, in the order of the servers.
     this.servers.forEach((server, index) => {
       if (check.isOff) return;
@@ -203,39 +190,33 @@ export class ProxyProcess {
 
   // --- checks --------------------------------------------------------------------------------------------------
 
-  /** Opens the port of a server and closes it again. `done` gets the reason if that fails. */
-  knock(server: string, timeoutUs: number, done: (failure: DialFailure | null) => void): void {
-    this.dial({
-      to: server,
-      port: AMQP_PORT,
-      timeoutUs,
-      options: { chatterIntervalUs: 0 },
-      opened: (end) => {
-        end.close('reset');
-        this.whenAwake(() => done(null));
-      },
-      failed: (reason) => this.whenAwake(() => done(reason)),
-    });
+  /** Checks a server once. `done` gets the reason if that fails. */
+  check(server: string, done: (failure: string | null) => void): void {
+    runCheck(this, this.options, server, (failure) => this.whenAwake(() => done(failure)));
   }
 
   markedDown(server: ProxyServer, reason: string): void {
     this.context.markRule(CLI_15);
     const { journal } = this.simulation;
+    const { check, endpoints } = this.options;
     const down = journal.record(records.proxyServerDown, {
       proxy: this.nameId,
       server: server.name,
       reason,
-      because: this.findObstacle(server),
+      because:
+        this.findObstacle(server) || (check.http === undefined ? 0 : endpoints.findTrouble(server.name)),
     });
+    if (check.http !== undefined) server.httpFailure = { reason, record: down };
     for (const session of this.halfClosed) if (!session.isDelivering) this.halfClosed.delete(session);
     const established = [...this.sessions, ...this.halfClosed].filter((session) => session.server === server);
     if (established.length === 0) return;
     this.context.markRule(CLI_17);
-    if (this.options.check.shutdownSessions) for (const session of established) session.shutDown(down);
+    if (check.shutdownSessions) for (const session of established) session.shutDown(down);
   }
 
   markedUp(server: ProxyServer): void {
     this.context.markRule(CLI_15);
+    server.httpFailure = null;
     this.simulation.journal.record(records.proxyServerUp, { proxy: this.nameId, server: server.name });
   }
 
@@ -262,6 +243,12 @@ export class ProxyProcess {
     );
     if (chosen !== undefined) this.turn = (servers.indexOf(chosen) + 1) % servers.length;
     return chosen ?? null;
+  }
+
+  /** Why a client gets no server at all. */
+  describeNoServer(): string {
+    const reasons = new Set(this.servers.flatMap(({ httpFailure }) => httpFailure?.reason ?? []));
+    return reasons.size === 0 ? 'no server is up' : `all health checks fail: ${[...reasons].join('; ')}`;
   }
 
   hasOthers(): boolean {
@@ -300,7 +287,7 @@ export class ProxyProcess {
     const { journal } = this.simulation;
     const tried = session.server === null ? this.servers : [session.server];
     const [because = 0, ...others] = tried
-      .map((server) => this.findObstacle(server))
+      .map((server) => this.findObstacle(server) || (server.httpFailure?.record ?? 0))
       .filter((each) => each !== 0);
     const refused = journal.record(records.proxyRefused, {
       proxy: this.nameId,
@@ -350,9 +337,8 @@ export class ProxyProcess {
 }
 
 /**
- * A server in HAProxy's view: its health counter and the TCP check that changes it (CLI-15). A check opens the server's
- * port and closes it again. A server that accepts the connection is healthy (CLI-16). Not modelled: checks that speak a
- * protocol, agents, weights and slow start.
+ * A server in HAProxy's view: its health counter and the checks that change it (CLI-15). Not modelled: weights and slow
+ * start.
  *
  * Measured on HAProxy 2.6: the next check starts one interval after the end of the last one. If a server drops packets,
  * a check only ends with its timeout of one interval. Such a server is therefore found down about twice as late as a
@@ -361,6 +347,8 @@ export class ProxyProcess {
 export class ProxyServer {
   /** The connections that were assigned to the server and have not ended, accepted by the server or not. */
   sessions = 0;
+  /** Why it was marked down by an HTTP check, with the record of that. Null while it is up. */
+  httpFailure: { readonly reason: string; readonly record: number } | null = null;
   /**
    * The health counter. The server is up from `rise` on. A server that is down (0) needs `rise` good checks in a row to
    * be up, and a healthy server needs `fall` failed checks in a row to be down.
@@ -387,12 +375,16 @@ export class ProxyServer {
   /** Starts the checks after `delayUs`. */
   begin(delayUs: number): void {
     this.proxy.after(delayUs, () =>
-      this.proxy.knock(this.name, this.check.interUs, (failure) => {
+      this.proxy.check(this.name, (failure) => {
         if (failure === null) this.passed();
-        else this.failed(REASONS[failure]);
+        else this.failed(failure);
         this.begin(this.intervalUs);
       }),
     );
+  }
+
+  markDown(reason: string): void {
+    while (this.isUp) this.failed(reason);
   }
 
   private get intervalUs(): number {

@@ -35,6 +35,11 @@ export class TwoConnectionConsumer extends Consumer {
     return this.publishing.reset(peers) || wasConsuming;
   }
 
+  override resetOwnEnd(): boolean {
+    const wasConsuming = super.resetOwnEnd();
+    return this.publishing.resetOwnEnd() || wasConsuming;
+  }
+
   override freeze(frozen: boolean): void {
     this.publishing.freeze(frozen);
     super.freeze(frozen);

@@ -7,6 +7,13 @@ export class Service {
     readonly name: string,
   ) {}
 
+  /** The pods among the endpoints of the Service, ready or not. */
+  listAddressedPods(): readonly string[] {
+    return this.api.podList
+      .filter(({ phase, deletion }) => phase === 'Running' && deletion === null)
+      .map(({ name }) => name);
+  }
+
   /** The pod for a new connection. Without a ready pod, the name of the Service itself, which takes no connection. */
   endpoint(): string {
     const { api, name } = this;

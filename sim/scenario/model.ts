@@ -1,7 +1,7 @@
 /** The normalised scenario, which the engine runs: defaults filled in, units converted, node names short. */
 import type { RehearsalStage } from './rehearsal.ts';
 import type { IntendedLoss } from './results.ts';
-import type { CheckSpec } from '../clients/haproxy.ts';
+import type { CheckSpec } from '../clients/haproxy-check.ts';
 import type { FieldValue } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { PermissionSpec } from '../rabbitmq/broker/access/access.ts';
 import type { PolicyRecord } from '../rabbitmq/broker/policies/policies.ts';

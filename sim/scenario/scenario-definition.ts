@@ -497,6 +497,8 @@ interface DefinedShovels {
 }
 
 interface DefinedProxiesCheck {
+  /** the port to check, such as `15672`; defaults to that of AMQP */
+  readonly port?: number;
   /** the interval between health checks (default: 2s) */
   readonly inter?: string;
   /** the interval while a server is going up or down; defaults to `inter` */
@@ -522,7 +524,7 @@ interface DefinedProxies {
   readonly servers?: ReadonlyArray<string>;
   /** the health check: the options that follow `check` in HAProxy, a map, or `none` */
   readonly check?: string | DefinedProxiesCheck;
-  /** lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch` */
+  /** lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch`, `option httpchk GET PATH`, `http-check`, `timeout check 5s` */
   readonly options?: ReadonlyArray<string>;
 }
 
@@ -1141,7 +1143,7 @@ interface DefinedChaosOn {
   readonly leader_of?: string;
   /** a queue or stream, or `metadata_store`: the node of a follower, or of the oldest mirror */
   readonly follower_of?: string;
-  /** a workload: the node that it last connected to */
+  /** a workload: the node that it last connected to, also through a proxy */
   readonly node_of?: string;
 }
 
@@ -1440,6 +1442,7 @@ interface DefinedChaos {
   readonly 'rabbitmq-diagnostics'?: string;
   readonly 'rabbitmq-plugins'?: string;
   readonly reset_client?: string | ReadonlyArray<string>;
+  readonly half_open?: string | ReadonlyArray<string>;
   readonly kill_client?: string | ReadonlyArray<string>;
   readonly kill_handler?: string | ReadonlyArray<string>;
   readonly restart_client?: string | ReadonlyArray<string>;

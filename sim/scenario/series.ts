@@ -56,7 +56,7 @@ export function listSeriesAssumptions(used: readonly string[]): readonly string[
   const { series, from } = INHERITED;
   return used.flatMap((each) => {
     if (each === series)
-      return `RabbitMQ ${series} is ${from} plus its release notes: it was not compared with a real broker`;
+      return `RabbitMQ ${series} is ${from} plus the changes read in its source: it was not compared with a real broker`;
     return isUncompared(each)
       ? `RabbitMQ ${each} is ${getVersion(each).name} with older defaults and fewer features: it was not compared with a real broker, so a clean result proves little`
       : [];

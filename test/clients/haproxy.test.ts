@@ -51,6 +51,7 @@ function setUp(changes: Partial<ProxyOptions> = {}) {
   const world = new ClientWorld();
   const brokers = nodes.map((node) => world.broker(node));
   const proxy = new HAProxy(world.context, {
+    endpoints: { accepts: () => false, findUsualStatus: () => 200, request: () => {}, findTrouble: () => 0 },
     name: 'lb',
     balance: 'roundrobin',
     servers: nodes,

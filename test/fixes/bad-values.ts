@@ -134,6 +134,13 @@ export const badValues: Readonly<Record<ChangeableSetting, PlantedValue>> = {
     chaos: '{ at: 25s, kill: b, for: 1s }',
     more: `config: { mirroring_sync_max_throughput: 10000 }\n${mirror('ha-sync-mode: automatic, ha-sync-batch-size: 100')}`,
   }),
+  'cluster_formation.node_cleanup.only_log_warning': plant({
+    nodes: THREE,
+    publish: FEW,
+    consume: 'start: 100s',
+    chaos: '{ at: 10s, kill: a, for: 70s }',
+    more: 'config: { cluster_formation.node_cleanup.only_log_warning: false }',
+  }),
   cluster_queue_limit: plant({
     workloads: '{ name: till, consume: { queue: r, declare: { exclusive: true } } }',
     more: 'config: { cluster_queue_limit: 1 }',

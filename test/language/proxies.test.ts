@@ -44,6 +44,15 @@ settle: 5s
     expect(result.messages.confirmed_lost).toBe(0);
   });
 
+  test.each(['rabbit2', 'rabbit3'])('node_of is the node behind the proxy: %s', (server) => {
+    const result = simulateResult(`${threeNodes}proxies: [{ name: lb, servers: [${server}] }]
+${shop}chaos: [{ at: 5s, kill: { node_of: shop } }]
+settle: 1s
+`);
+    expect(selectEvents(result, 'node_killed').map(({ node }) => node)).toEqual([server]);
+    expect(selectEvents(result, 'proxy_killed')).toEqual([]);
+  });
+
   test('a client fails over from a proxy to a node in its list', () => {
     const result = simulateResult(`${threeNodes}proxies: [{ name: lb }]
 workloads: [{ name: shop, publish: { routing_key: q, via: [lb, rabbit2], rate: 10/s, stop: 20s } }]
@@ -86,7 +95,7 @@ test('mistakes in a proxy get an error at their line', () => {
     complaintsAbout(`${threeNodes}proxies:
   - { name: lb, servers: [rabbit1, rabbit1, rabbit9], check: inter 5000 raise 2 }
   - { name: rabbit1, balance: source }
-  - { name: client-shop, options: [option httpchk, timeout client 0] }
+  - { name: client-shop, options: [option ldap-check, timeout client 0] }
   - { name: lb, check: inter 0 }
 chaos: [{ at: 1s, start: lb }, { at: 2s, kill: other }, { at: 3s, rabbitmqctl: stop_app, on: lb }]
 expect: { timeline: [{ event: proxy_server_up, proxy: rabbit1, server: lb }] }
@@ -99,7 +108,7 @@ expect: { timeline: [{ event: proxy_server_up, proxy: rabbit1, server: lb }] }
       "7: "rabbit1" is already the name of a node",
       "7: "source" is not one of roundrobin, leastconn, first",
       "8: names that start with "client-" are reserved for client hosts",
-      "8: "option httpchk" is not modelled; supported lines look like "timeout connect 5s", "timeout client 3h", "timeout server 3h", "retries 3" and "option redispatch"",
+      "8: "option ldap-check" is not modelled; supported lines look like "timeout connect 5s", "timeout client 3h", "timeout server 3h", "retries 3" and "option redispatch"",
       "9: duplicate proxy "lb"",
       "9: inter must be greater than zero",
       "10: no earlier step stops lb before 1s",

@@ -76,6 +76,7 @@ const examples: Record<ChaosVerb, Example> = {
     miss: idle('enable rabbitmq_delayed_message_exchange'),
   },
   reset_client: { step: 'till', miss: idle('gone') },
+  half_open: { step: 'till', miss: idle('gone') },
   kill_client: { step: 'till', miss: idle('gone') },
   kill_handler: { step: 'till', miss: idle('gone') },
   restart_client: { step: 'till, grace: 1s', miss: idle('gone, grace: 1s') },

@@ -421,3 +421,17 @@
   file: sim/rabbitmq/broker/declarations/queue-methods.ts
   original: 'type: type.name, durable,'
   replacement: 'type: type.name, durable: false,'
+
+- rule: V44-1
+  breaks: 'lets refused messages circle on 4.3.7'
+  file: sim/catalog/versions/behaviours/links.ts
+  original: '{ since: { patch: 7, value: true } }'
+  replacement: '{ since: { patch: 8, value: true } }'
+  noticed_by: { file: test/rabbitmq/node/versions/inherited-series.test.ts, test: 'V44-1: on 4.3.7' }
+
+- rule: V44-4
+  breaks: 'keeps the old limit of channels on 4.4.1'
+  file: sim/catalog/versions/settings/rows.ts
+  original: 'before: ''4.4.1'''
+  replacement: 'before: ''4.4.2'''
+  noticed_by: { file: test/rabbitmq/node/versions/inherited-series.test.ts, test: 'V44-4: on 4.4.1' }

@@ -77,3 +77,24 @@
   original: 'this.setBusy(true);'
   replacement: ''
   noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-43: with' }
+
+- rule: CLI-45
+  breaks: 'answers a health check without credentials'
+  file: sim/catalog/versions/probe-effects.ts
+  original: 'return hasCredentials ||'
+  replacement: 'return true ||'
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-45: a check with no credentials' }
+
+- rule: CLI-45
+  breaks: 'makes the health check for OPTIONS too'
+  file: sim/catalog/versions/probe-effects.ts
+  original: 'method === ''OPTIONS'' || '
+  replacement: ''
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-45: with a check with OPTIONS' }
+
+- rule: CLI-46
+  breaks: 'answers a listener check without asking the peers'
+  file: sim/engine/run/node-checks.ts
+  original: 'if (effect.asksPeers &&'
+  replacement: 'if (false &&'
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-46: while a node is silent' }

@@ -197,3 +197,24 @@
   original: 'binding.isUnindexed !== true'
   replacement: 'true'
   noticed_by: { file: test/rabbitmq/node/versions/removed-nodes.test.ts, test: 'CLU-37' }
+
+- rule: CLU-40
+  breaks: 'lets a command wait for a node that is gone'
+  file: sim/rabbitmq/node/rabbit-node.ts
+  original: 'watchers.add(ended);'
+  replacement: ''
+  noticed_by: { file: test/language/interrupted-commands.test.ts, test: 'CLU-40: a command fails at the moment' }
+
+- rule: CLU-41
+  breaks: 'removes nodes that peer discovery lists'
+  file: sim/rabbitmq/node/node-cleanup.ts
+  original: ', ...settings.listDiscovered()]'
+  replacement: ']'
+  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-41: among pods' }
+
+- rule: CLU-41
+  breaks: 'lets the backend for Kubernetes remove pods on 4.3.7'
+  file: sim/engine/run/cleanup-settings.ts
+  original: 'cleanupNeedsWholeList && listsPartOfCluster(backend)'
+  replacement: 'false'
+  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-41: among pods' }

@@ -12,7 +12,7 @@ const FOLDER = 'test/recordings/clauses/more';
 const TOLERANCE_MESSAGES = 2;
 const MOST_SEEDS = { seeds: 5, needed: 3 };
 const SOME_SEEDS = { seeds: 20, needed: 2 };
-const RACES = new Set(['n5-returned-peer-keeps-its-queues.yaml']);
+const RACES = new Set(['n5-returned-peer-keeps-its-queues.yaml', 'httpchk-isolated-for-long.yaml']);
 /** Timing decides the size of the damage, so only its kind is compared. */
 const SIZED_BY_TIMING = new Set([
   'k1-stream-failover-inside-a-chunk.yaml',

@@ -14,6 +14,7 @@ type NoKey = 'queueOptions' | 'ignoresPartitions' | 'queuesTimeConsumers' | 'fra
 type SharedByRows = 'wal' | 'mqtt' | 'deniedFeatures' | 'permits';
 type WithOwnReader =
   | 'discovery'
+  | 'cleanupBackend'
   | 'classicQueueVersion'
   | 'membershipReconciliation'
   | 'nodeTags'
@@ -29,6 +30,7 @@ test('a run reads the field of every row', () => {
     'sim/clients',
     'sim/kubernetes',
     'sim/engine',
+    'sim/scenario/build',
     'sim/scenario/predictions',
   ]
     .flatMap((folder) =>

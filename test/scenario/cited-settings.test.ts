@@ -53,6 +53,11 @@ const witnesses: Partial<Record<SettingKey, Witness>> = {
     workloads: '{ name: shop, publish: { routing_key: q, rate: 1000/s, messages: 1200 } }',
     chaos: `{ at: 3s, on: a, rabbitmqctl: 'set_policy ha q ''{"ha-mode":"all","ha-sync-mode":"automatic"}''' }`,
   },
+  'cluster_formation.node_cleanup.only_log_warning': {
+    value: 'false',
+    nodes: 'a, b, c',
+    chaos: '{ at: 1s, kill: c }',
+  },
   cluster_queue_limit: {
     value: 1,
     chaos: '{ at: 1s, amqp: { queue.declare: { queue: r, durable: true } } }',
@@ -80,6 +85,8 @@ const witnesses: Partial<Record<SettingKey, Witness>> = {
 const UNCITED: ReadonlySet<string> = new Set<SettingKey>([
   'channel_max',
   'channel_operation_timeout',
+  // It only says when the cleanup looks, and the key beside it is cited.
+  'cluster_formation.node_cleanup.interval',
   'cluster_name',
   'dead_letter_worker_publisher_confirm_timeout',
   'deprecated_features.permit.amqp_address_v1',

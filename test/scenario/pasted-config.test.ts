@@ -106,7 +106,7 @@ test.each([
   ['22:5 servers with different health checks', HAPROXY.replace('check fall', 'fall')],
   ['22:5 the server option "backup"', HAPROXY.replace('weight 1', 'backup')],
   ['22:5 servers with different', HAPROXY.replace('weight 1', 'weight 3')],
-  ['"option httpchk" is not modelled', HAPROXY.replace('clitcpka', 'httpchk')],
+  ['"option ldap-check" is not modelled', HAPROXY.replace('clitcpka', 'ldap-check')],
   ['unknown node "c"', HAPROXY.replace('server a ', 'server c ')],
   ['write balance: first', `${HEAD}proxies: [{ name: p, options: [balance first] }]`],
   ['"servers" and "check"', `${HEAD}proxies: [{ name: p, options: ["server a a:5672 check"] }]`],

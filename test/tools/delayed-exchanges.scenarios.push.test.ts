@@ -57,6 +57,19 @@ test('an upgrade beyond the plugin names its users, and is rehearsed with delay 
   expect(strategies[0]!.whyUntried).toBeUndefined();
 });
 
+test.each([
+  ['4.0', '4.1', 'delay_plugin_build', /build for each release series/],
+  ['4.1', '4.2', 'delayed_exchange', /migration to Khepri/],
+  ['4.2', '4.3', 'delayed_exchange', /^needs the delayed message plugin.*channel$/],
+  ['3.13', '4.4', 'delayed_exchange', /x-opt-delivery-time/],
+])('from %s to %s, the plugin is one obstacle: %s', (from, to, kind, effect) => {
+  const [own] = loadText(file, scenario.source.text, { overrides: [['rabbitmq', `"${from}"`]] });
+  const { obstacles } = planUpgrade(describeScenario('reminders', own!), from, to)!;
+  expect(obstacles.filter(({ weight }) => weight !== 'changes')).toMatchObject([
+    { kind, effect: expect.stringMatching(effect) },
+  ]);
+});
+
 test('an upgrade whose delays are unknown is not rehearsed, and does not pass', async () => {
   const unknown = path.join(folder, 'unknown.yaml');
   writeFileSync(unknown, scenario.source.text.replace(', headers: { x-delay: 600000 }', ''));

@@ -22,7 +22,7 @@ BRK-92 An unchanged parameter restarts nothing
   Setting a shovel or an upstream to its current value has no effect, so it does not revive a shovel that has stopped.
   rabbit_runtime_parameters:set_any0/5 | observed
 BRK-93 A blocked shovel is slow to stop
-  From 4.2.5, a stopping shovel waits up to 70 s for a channel to close, and then up to 10 s for its connection. A destination with an alarm answers neither, so a command that changes the shovel waits too.
+  From 4.2.5 to 4.3.7, and in 4.4.0, a stopping shovel waits up to 70 s for a channel to close, and then up to 10 s for its connection. A destination with an alarm answers neither, so a command that changes the shovel waits too.
   rabbit_amqp091_shovel:close_dest/1, amqp_util:call_timeout/0 | observed
 BRK-94 Links stop without a Khepri majority
   When a node goes down, one survivor records in the metadata store that it takes over the node's links, even if there are none. Before 4.3.3, a timeout of that write ends the survivor's supervisor, with its own dynamic shovels and federation links. The return of the majority does not restart them, but a node that boots does.

@@ -22,6 +22,7 @@ export const repairs = {
   'disk_free_limit.relative': 'default',
   'disk_free_limit.absolute': 'default',
   mirroring_sync_max_throughput: 'default',
+  'cluster_formation.node_cleanup.only_log_warning': 'default',
   cluster_queue_limit: 'choice',
   cluster_exchange_limit: 'choice',
   default_queue_type: 'lasting_session',

@@ -14,6 +14,7 @@ export interface BuiltIn {
 /** Rules that the engine does not model, with the reason. */
 export const notModelled: ReadonlyMap<string, string> = new Map([
   ['CLU-16', 'nodes start clustered or standalone, and join on command; peer discovery is not modelled'],
+  ['V44-3', 'shovels speak only AMQP 0-9-1 in the model'],
   ['MQ-17', 'a will has no delay in the model: it is published when its connection ends'],
 ]);
 
@@ -26,13 +27,13 @@ export const notShown: ReadonlyMap<string, string> = new Map([
   ['U-HAZ-36', 'restoring a disk from a backup is not modelled'],
   ['U-HAZ-28', 'the time to convert a large queue has not been measured'],
   ['KB-HAZ-21', 'node names are unique in the model: the old node stops when the new one starts'],
-  ['KB-HAZ-24', 'automatic node cleanup is not modelled'],
   ['KB-HAZ-25', 'all pods of a StatefulSet share one Erlang cookie'],
 ]);
 
 /** Modelled rules that no code cites. */
 export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['OVR-1', at('the simulator has the same processes', 'sim/rabbitmq/node/application.ts')],
+  ['V44-4', at('it is the default of a setting', 'sim/catalog/versions/behaviours/settings.ts')],
   ['BRK-78', at('the store gets a second band', 'sim/rabbitmq/queues/classic/content.ts')],
   ['QQ-42', at('listings ask the local member first', 'sim/rabbitmq/queues/quorum/queue-group.ts')],
   ['QQ-43', at('only numbers become a limit', 'sim/rabbitmq/queues/quorum/fifo-config.ts')],

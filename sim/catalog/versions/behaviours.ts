@@ -2,7 +2,6 @@
  * The table of behaviours by release. Its rows are in `behaviours/`, by topic. A row needs a cell for each release
  * but the inherited one (`names.ts`). 4.3 was read at 4.3.5, and recorded on 4.3.6.
  */
-import { announced } from './behaviours/announced.ts';
 import type { BehaviourRow } from './behaviours/cell.ts';
 import { channels } from './behaviours/channels.ts';
 import { classicQueues } from './behaviours/classic-queues.ts';
@@ -18,7 +17,6 @@ import { streams } from './behaviours/streams.ts';
 import type { BrokerVersion } from './names.ts';
 
 const rows = {
-  ...announced,
   ...channels,
   ...classicQueues,
   ...cluster,

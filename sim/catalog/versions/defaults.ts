@@ -1,4 +1,5 @@
 /** Default settings of a broker: each version has a set of them, for all that the configuration files do not say. */
+import type { DiscoveryBackend } from './peer-listing.ts';
 import type { QueueOptions } from './queue-options.ts';
 import type { DeprecatedFeature } from './version.ts';
 
@@ -152,6 +153,11 @@ export interface BrokerDefaults {
    * no model of peer discovery.
    */
   readonly discovery?: PeerDiscovery;
+  /** `cluster_formation.node_cleanup.*`. Absent: RabbitMQ's defaults, with which no node is removed. */
+  readonly nodeCleanupOnlyWarns?: boolean;
+  readonly nodeCleanupIntervalUs?: number;
+  /** Not a key: the backend that node cleanup asks. Only present if the cleanup removes nodes. */
+  readonly cleanupBackend?: DiscoveryBackend;
   /** Settings for quorum queues that restore their number of members. Absent: queues do not restore it. */
   readonly membershipReconciliation?: MembershipReconciliation;
   /** The `mqtt.*` settings that differ from their defaults. */

@@ -14,7 +14,7 @@ export function hasClusterSizePage(release: string): boolean | null {
   return isFrom(release, clusterSizePage);
 }
 
-function isSeededByFirstPod(release: string): boolean {
+export function isSeededByFirstPod(release: string): boolean {
   return isFrom(release, firstPodSeeds) === true;
 }
 

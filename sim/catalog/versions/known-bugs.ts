@@ -105,6 +105,12 @@ const losses = [
   bug('any', '4.2.7 4.3.1', '#16422', 'a slow or failing metadata store can make a live vhost look deleted'),
   bug('quorum', '4.3.3', 'rabbitmq/ra#637', 'an entry can count as committed before it is safely replicated'),
   bug('shovel', '4.3.6', '#17209', 'a local shovel can move more messages than src-delete-after allows'),
+  bug(
+    ['shovel', 'amqp_1_0'],
+    '4.3.7 4.4.0',
+    '#17794',
+    'after 4 billion deliveries, a shovel can acknowledge a message before its destination has',
+  ),
   bug('mqtt', '4.3.8 4.4.1', '#18185', 'the migration to Khepri loses retained messages'),
   bug('mqtt', '4.3.8 4.4.1', '#18225', 'a will that is both delayed and retained never arrives'),
 ];
@@ -127,7 +133,7 @@ const duplicates = [
   bug('direct_reply', '4.3.5', '#17071', 'a reply with several routing keys can arrive more than once'),
   bug(
     ['shovel', 'amqp_1_0'],
-    '4.4.0',
+    '4.3.7 4.4.0',
     '#17794',
     'a shovel from an AMQP 1.0 source duplicates messages whose confirms arrive out of order',
   ),
@@ -326,7 +332,7 @@ const stalls = [
   bug('stream', '4.4.0', '#16515', 'a stream can stay without a writer, or a replica may never reconnect'),
   bug(
     ['shovel', 'amqp_1_0'],
-    '4.4.0',
+    '4.3.7 4.4.0',
     '#17794',
     'a shovel stalls after an AMQP 1.0 destination has refused messages',
   ),
@@ -344,6 +350,31 @@ const stalls = [
     '4.3.8 4.4.1',
     '#17858',
     'editing an upstream set restarts the links of every virtual host',
+  ),
+  bug(
+    'boot',
+    '4.3.9 4.4.2',
+    '#18393',
+    'a binding that races with the deletion of its auto-delete exchange can keep a virtual host from starting',
+  ),
+  bug(
+    'quorum',
+    '4.3.9 4.4.2',
+    '#18328',
+    'while versions are mixed, a new queue can get a version that its leader cannot run, and older members miss changes of policies',
+  ),
+  bug(
+    'quorum',
+    '4.4.2',
+    '#18499',
+    'while versions are mixed, a new queue can choose a leader that cannot be elected',
+    { since: '4.4.0' },
+  ),
+  bug(
+    'mqtt',
+    '4.3.9 4.4.2',
+    '#18383',
+    'a client that reconnects under its ID can have its subscription refused',
   ),
   bug('mqtt', '4.4.1', '#18248', 'a resumed session cannot unsubscribe from some topic filters'),
 ];
@@ -439,4 +470,4 @@ const ofOldReleases = [
 export const KNOWN_BUGS: readonly KnownBug[] = [...ofOldReleases, ...losses, ...duplicates, ...stalls];
 
 /** The oldest and the newest release whose notes were read. */
-export const NOTES_READ = { from: '3.10.0', to: '4.4.1' } as const;
+export const NOTES_READ = { from: '3.10.0', to: '4.4.2' } as const;

@@ -4,8 +4,8 @@ export const names = ['3.10', '3.11', '3.12', '3.13', '4.0', '4.1', '4.2', '4.3'
 export type BrokerVersion = (typeof names)[number];
 
 /**
- * The series whose released source was not read, and that never ran beside the model. It behaves as `from`, except
- * where its release notes or its manual say otherwise. Every answer about it says so.
+ * The series that never ran beside the model. It behaves as `from`, except where its source was found to differ. Every
+ * answer about it says so.
  */
 export const INHERITED = { series: '4.4', from: '4.3' } as const;
 

@@ -1,5 +1,6 @@
 /** Features of recent releases that are not modelled, and the names by which a scenario shows their use. */
 import type { BrokerVersion } from './names.ts';
+import { NATIVE_DELAY } from './plugins.ts';
 
 interface NewFeature {
   readonly kind: 'queue argument' | 'header' | 'protocol';
@@ -20,8 +21,8 @@ const NEW_FEATURES: readonly NewFeature[] = [
   },
   {
     kind: 'header',
-    name: 'x-opt-delivery-time',
-    since: '4.4',
+    name: NATIVE_DELAY.header,
+    since: NATIVE_DELAY.since,
     title: 'delayed messages in quorum queues',
     lack: 'they are delivered at once',
   },

@@ -12,6 +12,9 @@ export function hasDelayPlugin(version: Version): boolean {
   return supportsStore(version, 'mnesia');
 }
 
+/** The header with which a quorum queue itself delays a message, and the first series that has it. */
+export const NATIVE_DELAY = { header: 'x-opt-delivery-time', since: '4.4' } as const;
+
 export type PluginPartKind =
   | 'queue argument'
   | 'exchange argument'

@@ -1,10 +1,11 @@
 /**
- * When the commands and pages that Kubernetes probes use fail, by release. `check` predicts a probe from this table,
+ * When the commands and pages that probes and proxies use fail, by release. `check` predicts a probe from this table,
  * and `run` executes it by the same rows. They follow the modules of `rabbitmq_cli` and `rabbit_mgmt_dispatcher`.
  */
 import { CLI_COMMANDS, type CliTool } from './cli-commands.ts';
 import { hasClusterSizePage, isFromRelease } from './in-kubernetes.ts';
 import { findLacking } from './old-releases/additions.ts';
+import { PROMETHEUS_PORTS } from './ports.ts';
 
 /** `alarm` means an alarm on any node. `partition` means one that the probed node itself has noticed. */
 export type ProbedCondition = 'local_alarm' | 'alarm' | 'partition' | 'maintenance';
@@ -19,6 +20,8 @@ export interface ProbeEffect {
   readonly failsOn?: readonly ProbedCondition[];
   /** It can fail on a healthy node because another node is down. */
   readonly dependsOnPeers?: true;
+  /** It first asks every connected member whether it runs, and so waits for a silent one (CLI-46). */
+  readonly asksPeers?: true;
   /** It passes once the cluster has its target number of members (KB-44). */
   readonly countsMembers?: true;
   /** For a page: the command of `rabbitmq-diagnostics` that makes the same check. */
@@ -27,7 +30,8 @@ export interface ProbeEffect {
   readonly unmodelled?: string;
 }
 
-interface ProbeRow extends Partial<ProbeEffect> {
+interface ProbeRow extends Partial<Omit<ProbeEffect, 'asksPeers'>> {
+  readonly asksPeersIn?: { readonly since: string; readonly before?: string };
   readonly since?: string;
   readonly removedIn?: string;
   /** From this release on, it only needs the application, and checks nothing else. */
@@ -79,6 +83,7 @@ const COMMANDS = indexRows({
 });
 
 const HEALTH_CHECKS = '/api/health/checks/';
+const OLD_HEALTH_PAGE = '/api/healthchecks/node';
 const HEALTH_CHECKS_SINCE = '3.8.10';
 
 /** By the first part of the path after `HEALTH_CHECKS`. */
@@ -86,8 +91,11 @@ const HEALTH_PAGES = indexRows({
   alarms: { failsOn: ['alarm'] },
   'local-alarms': { failsOn: ['local_alarm'] },
   'virtual-hosts': {},
-  'port-listener': { command: 'check_port_listener' },
-  'protocol-listener': { command: 'check_protocol_listener' },
+  'port-listener': { command: 'check_port_listener', asksPeersIn: { since: '3.11' } },
+  'protocol-listener': {
+    command: 'check_protocol_listener',
+    asksPeersIn: { since: '3.11', before: '4.1.1' },
+  },
   'certificate-expiration': CERTIFICATES,
   'node-is-quorum-critical': { dependsOnPeers: true, command: 'check_if_node_is_quorum_critical' },
   'node-is-mirror-sync-critical': {
@@ -106,7 +114,7 @@ const HEALTH_PAGES = indexRows({
 
 /** By the start of the path. Any other page only needs the application. */
 const OTHER_PAGES = indexRows({
-  '/api/healthchecks/node': OLD_HEALTH_CHECK,
+  [OLD_HEALTH_PAGE]: OLD_HEALTH_CHECK,
   '/api/aliveness-test': { dependsOnPeers: true, unmodelled: 'its test queue', idleSince: '4.1' },
 });
 
@@ -123,11 +131,16 @@ function indexRows(rows: Readonly<Record<string, ProbeRow>>): ReadonlyMap<string
 }
 
 /** Returns the effect of a row in this release. A series such as 4.1 counts as its latest patch release. */
-function resolveRow({ since, removedIn, idleSince, ...effect }: ProbeRow, release: string): ProbeEffect {
+function resolveRow(
+  { since, removedIn, idleSince, asksPeersIn, ...effect }: ProbeRow,
+  release: string,
+): ProbeEffect {
   const hasCome = (first: string | undefined): boolean =>
     first !== undefined && isFromRelease(release, first) !== false;
   if ((since !== undefined && !hasCome(since)) || hasCome(removedIn)) return MISSING;
-  return hasCome(idleSince) ? NEEDS_APPLICATION : { ...NEEDS_APPLICATION, ...effect };
+  if (hasCome(idleSince)) return NEEDS_APPLICATION;
+  const asksPeers = hasCome(asksPeersIn?.since) && !hasCome(asksPeersIn?.before);
+  return { ...NEEDS_APPLICATION, ...effect, ...(asksPeers && { asksPeers }) };
 }
 
 const NAMES_BY_TOOL = new Map(
@@ -153,6 +166,37 @@ export function findPageEffect(path: string, release: string): ProbeEffect & { r
   return row === undefined
     ? MISSING
     : { ...resolveRow({ since: HEALTH_CHECKS_SINCE, ...row }, release), argument };
+}
+
+export interface HttpRequest {
+  readonly method: string;
+  readonly path: string;
+  /** True if it has an `Authorization` header. */
+  readonly hasCredentials: boolean;
+}
+
+export const HTTP_STATUS = { ok: 200, unauthorized: 401, notFound: 404, unavailable: 503 } as const;
+
+/**
+ * The status with which a running node answers without making a check (CLI-45). Null: it makes the check of the page,
+ * and answers `ok` or `unavailable`.
+ */
+export function findFixedStatus(
+  { method, path, hasCredentials }: HttpRequest,
+  port: number,
+  release: string,
+): number | null {
+  if (PROMETHEUS_PORTS.includes(port))
+    return path.startsWith('/metrics') ? HTTP_STATUS.ok : HTTP_STATUS.notFound;
+  if (method === 'OPTIONS' || !path.startsWith('/api/')) return HTTP_STATUS.ok;
+  if (lacksPage(path, release)) return HTTP_STATUS.notFound;
+  return hasCredentials || findPageEffect(path, release).countsMembers ? null : HTTP_STATUS.unauthorized;
+}
+
+/** True if the page works with queues, so that their state decides it in ways that are not modelled. */
+export function dependsOnQueues(path: string, release: string): boolean {
+  const { dependsOnPeers = false, unmodelled } = findPageEffect(path, release);
+  return path.startsWith(OLD_HEALTH_PAGE) || (dependsOnPeers && unmodelled !== undefined);
 }
 
 /** Pages of the HTTP API that no probe asks, and that not every release has. */

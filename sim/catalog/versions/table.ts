@@ -285,10 +285,10 @@ const rows: Readonly<Record<BrokerVersion, VersionRow>> = {
   '4.3': rowOf43,
   '4.4': {
     ...rowOf43,
-    release: { rabbitmq: '4.4.0', erlang: '29.1.2' },
+    release: { rabbitmq: '4.4.2', erlang: '29.1.2' },
     defaults: { ...rowOf43.defaults, queueOptions: optionsOf44 },
     footprint: { ...footprints.of43, isMeasured: false },
-    rules: [...(rowOf43.rules ?? []), 'V44-3'],
+    rules: [...(rowOf43.rules ?? []), 'V44-3', 'V44-4'],
   },
 };
 

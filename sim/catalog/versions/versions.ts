@@ -194,7 +194,9 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ...['PAR-39', 'PAR-40', 'PAR-41'].map(
     (rule) => [rule, ({ metadataStore }: Version) => metadataStore === 'mnesia'] as const,
   ),
-  ['V44-1', (version) => version.shovelsFailRefusedMessages],
+  ...['CLI-45', 'CLU-40', 'CLU-41', 'NET-40'].map((rule) => [rule, () => true] as const),
+  ['CLI-46', ({ name }) => compareVersions(name, '3.11') >= 0],
+  ['V44-1', ({ name }) => compareVersions(name, '4.3') >= 0],
   ['V44-2', (version) => version.placesMembersByTag],
   ['V40-5', ({ quorumMachine }) => quorumMachine >= 5],
 ];

@@ -38,6 +38,7 @@ import {
   getPagingRatio,
 } from '../../scenario/predictions/node-sizes.ts';
 import { createProtocols, createQueueTypes, createStoreFactory } from '../../rabbitmq/node/parts.ts';
+import { buildCleanupSettings } from './cleanup-settings.ts';
 import { declareByClients, selectTopology } from './declarations.ts';
 import { buildLinkSettings } from './link-settings.ts';
 import { fillQueues, findPolicyBeforeBacklog } from './starting-state.ts';
@@ -181,6 +182,7 @@ function buildNodeSettings(parts: ClusterAssembly, spec: NodeSpec, version: Vers
     cookie: spec.cookie,
     fsyncUs: timings.fsync(name, spec.disk.fsync),
     netTicktimeUs: spec.netTicktimeUs ?? scenario.netTicktimeUs,
+    cleanup: buildCleanupSettings(parts, spec, patched),
     partitionHandling: scenario.partitionHandling,
     metadataLeader: joined.find((node) => node.name === scenario.metadataLeader)?.name ?? null,
     config: mergeLargeObjects(spec.config, pickBehaviours(patched), {

@@ -35,6 +35,7 @@ import { RequeueLoops } from './requeue-loops.ts';
 import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
 import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
+import { NodeEndpoints } from './server-endpoints.ts';
 import { QuietWatch } from './settling/quiet-watch.ts';
 import { Settling } from './settling/settling.ts';
 import { SimulatedTarget } from './simulated-target.ts';
@@ -209,14 +210,15 @@ export class OpenExperiment {
       options.linkChanged?.(this.nowUs, between, isCut, isOfAllClients);
     });
     this.links = links;
-    this.kubernetes = startKubernetes(scenario, {
+    const nodeParts = {
       simulation,
       world,
       timings: this.timings,
       internet: this.clientContext.internet,
       markRule: this.clientContext.markRule,
-    });
-    const proxies = makeProxies(this.clientContext, scenario.proxies);
+    };
+    this.kubernetes = startKubernetes(scenario, nodeParts);
+    const proxies = makeProxies(this.clientContext, scenario.proxies, new NodeEndpoints(scenario, nodeParts));
     for (const name of proxies.keys()) links.addClient(name);
     const isRehearsal = scenario.rehearsal !== undefined || options.takesInventory === true;
     const operator = isRehearsal

@@ -50,6 +50,8 @@ export function startKubernetes(scenario: Scenario, parts: PodParts): Kubernetes
   const hostBehind = (name: string): string =>
     name === statefulSet.name ? kubernetes.service.endpoint() : name;
   internet.hostBehind = hostBehind;
+  const listAddressedPods = (): readonly string[] => kubernetes.service.listAddressedPods();
+  internet.listAddressedPods = listAddressedPods;
   const { journal } = simulation;
   journal.on(nodeState, ({ node, state }) => {
     if (journal.text(state) !== 'down') return;

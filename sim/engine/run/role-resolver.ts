@@ -3,7 +3,9 @@
  * `start: { leader_of: orders }`, is for the node that an earlier step has hit, because that node has lost its role.
  */
 import type { Journal } from '../../kernel/journal.ts';
+import { connectionChanged } from '../../world/records/announcements.ts';
 import { connectionOpened } from '../../world/records/cluster.ts';
+import { proxySession } from '../../world/records/proxies.ts';
 import { fillRoles, listActionNodes, listRoles } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { joinNames } from '../../scenario/chaos/phrases.ts';
@@ -37,7 +39,7 @@ export interface ResolvedAction {
 }
 
 export class RoleResolver {
-  /** The node of each workload's latest connection. */
+  /** The node that serves each workload's latest connection, also behind a proxy. */
   private readonly connected = new Map<string, string>();
   /** Oldest first. */
   private broken: readonly BrokenPart[] = [];
@@ -47,8 +49,15 @@ export class RoleResolver {
     private readonly target: Pick<ChaosTarget, 'node' | 'findReplicas'>,
     private readonly clock: { readonly nowUs: number },
   ) {
+    const servers = new Map<string, number>();
+    journal.on(proxySession, ({ proxy, client, server }) =>
+      servers.set(`${proxy} ${journal.text(client)}`, server),
+    );
+    // The record of a new connection names only the workload. The announcement just before it names the client.
+    let host = '';
+    journal.on(connectionChanged, ({ client }) => (host = `client-${journal.text(client)}`));
     journal.on(connectionOpened, ({ workload, node }) =>
-      this.connected.set(journal.text(workload), journal.text(node)),
+      this.connected.set(journal.text(workload), journal.text(servers.get(`${node} ${host}`) ?? node)),
     );
   }
 

@@ -11,6 +11,7 @@ import type { DedupeStores } from '../../clients/handled-messages.ts';
 import type { Handler } from '../../clients/handler.ts';
 import { createPlainHandler, createRpcHandler, createServiceHandler } from '../../clients/handlers.ts';
 import { HAProxy } from '../../clients/haproxy.ts';
+import type { ServerEndpoints } from '../../clients/haproxy-check.ts';
 import { getLibrary } from '../../clients/library.ts';
 import { Publisher } from '../../clients/publisher.ts';
 import { RpcClient } from '../../clients/rpc-client.ts';
@@ -132,11 +133,15 @@ function makeClient(
 /**
  * Makes the proxies of a scenario, in front of a cluster that has formed. At time 0 the proxies have run for a while.
  */
-export function makeProxies(context: ClientContext, proxies: readonly Proxy[]): ReadonlyMap<string, HAProxy> {
+export function makeProxies(
+  context: ClientContext,
+  proxies: readonly Proxy[],
+  endpoints: ServerEndpoints,
+): ReadonlyMap<string, HAProxy> {
   return new Map(
     proxies.map(({ connectUs, clientUs, serverUs, retries, redispatch, ...options }) => {
       const limits = { connectUs, idleUs: Math.min(clientUs, serverUs), retries, redispatch };
-      return [options.name, new HAProxy(context, { ...options, limits })];
+      return [options.name, new HAProxy(context, { ...options, limits, endpoints })];
     }),
   );
 }

@@ -62,6 +62,10 @@ export const BROKER_CLAUSES = [
     ({ node, peer }) => `${node} detected that it had been partitioned from ${peer}`,
   ),
   row(cluster.forcedBoot, ({ node }) => `${node} booted without waiting for its peers`),
+  row(
+    cluster.cleanupBegan,
+    ({ node, peer }) => `Node cleanup on ${node} found ${peer} unreachable and unknown to peer discovery`,
+  ),
   row(cluster.memberForgotten, ({ node, by }) => `${by} removed ${node} from the cluster`),
   row(
     cluster.alarmSet,

@@ -150,7 +150,10 @@ export const CLIENT_CLAUSES = [
   ),
 
   // Proxies and links.
-  row(proxies.proxyServerDown, ({ proxy, server }) => `Proxy ${proxy} marked ${server} down`),
+  row(
+    proxies.proxyServerDown,
+    ({ proxy, server, reason }) => `Proxy ${proxy} marked ${server} down (${reason})`,
+  ),
   row(
     proxies.proxyWaiting,
     ({ proxy, server }, { cited }) =>

@@ -22,8 +22,6 @@ export interface ChannelError {
   readonly settings?: CitedSettings;
   /** The method that the client is told has failed. Absent: whatever the channel is handling. */
   readonly during?: string;
-  /** The `max_message_size` that a publish has exceeded. The text names it too. */
-  readonly maxMessageBytes?: number;
 }
 
 /** The error with which a connection ends after one of its channels has crashed. */
@@ -145,8 +143,7 @@ export function reservedName(kind: 'queue' | 'exchange', name: string): ChannelE
 /** The error for a publish that exceeds `max_message_size` (BRK-47). */
 export function messageTooLarge(bytes: number, maxBytes: number): ChannelError {
   const limit = maxBytes === LARGEST_MESSAGE_BYTES ? 'max size' : 'configured max size';
-  const error = preconditionFailed(`message size ${bytes} is larger than ${limit} ${maxBytes}`);
-  return { ...error, maxMessageBytes: maxBytes };
+  return preconditionFailed(`message size ${bytes} is larger than ${limit} ${maxBytes}`);
 }
 
 /** The error for a commit to a queue that has been deleted (BRK-66). It closes the connection. */

@@ -31,7 +31,7 @@ import type { RabbitNode } from './rabbit-node.ts';
 import { RabbitUsers, RabbitVirtualHosts } from './rabbit-virtual-hosts.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 
-const { CLU_30 } = rulesByName;
+const { CLU_30, CLU_40 } = rulesByName;
 
 /** The commands as the tools see them. */
 export type NodeCommands = Public<RabbitNodeCommands>;
@@ -69,6 +69,22 @@ export class RabbitNodeCommands extends ApplicationCommands {
     const { vm } = this.node;
     if (vm === null) return 'down';
     return vm.isFrozen ? 'frozen' : 'running';
+  }
+
+  /** Calls `lost` if the VM ends while a tool waits for its answer (CLU-40). Returns a function that ends the wait. */
+  awaitAnswer(lost: () => void): () => void {
+    const { vm } = this.node;
+    if (vm === null) return () => {};
+    let isAnswered = false;
+    const unwatch = this.node.watchVm(() => {
+      if (isAnswered) return;
+      vm.markRule(CLU_40);
+      lost();
+    });
+    return () => {
+      isAnswered = true;
+      unwatch();
+    };
   }
 
   /** `rabbit:is_running/0`. False also while the application boots, stops or is paused. */

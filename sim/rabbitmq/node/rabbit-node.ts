@@ -28,7 +28,9 @@ import { ApplicationMaster, type ApplicationOwner } from './application.ts';
 import { checkBoot, type VersionedNode } from './boot-gate.ts';
 import type { CreateStore, MemberNode, MetadataStore } from './metadata-store.ts';
 import { DelayPlugin } from './delays/delay-plugin.ts';
+import { startNodeCleanup } from './node-cleanup.ts';
 import { NodeOutages } from './outages.ts';
+import { createMembershipCommands } from './parts.ts';
 import { ResourceGuard } from './resource-guard.ts';
 import type { BootTimings, NodeSettings } from './settings.ts';
 import { cite } from '../../world/records/reasons.ts';
@@ -63,6 +65,8 @@ class Incarnation {
   isHalting = false;
   /** A start that came while the VM was stopping. Like a service manager, the node starts again after the stop. */
   nextStart: (() => void) | null = null;
+  /** Notified when the VM has ended. */
+  readonly watchers = new Set<() => void>();
 }
 
 export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
@@ -248,6 +252,13 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     });
   }
 
+  /** Calls `ended` when the present VM has ended. Returns a function that cancels this. */
+  watchVm(ended: () => void): () => void {
+    const { watchers } = this.incarnation;
+    watchers.add(ended);
+    return () => void watchers.delete(ended);
+  }
+
   kill(): void {
     this.killFor('kill', this.simulation.because);
   }
@@ -280,7 +291,10 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.delayPlugin.crash(false, this.outage);
     this.vm = null;
     this.application = null;
+    const { watchers } = this.incarnation;
     this.incarnation = new Incarnation();
+    // The watchers are notified later, so that a command that has stopped the VM itself reports its success first.
+    for (const ended of watchers) this.simulation.after(0, Priority.world, ended);
     if (why !== 'stop') {
       this.endedUncleanly = true;
       this.journal.record(records.nodeKilled, { node: this.name });
@@ -379,10 +393,19 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
         this.journal.record(why === 'resumed' ? records.nodeResumed : records.nodeStarted, {
           node: this.name,
         });
+        this.startCleanup(app);
         this.settle('running', why);
         done(null);
       },
       (reason) => this.bootFailed(why === 'start' ? null : app, reason, done),
+    );
+  }
+
+  private startCleanup(app: ApplicationMaster): void {
+    const { settings, store, markRule } = this;
+    if (settings.cleanup === undefined) return;
+    startNodeCleanup(app, settings.cleanup, (because) =>
+      createMembershipCommands(store, this, { markRule, because }),
     );
   }
 

@@ -10,6 +10,7 @@ import type { LinkSettings } from './links/links.ts';
 import type { QueueType } from '../broker/queue-type.ts';
 import type { SchemaNode } from '../metadata/mnesia/directory.ts';
 import type { BrokerVersion, Version } from '../../catalog/versions/versions.ts';
+import type { CleanupSettings } from './node-cleanup.ts';
 import type { PartitionHandling } from '../partitions/port.ts';
 import type { Protocol } from '../broker/connections/protocol.ts';
 
@@ -65,6 +66,8 @@ export interface NodeSettings {
   /** Draws the duration of the next fsync. */
   readonly fsyncUs: () => number;
   readonly netTicktimeUs: number;
+  /** Absent: the node removes no members by itself. */
+  readonly cleanup?: CleanupSettings | undefined;
   readonly partitionHandling: PartitionHandling;
   /** The first leader of a new cluster's metadata store, if the store has one. Null: the first node to boot. */
   readonly metadataLeader: string | null;

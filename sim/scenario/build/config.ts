@@ -95,6 +95,21 @@ export function isBackend(value: ConfigValue | undefined): boolean {
   );
 }
 
+/** Adds the backend of peer discovery to the settings of a node whose cleanup removes members. */
+export function addCleanupBackend(
+  config: BrokerConfig,
+  settings: ConfigValues,
+  isPod: boolean,
+): BrokerConfig {
+  if (config.nodeCleanupOnlyWarns !== false) return config;
+  const { [DISCOVERY_BACKEND]: written = isPod ? 'k8s' : 'classic_config' } = settings;
+  const name = isKubernetes(written) ? 'k8s' : String(written).replace(/^rabbit_peer_discovery_/, '');
+  const nodes = Object.entries(settings)
+    .filter(([key]) => key.startsWith(CLASSIC_CONFIG))
+    .map(([, node]) => String(node).replace(/^rabbit@/, ''));
+  return { ...config, cleanupBackend: { name, nodes } };
+}
+
 /** Reads the defaults for new queues, in versions that have such settings. Returns null for other keys. */
 function readQueueDefaults(
   at: Checker,

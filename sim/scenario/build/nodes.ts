@@ -11,6 +11,7 @@ import { listNodes, findWrittenSet } from './written-nodes.ts';
 import {
   applyAdvancedConfig,
   buildBrokerConfig,
+  addCleanupBackend,
   DISCOVERY_BACKEND,
   isBackend,
   isKubernetes,
@@ -54,7 +55,11 @@ function buildNodeSpecs(
       written,
       version,
       name,
-      buildBrokerConfig(place.in('config'), settings?.config ?? {}, base),
+      addCleanupBackend(
+        buildBrokerConfig(place.in('config'), settings?.config ?? {}, base),
+        { ...written.config, ...settings?.config },
+        set !== undefined && path[0] === 'nodes',
+      ),
     );
     const looksForCluster = own.discovery?.nodes.includes(name) === true;
     if (settings?.clustered === false && !settings.running && !looksForCluster && set === undefined)

@@ -30,6 +30,7 @@ import { buildWorkloads } from './workloads.ts';
 import { isPatchRelease } from '../../catalog/versions/find-known-bugs.ts';
 import { findPatchBugs } from '../../catalog/versions/patches.ts';
 import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
+import { buildProxyCheck } from './proxy-check.ts';
 import { parseProxyOptions } from './proxy-options.ts';
 import { checkZoneNames } from './zone-names.ts';
 import { listSeries } from '../series.ts';
@@ -194,21 +195,12 @@ function buildProxies(checker: Checker, { proxies }: Written, nodes: readonly st
       at.in('name').problem('names that start with "client-" are reserved for client hosts');
     servers?.forEach((server, nth) => at.in('servers', nth).known(server, 'node'));
     at.in('servers').distinct('server', servers ?? []);
-    const { inter, fastinter, downinter, rise, fall, shutdownSessions } = check;
     return {
       name,
       ...(zone !== undefined && { zone }),
       balance,
       servers: servers ?? nodes,
-      check: {
-        interUs: inter,
-        fastInterUs: fastinter ?? null,
-        downInterUs: downinter ?? null,
-        rise,
-        fall,
-        shutdownSessions,
-        ...('isOff' in check && { isOff: true as const }),
-      },
+      check: buildProxyCheck(at, check, options),
       ...parseProxyOptions(at.in('options'), options),
       line: at.line,
     };

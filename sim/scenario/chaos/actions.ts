@@ -53,6 +53,7 @@ interface ActionFields {
   readonly amqp: { readonly via: string; readonly vhost?: string; readonly call: AmqpCall };
   /** `peers` are the only nodes and proxies whose connections are reset. Absent: any. */
   readonly reset_client: Clients & { readonly peers?: readonly string[] };
+  readonly half_open: Clients;
   /** `keepsHandlers` is present if one of the clients only loses its connection. */
   readonly kill_client: Clients & { readonly keepsHandlers?: true };
   readonly kill_handler: Clients;

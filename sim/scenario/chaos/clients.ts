@@ -68,6 +68,25 @@ const resetClient = defineVerb('reset_client', {
   },
 });
 
+const halfOpen = defineVerb('half_open', {
+  traits: ON_CLIENTS,
+  example: { value: 'CLIENT', words: 'ghost zombie stale nat connection' },
+  schema: names.describe(
+    'resets the connections of a workload, or of one of its clients, for the client only; the broker keeps them and their consumers until it misses the heartbeats',
+  ),
+  notOnRealCluster: null,
+  check,
+  describe: ({ workloads }) => ({
+    began: `leave the connection of ${joinWithCommas(workloads)} half-open`,
+    lane: `half-open ${joinWithCommas(workloads)}`,
+    past: `${nameClients(workloads)} lost ${formatOwnConnections(workloads)} without the broker noticing`,
+  }),
+  begin({ workloads }, target, step) {
+    const hits = target.clients(workloads).map((client) => client.resetOwnEnd());
+    reportHits(step, hits, 'the client was not connected');
+  },
+});
+
 function formatOwnConnections(workloads: readonly string[]): string {
   return chooseVerbForm(workloads, 'its connection', 'their connections');
 }
@@ -294,6 +313,7 @@ const moveClients = defineVerb('move_clients', {
 
 export const clientVerbs = {
   reset_client: resetClient,
+  half_open: halfOpen,
   kill_client: killClient,
   kill_handler: killHandler,
   restart_client: restartClient,

@@ -73,6 +73,8 @@ export interface TargetClient {
   kill(): boolean;
   /** Resets its connection, if that leads to one of `peers`. The process goes on. */
   reset(peers?: readonly string[]): boolean;
+  /** Resets its connection without notifying the other end. The process goes on. */
+  resetOwnEnd(): boolean;
   killHandler(): boolean;
   restart(graceUs: number, downtimeUs: number): boolean;
   powerOff(): void;

@@ -190,6 +190,7 @@ const STEP: Guesses = {
     'partition: [$] # from the other nodes',
     'cut_clients # from its clients',
     'reset_client # its process goes on',
+    'half_open # the broker does not notice',
   ],
   'memory_alarm memory memory_pressure': ['fill_memory'],
   'disk_alarm disk_full disk': ['fill_disk'],

@@ -12,14 +12,14 @@ export const OTHER_SECTIONS =
 
 export const PROXY_KEYWORDS = {
   modelled: [
-    ...listWords('balance default-server mode retries server'),
-    ...listWords('client connect server tunnel', 'timeout '),
-    'option redispatch',
+    ...listWords('balance default-server http-check mode retries server'),
+    ...listWords('check client connect server tunnel', 'timeout '),
+    ...listWords('httpchk redispatch', 'option '),
   ],
-  /** The model has no addresses, log or statistics page, and does not speak HTTP or TLS. */
+  /** The model has no addresses, log or statistics page, and passes on neither HTTP nor TLS. */
   harmless: [
     ...listWords(`acl bind bind-process capture compression cookie declare description email-alert enabled errorfile
-      errorfiles errorloc errorloc302 errorloc303 error-log-format hash-type http-after-response http-check http-error
+      errorfiles errorloc errorloc302 errorloc303 error-log-format hash-type http-after-response http-error
       http-request http-response http-reuse http-send-name-header id log log-format log-format-sd log-tag
       max-keep-alive-queue monitor monitor-uri redirect server-state-file-name source stats stick-table
       unique-id-format unique-id-header use-fcgi-app dynamic-cookie-key guid hash-balance-factor
@@ -42,7 +42,7 @@ export const PROXY_KEYWORDS = {
     ...listWords(`backlog clitcpka-cnt clitcpka-idle clitcpka-intvl default_backend filter filter-sequence fullconn
       load-server-state-from-file maxconn rate-limit retry-on srvtcpka-cnt srvtcpka-idle srvtcpka-intvl tcp-request
       tcp-response use_backend`),
-    ...listWords('check client-fin queue server-fin', 'timeout '),
+    ...listWords('client-fin queue server-fin', 'timeout '),
     ...listWords('abortonclose clitcpka independent-streams nolinger srvtcpka tcpka', 'option '),
   ],
   /** These decide which server gets a connection, so a run without them would be about another proxy. */
@@ -50,7 +50,7 @@ export const PROXY_KEYWORDS = {
     ...listWords(`disabled dispatch external-check force-persist ignore-persist persist server-template stick
       tcp-check transparent use-server be-unpublished force-be-switch`),
     ...listWords(
-      `external-check httpchk ldap-check mysql-check persist pgsql-check redis-check smtpchk spop-check ssl-hello-chk
+      `external-check ldap-check mysql-check persist pgsql-check redis-check smtpchk spop-check ssl-hello-chk
       transparent`,
       'option ',
     ),

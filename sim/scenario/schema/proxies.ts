@@ -11,9 +11,17 @@ const defaults = { inter: 2_000_000, rise: 2, fall: 3 } as const;
 
 /** A time in HAProxy's notation: milliseconds if there is no unit. */
 const time = String.raw`\d{1,9}(?:us|ms|s|m|h|d)?`;
-export const CHECK_WORDS = ['inter', 'fastinter', 'downinter', 'rise', 'fall', 'on-marked-down'] as const;
+export const CHECK_WORDS = [
+  'port',
+  'inter',
+  'fastinter',
+  'downinter',
+  'rise',
+  'fall',
+  'on-marked-down',
+] as const;
 const checkPattern = new RegExp(
-  String.raw`^none$|^\s*(?:(?:(?:inter|fastinter|downinter)\s+${time}|(?:rise|fall)\s+[1-9]\d{0,3}|on-marked-down\s+shutdown-sessions)(?:\s+|$))+$`,
+  String.raw`^none$|^\s*(?:(?:(?:inter|fastinter|downinter)\s+${time}|(?:rise|fall)\s+[1-9]\d{0,3}|port\s+\d{1,5}|on-marked-down\s+shutdown-sessions)(?:\s+|$))+$`,
 );
 
 const unitsUs: Readonly<Record<string, number>> = {
@@ -40,6 +48,11 @@ const check = z.union([
     .refine(({ inter }) => inter > 0, { error: 'inter must be greater than zero' }),
   z
     .strictObject({
+      port: z
+        .int()
+        .min(1)
+        .optional()
+        .describe('the port to check, such as `15672`; defaults to that of AMQP'),
       inter: positiveTime.default(defaults.inter).describe('the interval between health checks'),
       fastinter: positiveTime
         .optional()
@@ -64,6 +77,7 @@ const check = z.union([
 ]);
 
 export interface HealthCheck {
+  readonly port?: number | undefined;
   readonly inter: number;
   readonly fastinter?: number | undefined;
   readonly downinter?: number | undefined;
@@ -79,9 +93,10 @@ function parseCheck(text: string): HealthCheck {
     words[words.lastIndexOf(word) + 1];
   const timeAfter = (word: (typeof CHECK_WORDS)[number]): number | undefined =>
     words.includes(word) ? parseHaproxyTimeUs(after(word) ?? '') : undefined;
-  const countAfter = (word: 'rise' | 'fall'): number | undefined =>
+  const countAfter = (word: 'rise' | 'fall' | 'port'): number | undefined =>
     words.includes(word) ? Number(after(word)) : undefined;
   return {
+    port: countAfter('port'),
     inter: timeAfter('inter') ?? defaults.inter,
     fastinter: timeAfter('fastinter'),
     downinter: timeAfter('downinter'),
@@ -103,12 +118,18 @@ function readQuickCheck(value: Data = ''): string | undefined {
   return isOff === true || inter * fall > QUICK_CHECK_US ? undefined : value.trim().split(/\s+/).join(' ');
 }
 
+/** The port of a check as its first words, so that a fix that replaces the check keeps it. */
+function readPortWords(value: Data | undefined): string {
+  const { port } = check.safeParse(value).data ?? {};
+  return port === undefined ? '' : `port ${port} `;
+}
+
 const LEFT_OUT = [...PROXY_KEYWORDS.harmless, ...PROXY_KEYWORDS.ignored]
   .join('|')
   .replaceAll(' ', String.raw`\s+`);
 
 const optionPattern = new RegExp(
-  String.raw`^\s*(?:timeout\s+(?:connect|client|server|tunnel)\s+${time}|retries\s+\d{1,4}|option\s+redispatch|mode\s+tcp|timeout\s+http-\S+\s+\S+|(?:${LEFT_OUT})(?:\s.*)?)\s*$`,
+  String.raw`^\s*(?:timeout\s+(?:connect|client|server|tunnel|check)\s+${time}|retries\s+\d{1,4}|option\s+redispatch|mode\s+tcp|timeout\s+http-\S+\s+\S+|(?:option\s+httpchk|http-check|${LEFT_OUT})(?:\s.*)?)\s*$`,
 );
 
 const option = z.string().regex(optionPattern, { error: ({ input }) => describeOtherLine(String(input)) });
@@ -174,7 +195,7 @@ const proxy = z.strictObject({
       values: ({ value }) => {
         const written = readQuickCheck(value);
         if (written?.includes(SHUTDOWN)) return [];
-        return [`${written ?? 'inter 2s rise 2 fall 2'} ${SHUTDOWN}`.trim()];
+        return [`${written ?? `${readPortWords(value)}inter 2s rise 2 fall 2`} ${SHUTDOWN}`.trim()];
       },
       advice: ({ value }) =>
         readQuickCheck(value) === undefined
@@ -186,7 +207,7 @@ const proxy = z.strictObject({
   options: setting(
     rows(
       option,
-      'lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch`',
+      'lines of a `listen` section: `timeout connect 5s`, `timeout client 3h`, `timeout server 3h`, `retries 3`, `option redispatch`, `option httpchk GET PATH`, `http-check`, `timeout check 5s`',
     ),
     {
       ...IN_HAPROXY,

@@ -1,5 +1,5 @@
 /** Keys of RabbitMQ's configuration files without a model. The catalog's `settings/rows.ts` has the modelled keys. */
-import { announcedKeys } from '../../catalog/versions/announced-keys.ts';
+import { recentKeys } from '../../catalog/versions/recent-keys.ts';
 import { compareVersions, type Version } from '../../catalog/versions/versions.ts';
 import { lasting, newIn4, upTo3 } from './rabbitmq-keys.ts';
 import { hasFraction } from './value-kind.ts';
@@ -99,7 +99,7 @@ function getKeyTable(): KeyTable {
     ...parseKeys(newIn4, { isIn3: false, isIn4: true }),
     ...parseKeys(lasting, { isIn3: true, isIn4: true }),
     ...parseKeys(upTo3, { isIn3: true, isIn4: false }),
-    ...Object.entries(announcedKeys).flatMap(([since, text]) =>
+    ...Object.entries(recentKeys).flatMap(([since, text]) =>
       parseKeys(text, { isIn3: false, isIn4: true, since }),
     ),
   ];

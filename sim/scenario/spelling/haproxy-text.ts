@@ -193,7 +193,7 @@ function readServer(line: ConfigLine, before: readonly ConfigLine[], context: Ha
   for (let at = 0; at < words.length; at += 1) {
     const word = words[at]!;
     const option = SERVER_OPTIONS.find((each) => each.name === word);
-    if (option === undefined || (word === 'port' && words[at + 1] !== port)) {
+    if (option === undefined) {
       const hint =
         word === 'backup'
           ? 'remove it, and write "balance first", which uses the first server that is up'
@@ -203,6 +203,8 @@ function readServer(line: ConfigLine, before: readonly ConfigLine[], context: Ha
     }
     if (option.takesValue) values.set(word, words[++at] ?? '');
   }
+  // A check of the server's own port is the default, whatever number the deployment gives that port.
+  if (values.get('port') === port) values.delete('port');
   return {
     line,
     node: [host, host.split('.')[0]!].find((each) => context.nodes.includes(each)) ?? name,

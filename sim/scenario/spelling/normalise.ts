@@ -1,5 +1,6 @@
 /** Rewrites a document to the spelling of the manual before it is validated. Every node keeps its position. */
 import { isMap, isNode, isScalar, isSeq, type Node, type Pair, type Scalar, type YAMLMap } from 'yaml';
+import { maskPasswords } from '../redaction/passwords.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Place, Problem, Warning } from '../problem.ts';
 import { eachNode } from '../settings/overrides.ts';
@@ -82,6 +83,7 @@ class Normaliser implements DocumentSpelling {
     this.visit(yaml.contents, LanguageSection.root, [], changed);
     if (this.pauseLines.fold(yaml.contents)) this.differsFromText = true;
     this.respellProxies(findPair(yaml.contents, 'proxies'));
+    this.maskProxyOptions(yaml.get('proxies'));
     const steps = (changed[0] ?? 'chaos') === 'chaos' && yaml.get('chaos');
     for (const [index, step] of isSeq(steps) ? steps.items.entries() : [])
       if (isMap(step)) this.respellStep(step, ['chaos', index], changed.length > 2);
@@ -161,6 +163,19 @@ class Normaliser implements DocumentSpelling {
         this.report(item, 'this entry has several proxies', 'paste them without the dash, as in proxies: |');
       return proxies.map((proxy) => this.replace(item, proxy));
     });
+  }
+
+  /** Masks the credentials in the options of proxies. The run does not need them, and a fix quotes all the options. */
+  private maskProxyOptions(proxies: unknown): void {
+    for (const proxy of isSeq(proxies) ? proxies.items : []) {
+      const options = isMap(proxy) && proxy.get('options');
+      if (!isSeq(options)) continue;
+      options.items = options.items.map((line) => {
+        if (!isScalar(line) || typeof line.value !== 'string') return line;
+        const masked = maskPasswords(line.value);
+        return masked === line.value ? line : this.replace(line, masked);
+      });
+    }
   }
 
   private readProxies(pasted: Scalar<string>): readonly Data[] {

@@ -38,7 +38,7 @@ const roleMap = z
     follower_of: name
       .optional()
       .describe('a queue or stream, or `metadata_store`: the node of a follower, or of the oldest mirror'),
-    node_of: name.optional().describe('a workload: the node that it last connected to'),
+    node_of: name.optional().describe('a workload: the node that it last connected to, also through a proxy'),
   })
   .refine((given) => Object.keys(given).length === 1, {
     error: 'expected one role: { leader_of: QUEUE }, { follower_of: QUEUE } or { node_of: CLIENT }',

@@ -5,6 +5,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
+import { NODE_CLEANUP } from '../../catalog/versions/peer-listing.ts';
+import { MANAGEMENT_PORTS, PROMETHEUS_PORTS } from '../../catalog/versions/ports.ts';
 import { METRICS_PLUGIN } from '../../engine/metrics/endpoints.ts';
 import { toQueueKey } from '../../world/records/queue-key.ts';
 import type { BrokerConfig, Scenario, StaticShovel } from '../../scenario/model.ts';
@@ -123,7 +125,11 @@ export class RealCluster {
         ...(this.scenario.topology.exchanges.some(({ type }) => type === 'x-consistent-hash')
           ? [hashPlugin]
           : []),
-        ...(this.hasMetrics ? [METRICS_PLUGIN] : []),
+        ...(this.hasMetrics || this.isCheckedOn(PROMETHEUS_PORTS) ? [METRICS_PLUGIN] : []),
+        ...(this.isCheckedOn(MANAGEMENT_PORTS) ? ['rabbitmq_management'] : []),
+        ...((config.nodeCleanupOnlyWarns ?? config.nodeCleanupIntervalUs) === undefined
+          ? []
+          : [NODE_CLEANUP.plugin]),
       ],
       sparePlugins: this.hasStaticShovels ? linkPlugins : [],
       rabbitmqConf: formatRabbitmqConf(this.scenario, config, this.membersWith(node)),
@@ -136,11 +142,15 @@ export class RealCluster {
     });
   }
 
+  private isCheckedOn(ports: readonly number[]): boolean {
+    return this.scenario.proxies.some(({ check }) => ports.includes(check.port ?? amqpPort));
+  }
+
   /** Gives a node the scenario's peer discovery, in place of the one with which the laboratory formed the cluster. */
   private async leaveDiscovery(node: RealBrokerNode): Promise<void> {
     const config = this.getConfig(node);
-    if (config.discovery === undefined) return;
-    const { nodes: peers } = config.discovery;
+    const peers = (config.discovery ?? config.cleanupBackend)?.nodes;
+    if (peers === undefined) return;
     await node.lookFor(peers, formatRabbitmqConf(this.scenario, config, this.membersWith(node), peers));
   }
 

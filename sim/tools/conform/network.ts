@@ -141,6 +141,18 @@ export async function applyFaults(filter: PacketFilter): Promise<void> {
   await loadFilterRules(filter.rules());
 }
 
+/** Drops the packets of the clients' connection with this port, for the rest of the run. */
+export async function blockClientPort(port: number): Promise<void> {
+  await loadFilterRules(`table bridge half_open {
+  chain passing {
+    type filter hook forward priority 0; policy accept;
+    iifname "${clientPort}" tcp sport ${port} drop
+    oifname "${clientPort}" tcp dport ${port} drop
+  }
+}
+`);
+}
+
 export async function loadFilterRules(input: string): Promise<void> {
   await runOrThrow('ip', ['netns', 'exec', switchNamespace, 'nft', '-f', '-'], { input });
 }

@@ -5,6 +5,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import type { HttpCheck } from '../../clients/haproxy-check.ts';
 import type { Proxy } from '../../scenario/model.ts';
 import { amqpPort, type NodeAddress } from './addresses.ts';
 import { HostProcess } from './host-process.ts';
@@ -54,13 +55,24 @@ export class ProxyNode extends HostProcess {
   }
 }
 
+/** The check logs in as the default user of the laboratory's nodes, and never with the scenario's credentials. */
+function formatHttpCheck({ method, path: page, hasCredentials, passesWith }: HttpCheck): readonly string[] {
+  const credentials = btoa('guest:guest');
+  return [
+    '  option httpchk',
+    `  http-check send meth ${method} uri '${page}'${hasCredentials ? ` hdr Authorization "Basic ${credentials}"` : ''}`,
+    `  http-check expect status ${passesWith.join() || 100}`,
+  ];
+}
+
 /** Text of `haproxy.cfg`. */
 export function formatProxySettings(proxy: Proxy, addresses: ReadonlyMap<string, NodeAddress>): string {
   const { name, balance, servers, check, connectUs, clientUs, serverUs, retries, redispatch } = proxy;
   const fast = check.fastInterUs === null ? '' : ` fastinter ${formatMilliseconds(check.fastInterUs)}`;
   const down = check.downInterUs === null ? '' : ` downinter ${formatMilliseconds(check.downInterUs)}`;
   const ends = check.shutdownSessions ? ' on-marked-down shutdown-sessions' : '';
-  const every = `check inter ${formatMilliseconds(check.interUs)}${fast}${down}`;
+  const port = check.port === undefined ? '' : ` port ${check.port}`;
+  const every = `check${port} inter ${formatMilliseconds(check.interUs)}${fast}${down}`;
   const health = check.isOff ? '' : ` ${every} rise ${check.rise} fall ${check.fall}${ends}`;
   const lines = [
     'global',
@@ -76,6 +88,8 @@ export function formatProxySettings(proxy: Proxy, addresses: ReadonlyMap<string,
     `listen ${name}`,
     `  bind :${amqpPort}`,
     `  balance ${balance}`,
+    ...(check.answerUs === undefined ? [] : [`  timeout check ${formatMilliseconds(check.answerUs)}`]),
+    ...(check.http === undefined ? [] : formatHttpCheck(check.http)),
     ...servers.map((server) => {
       const { ip } = addresses.get(server)!;
       return `  server ${server} ${ip}:${amqpPort}${health}`;

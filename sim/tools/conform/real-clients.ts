@@ -4,6 +4,7 @@ import { ClientSession } from '../adapters/clients/client-session.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { LaboratoryClock } from './clock.ts';
 import { setUpUser } from './definitions.ts';
+import { blockClientPort } from './network.ts';
 import { type BrokerAddress, RealConnection } from './real-connection.ts';
 
 /**
@@ -23,7 +24,13 @@ export async function runWithClients<Result>(
     seed: randomUUID(),
     connect: (request, owner) => {
       const { loop, messageIds } = session;
-      const context = { loop, messageIds, getAddress, setUpUser: setUpUser(scenario) };
+      const context = {
+        loop,
+        messageIds,
+        getAddress,
+        setUpUser: setUpUser(scenario),
+        blockPort: blockClientPort,
+      };
       const connection = new RealConnection(context, request, owner);
       connections.push(connection);
       return connection;

@@ -105,6 +105,8 @@ export interface ConnectionContext {
   readonly getAddress: (node: string) => BrokerAddress;
   /** User of the clients that set the experiment up and drain the queues. */
   readonly setUpUser: string;
+  /** Drops all packets from and to this port of the clients. */
+  readonly blockPort: (port: number) => Promise<void>;
 }
 
 export class RealConnection implements ExternalConnection {
@@ -112,6 +114,8 @@ export class RealConnection implements ExternalConnection {
   private model: ChannelModel | undefined;
   /** The loop runs due timers before it reports a loss, and amqplib throws if those still send. */
   private isLost = false;
+  /** Settles when the packets of the connection no longer pass. */
+  private blocking: Promise<void> | undefined;
   /**
    * Messages whose bodies are arriving, by channel, with the method that brings each and the number of missing bytes.
    */
@@ -279,7 +283,14 @@ export class RealConnection implements ExternalConnection {
    */
   abort(): void {
     this.state = 'closed';
-    this.wire?.stream.destroy(new Error('broken off'));
+    const destroy = (): void => void this.wire?.stream.destroy(new Error('broken off'));
+    if (this.blocking === undefined) destroy();
+    else void this.blocking.then(destroy);
+  }
+
+  cutOff(): void {
+    const { blockPort, loop } = this.context;
+    this.blocking = blockPort(this.wire!.stream.localPort!).catch(loop.fail);
   }
 }
 

@@ -8,14 +8,19 @@ import { findExternalObstacle } from '../adapters/clients/external-target.ts';
 import { createProblem, ScenarioError } from '../../scenario/problem.ts';
 import { hasRandomArrivals, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
 import type { LinkProperties, Scenario } from '../../scenario/model.ts';
+import { listRoles } from '../../scenario/chaos/action-nodes.ts';
+import { parseRole } from '../../scenario/values/roles.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import { refuseDelayedExchanges } from '../../scenario/delayed-exchanges.ts';
 import { requireAmqp091 } from '../../scenario/protocol-support.ts';
 import { computeScheduledEndUs } from '../../engine/run/schedule.ts';
+import { amqpPort } from './addresses.ts';
 import { sumPublishingRate } from './conformance/tolerance.ts';
 
 /** Names that are valid for a host, a file and an Erlang node. */
 const safeName = /^[A-Za-z][A-Za-z0-9_-]{0,40}$/;
+/** AMQP, management, Prometheus and the distribution, without TLS. */
+const checkedPorts = [amqpPort, 15_672, 15_692, 25_672];
 const nodesMax = 7;
 const secondsMax = 1_800;
 const messagesPerSecondMax = 5_000;
@@ -35,6 +40,9 @@ export function refuseUndoable(scenario: Scenario): void {
   for (const { name, line } of scenario.proxies)
     if (!safeName.test(name))
       refuse(line, `"${name}" is not a valid host name: use letters, digits, - and _`);
+  for (const { check, line } of scenario.proxies)
+    if (!checkedPorts.includes(check.port ?? amqpPort))
+      refuse(line, `real nodes have no listener on port ${check.port}`);
   refuseLinks(scenario, refuse);
   for (const { name, line, backlog, members } of scenario.topology.queues)
     if ((backlog ?? members) !== undefined)
@@ -59,6 +67,8 @@ export function refuseUndoable(scenario: Scenario): void {
     if (when.kind === 'after') refuse(line, '"after" waits for a simulated event: give this step an "at"');
     const why = findExternalObstacle(row);
     if (why !== null) refuse(line, `${action.verb}: ${why}`);
+    for (const role of listRoles(action).filter((each) => isBehindProxy(each, scenario)))
+      refuse(line, `the ${role} is hidden behind a proxy: name the node`);
     if (action.verb === 'partition' && action.clients !== undefined)
       refuse(line, 'partition: all real clients share one host, so use cut_clients to cut them off');
   }
@@ -72,6 +82,13 @@ export function refuseUndoable(scenario: Scenario): void {
 }
 
 type RefuseAtLine = (line: number, message: string) => void;
+
+/** True for the node of a client that may connect through a proxy. A real client only knows the proxy. */
+function isBehindProxy(role: string, { workloads, proxies }: Scenario): boolean {
+  const { kind, of } = parseRole(role)!;
+  const { via = [] } = workloads.find(({ name }) => name === of) ?? {};
+  return kind === 'node' && via.some((host) => proxies.some(({ name }) => name === host.name));
+}
 
 function refuseNodes({ nodes }: Scenario, refuse: RefuseAtLine): void {
   const cookie = nodes[0]?.cookie;

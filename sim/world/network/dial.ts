@@ -45,6 +45,8 @@ export class Internet {
   private readonly hosts = new Map<string, NetworkHost>();
   /** The host behind a name at this moment. Only the name of a Service stands for another host. */
   hostBehind: (name: string) => string = (name) => name;
+  /** The pods that have an address now. */
+  listAddressedPods = (): readonly string[] => [];
 
   /** `redialUs` draws the time after which an attempt repeats its packet because a cut has ended; null: it does not. */
   constructor(

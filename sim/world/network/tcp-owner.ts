@@ -53,7 +53,9 @@ export interface TcpOptions {
 
 /** One end of the connection, as its two directions see it. */
 export interface StreamEnd {
-  readonly host: { readonly name: string; readonly powered: boolean };
+  readonly host: { readonly name: string };
+  /** False if packets for this end get no answer, not even a reset. */
+  readonly answers: boolean;
   readonly isOpen: boolean;
   readonly owner: TcpOwner;
   /** Called when the stream from this end stalls or goes on. */

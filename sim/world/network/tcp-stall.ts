@@ -120,7 +120,7 @@ export class TcpStall {
     this.retransmission = 0;
     this.isUntried = false;
     if (nowUs >= this.giveUpAtUs) return source.peerClosed('timeout');
-    if (losesPacket(dataLink) || losesPacket(ackLink) || !target.host.powered) {
+    if (losesPacket(dataLink) || losesPacket(ackLink) || !target.answers) {
       if (nowUs - this.sinceUs >= GIVE_UP_AFTER_US) return source.peerClosed('timeout');
       this.backoffUs = Math.min(2 * this.backoffUs, RETRANSMISSION_MAX_US);
       this.giveUpAtUs = Math.min(this.giveUpAtUs, nowUs + userTimeoutUs);

@@ -232,7 +232,7 @@ export class TcpStream implements LinkListener {
 
   arrive(epoch: number): void {
     if (epoch !== this.epoch) return;
-    if (this.dataLink.isCut || !this.target.host.powered) return this.stall.begin();
+    if (this.dataLink.isCut || !this.target.answers) return this.stall.begin();
     this.deliver();
   }
 
@@ -363,7 +363,7 @@ export class TcpStream implements LinkListener {
       findReverse: () => this.reverse?.flow,
       findTargetState: () => {
         if (target.isOpen) return 'open';
-        return target.host.powered ? 'gone' : 'unpowered';
+        return target.answers ? 'gone' : 'unpowered';
       },
       deliver: () => this.deliver(),
       progressChanged: () => this.followFlow(),

@@ -28,7 +28,7 @@ import { addCause, type SilenceEnd, silenceEnded, Wait } from '../records/reason
 
 export type { CloseReason, TcpOptions, TcpOwner } from './tcp-owner.ts';
 
-const { NET_30, NET_31, NET_33 } = rulesByName;
+const { NET_30, NET_31, NET_33, NET_40 } = rulesByName;
 
 /** Takes a new connection when the TCP handshake is complete. */
 export type Acceptor = (end: TcpEnd) => void;
@@ -84,6 +84,13 @@ export class NetworkHost {
     return ends.length > 0;
   }
 
+  /** A device on the way to this machine resets the ends here, and drops their packets from then on (NET-40). */
+  resetOwnEndsTo(machine: string, because: number): boolean {
+    const ends = [...this.ends].filter((end) => end.peerHost.name === machine);
+    for (const end of ends) end.resetAlone(because);
+    return ends.length > 0;
+  }
+
   /** Cuts the power. Peers are not notified, and all state of the kernel is lost (NET-9). */
   powerOff(): void {
     this.powered = false;
@@ -105,6 +112,7 @@ export class TcpEnd implements StreamEnd {
   private released = false;
   private isMuted = false;
   private isUnread = false;
+  private isCutOff = false;
   /** True if the owner reports each heartbeat, because nobody can foresee whether the owner sends them. */
   tellsHeartbeats = false;
   private toldHeartbeatUs = 0;
@@ -229,6 +237,10 @@ export class TcpEnd implements StreamEnd {
     return this.state === 'open';
   }
 
+  get answers(): boolean {
+    return this.host.powered && !this.isCutOff;
+  }
+
   /**
    * The record of the event behind the end, or the silence, of this connection: the reason given by the side that ended
    * it, an outage of the other machine, or a fault of the links. If there is none, a relay's other connection is
@@ -244,7 +256,8 @@ export class TcpEnd implements StreamEnd {
       // over a slow link just as over a healthy one.
       const needsLink = this.host.circumstances.outage === 0 || outgoing.isHeldUp || peer.outgoing.isHeldUp;
       const ofLink = needsLink ? outgoing.because || peer.outgoing.because : 0;
-      const because = closing.because || first || entry?.expiredBy || ofLink;
+      const ofPeer = peer.isCutOff ? peer.closing.because : 0;
+      const because = closing.because || ofPeer || first || entry?.expiredBy || ofLink;
       if (because !== 0) return because;
     }
     return (relayed ?? this).peer.host.circumstances.blockingHandler;
@@ -252,7 +265,7 @@ export class TcpEnd implements StreamEnd {
 
   /** True while the other machine is unreachable or frozen. */
   get isHeldUp(): boolean {
-    return this.peer.host.circumstances.outage !== 0 || this.outgoing.isHeldUp;
+    return this.peer.host.circumstances.outage !== 0 || this.peer.isCutOff || this.outgoing.isHeldUp;
   }
 
   /** Records when a fault silences this connection and when it ends, for both ends and those behind a relay. */
@@ -452,10 +465,19 @@ export class TcpEnd implements StreamEnd {
     this.peerClosed('reset');
   }
 
-  /** Ends the connection because the machine lost power: no packet leaves any more. */
-  vanish(): void {
+  /** Ends the connection for this end alone. No packet passes any more, so the other end is not notified. */
+  resetAlone(because: number): void {
+    this.stack.markRule(NET_40);
+    this.isCutOff = true;
+    this.ending = 'reset';
+    this.vanish(because);
+    this.owner.closed('reset');
+  }
+
+  /** Ends the connection without a packet, as when the machine loses power. */
+  vanish(because = this.host.circumstances.outage): void {
     if (this.state !== 'open') return;
-    this.closing.because = this.host.circumstances.outage;
+    this.closing.because = because;
     this.outgoing.abort();
     this.outgoing.mute(true);
     this.leave('vanished');

@@ -312,3 +312,5 @@ export const connectionForgotten = record(
 );
 /** The cleanup after a lost node has broken a binding that was made again since its queue's deletion (CLU-37). */
 export const bindingCleanedUp = record('binding_cleaned_up', 'node queue because');
+/** Node cleanup has found `peer` unreachable and unknown to peer discovery, and tries to remove it. */
+export const cleanupBegan = record('cleanup_began', 'node peer because');

@@ -38,6 +38,7 @@ proxies: |
   listen front
     mode tcp
     bind *:5672
+    http-check send hdr Authorization "Basic PLANTED-check"
     server mq1 mq1:5672 check
 workloads:
   - name: shop

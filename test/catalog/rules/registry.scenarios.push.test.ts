@@ -56,7 +56,7 @@ describe('the registry is consistent with itself', () => {
         continue;
       }
       const [, chapter = '', number] =
-        /^(K|BRK|CLU|PAR|QQ|[BCQS]4|V4[04]|HAZ4|HAZ4-Q|U|U-HAZ|KB|KB-HAZ|MEM|DSK|MQ|MJ|SP|A1|P-HAZ|DM|D-HAZ)-([1-9]\d*)$/.exec(
+        /^(K|BRK|CLI|CLU|NET|PAR|QQ|[BCQS]4|V4[04]|HAZ4|HAZ4-Q|U|U-HAZ|KB|KB-HAZ|MEM|DSK|MQ|MJ|SP|A1|P-HAZ|DM|D-HAZ)-([1-9]\d*)$/.exec(
           id,
         ) ?? [];
       expect(Number(number)).toBeGreaterThan(last.chapter === chapter ? last.number : 0);

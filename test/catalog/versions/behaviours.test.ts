@@ -34,7 +34,7 @@ test('each cell has evidence of its own series, or assumes the value of a series
         row.source === undefined ||
         !(basis.tag.startsWith(`v${series}.`) || basis.tag === `ra v${RA[series]}`)
       );
-    if ('document' in basis || 'inheritedFrom' in basis) return series !== INHERITED.series;
+    if ('inheritedFrom' in basis) return series !== INHERITED.series;
     const origin = row.in[basis.assumedFrom];
     return 'assumedFrom' in origin.basis || origin.value !== value;
   });

@@ -64,5 +64,5 @@ test('`explain` lists the bugs of a release, and says which notes it lacks', asy
   expect((await perform(['explain', '3.13.4'])).out).toMatch(
     /#11769 +Quorum queues: [^]*first\s+affected\s+release\s+is\s+unknown/,
   );
-  expect((await perform(['explain', '4.4.1'])).out).toMatch(/do not cover this release/);
+  expect((await perform(['explain', '4.4.2'])).out).toMatch(/do not cover this release/);
 });

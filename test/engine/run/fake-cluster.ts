@@ -112,6 +112,7 @@ function fakeNode(
     closeConnections: unused,
     switchDelayPlugin: unused,
     featureFlags: { list: unused, enable: unused },
+    awaitAnswer: () => () => {},
     vmState: () => (state === 'down' ? 'down' : 'running'),
     isAppRunning: () => state === 'running',
     isAppStopped: () => state === 'stopped',

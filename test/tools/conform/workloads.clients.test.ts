@@ -49,6 +49,7 @@ function startClients(getAddress: () => BrokerAddress, user: string) {
     loop,
     messageIds: createMessageIds(loop.simulation.journal),
     getAddress,
+    blockPort: async () => {},
     setUpUser: user,
   };
   const connect = (request: ConnectionRequest, owner: ConnectionOwner): RealConnection => {

@@ -116,7 +116,6 @@ export type FateCauseKind =
   | 'beyond_max_hops'
   | 'reply_to_nobody'
   | 'routed_nowhere_by_link'
-  | 'too_large_for_link'
   | 'sent_by_link'
   | 'unsafe_behind_link'
   | 'taken_by_link'

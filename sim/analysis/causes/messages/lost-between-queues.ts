@@ -84,13 +84,6 @@ export const beforeQueues: LossCauseRows = [
     rule: 'BRK-10',
   },
   {
-    kind: 'too_large_for_link',
-    identity: ['link'],
-    when: all(endedAs('forwarded'), cites('V44-3')),
-    hazard: '',
-    rule: 'V44-3',
-  },
-  {
     kind: 'sent_by_link',
     identity: ['ackMode', 'link'],
     when: endedAs('forwarded'),

@@ -142,6 +142,8 @@ export class ClientHistories {
   /** By single client, whereas a `ClientHistory` covers a whole workload. */
   readonly states = new Map<string, StateSpans<ClientPeriod>>();
   private readonly byName = new Map<string, ClientHistory>();
+  /** The workloads that have subscribed to each queue. */
+  private readonly consumers = new Map<string, Set<string>>();
 
   constructor(
     private readonly journal: Journal,
@@ -154,6 +156,12 @@ export class ClientHistories {
 
   get(name: string): ClientHistory {
     return getOrInsert(this.byName, name, () => new ClientHistory());
+  }
+
+  /** `client` is a workload, or one of its clients such as `shop.2`. */
+  hasSubscribed(client: string, queue: string): boolean {
+    const workloads = this.consumers.get(queue);
+    return workloads !== undefined && (workloads.has(client) || workloads.has(client.replace(/\.\d+$/, '')));
   }
 
   /** The names of all clients that have ever connected. */
@@ -247,7 +255,10 @@ export class ClientHistories {
       client.idleSinceUs = null;
       end(client, timeUs, ['channel_closed', 'cancelled']);
     };
-    journal.on(records.consumerStarted, start);
+    journal.on(records.consumerStarted, (started) => {
+      start(started);
+      getOrInsert(this.consumers, text(started.queue), () => new Set()).add(text(started.workload));
+    });
     journal.on(pollingStarted, start);
   }
 }

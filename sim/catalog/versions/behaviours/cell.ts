@@ -6,8 +6,6 @@ type Basis =
   | { readonly tag: string }
   /** The name of a program in `test/recordings/differential/corpus.jsonl` that ran on a real broker of this series. */
   | { readonly recording: string }
-  /** The place in the release notes or the manual from which the value was inferred. */
-  | { readonly document: string }
   | { readonly inheritedFrom: BrokerVersion }
   | { readonly assumedFrom: BrokerVersion };
 
@@ -73,11 +71,5 @@ export const recorded: CreateCell<string> = (value, recording, exceptions) => ({
 export const assumed: CreateCell<BrokerVersion> = (value, assumedFrom, exceptions) => ({
   value,
   basis: { assumedFrom },
-  ...exceptions,
-});
-
-export const documented: CreateCell<string> = (value, document, exceptions) => ({
-  value,
-  basis: { document },
   ...exceptions,
 });

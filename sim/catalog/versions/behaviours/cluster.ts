@@ -232,4 +232,52 @@ export const cluster = {
       '4.3': read(false, 'v4.3.5'),
     },
   }),
+  /** True: node cleanup spares a member whose VM is connected. False: only one whose Mnesia runs. */
+  cleanupSparesConnectedNodes: defineRow({
+    rules: ['CLU-41'],
+    source: 'rabbit_peer_discovery_cleanup:unreachable_nodes',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(true, 'v3.13.7'),
+      '4.0': read(true, 'v4.0.5'),
+      '4.1': read(true, 'v4.1.8'),
+      '4.2': read(true, 'v4.2.9'),
+      '4.3': read(true, 'v4.3.6'),
+      '4.4': read(true, 'v4.4.0'),
+    },
+  }),
+  /** True: node cleanup only logs a warning if its backend may omit members that are alive. */
+  cleanupNeedsWholeList: defineRow({
+    rules: ['CLU-41'],
+    source: 'rabbit_peer_discovery_cleanup:effective_warn_only',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.6', { since: { patch: 7, value: true } }),
+      '4.4': read(true, 'v4.4.0'),
+    },
+  }),
+  /** True: a node tag can spread the members of a new quorum queue over zones. */
+  placesMembersByTag: defineRow({
+    rules: ['V44-2'],
+    source: 'rabbit_queue_location:select_leader_and_followers',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.5'),
+      '4.4': read(true, 'v4.4.2'),
+    },
+  }),
 };

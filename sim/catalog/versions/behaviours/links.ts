@@ -104,7 +104,8 @@ export const links = {
       '4.0': read(false, 'v4.0.5'),
       '4.1': read(false, 'v4.1.8'),
       '4.2': read(true, 'v4.2.9', { before: { patch: 5, value: false } }),
-      '4.3': read(true, 'v4.3.5'),
+      '4.3': read(true, 'v4.3.5', { since: { patch: 8, value: false } }),
+      '4.4': read(false, 'v4.4.2', { before: { patch: 1, value: true } }),
     },
   }),
   /** True: the supervisor of links survives a failed takeover, and starts orphaned links later. */
@@ -165,6 +166,22 @@ export const links = {
       '4.1': read(false, 'v4.1.8'),
       '4.2': read(false, 'v4.2.9'),
       '4.3': read(true, 'v4.3.5'),
+    },
+  }),
+  /** True: a shovel returns a refused message as a failed delivery. False: it returns it with `basic.nack`. */
+  shovelsFailRefusedMessages: defineRow({
+    rules: ['V44-1'],
+    source: 'rabbit_amqp091_shovel:nack',
+    in: {
+      '3.10': read(false, 'v3.10.8'),
+      '3.11': read(false, 'v3.11.28'),
+      '3.12': read(false, 'v3.12.14'),
+      '3.13': read(false, 'v3.13.7'),
+      '4.0': read(false, 'v4.0.5'),
+      '4.1': read(false, 'v4.1.8'),
+      '4.2': read(false, 'v4.2.9'),
+      '4.3': read(false, 'v4.3.6', { since: { patch: 7, value: true } }),
+      '4.4': read(true, 'v4.4.2'),
     },
   }),
 };

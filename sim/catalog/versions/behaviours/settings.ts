@@ -84,4 +84,20 @@ export const settings = {
       '4.3': read(60_000_000, 'v4.3.5'),
     },
   }),
+  /** The default of `channel_max`. Its row in `settings/rows.ts` has that of 4.4.0. */
+  channelMax: defineRow<number>({
+    rules: ['V44-4'],
+    source: 'rabbit.app:channel_max',
+    in: {
+      '3.10': read(2_047, 'v3.10.8'),
+      '3.11': read(2_047, 'v3.11.28'),
+      '3.12': read(2_047, 'v3.12.14'),
+      '3.13': read(2_047, 'v3.13.7'),
+      '4.0': read(2_047, 'v4.0.5'),
+      '4.1': read(2_047, 'v4.1.8'),
+      '4.2': read(2_047, 'v4.2.9'),
+      '4.3': read(2_047, 'v4.3.9'),
+      '4.4': read(256, 'v4.4.2'),
+    },
+  }),
 };

@@ -56,10 +56,16 @@ export function findArrival(since: string, release: string | undefined = ''): st
     : undefined;
 }
 
+function isEarlierPatch(release: string | undefined = '', later: string): boolean {
+  return release.startsWith(`${parseMinorVersion(later)}.`) && compareReleases(release, later) < 0;
+}
+
 /** The model with the defaults of this release. */
 export function applyFormerDefaults(version: Version, release: string | undefined): Version {
   const former = settingRows.flatMap(([, { field, formerDefaults = [] }]) => {
-    const found = formerDefaults.find(({ before }) => findArrival(before, release) !== undefined);
+    const found = formerDefaults.find(
+      ({ before }) => findArrival(before, release) !== undefined || isEarlierPatch(release, before),
+    );
     return found === undefined || field === undefined ? [] : [[field, found.value] as const];
   });
   const lacking = Object.entries(QUORUM_KEYS_SINCE).flatMap(([key, since]) =>

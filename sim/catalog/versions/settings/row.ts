@@ -36,7 +36,10 @@ export interface BrokerSetting extends SettingStorage {
   readonly file?: 'advanced.config';
   /** The first release with the key, such as `4.1`; up to 3.10, with its patch number. Absent: all take it. */
   readonly since?: string;
-  /** The values of its field before 3.10, the oldest first. Where the key is missing, they say how the broker acts. */
+  /**
+   * The values of its field before 3.10, or in the early patch releases of a later series, the oldest first. Where the
+   * key is missing, they say how the broker acts.
+   */
   readonly formerDefaults?: readonly { readonly before: string; readonly value: number | null }[];
   /** False where a real broker of this version gets no line, although it has the key. */
   readonly isWritten?: (version: Version, config: SettingFields) => boolean;

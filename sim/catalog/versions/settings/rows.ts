@@ -2,6 +2,7 @@
 import { settings } from '../behaviours/settings.ts';
 import { type LeaderLocator, type Limit, QUORUM_SIZE, RELAXED_CHECKS_KEY, type WalKey } from '../defaults.ts';
 import { optionsOf40 } from '../queue-options.ts';
+import { NODE_CLEANUP } from '../peer-listing.ts';
 import type { BrokerVersion, DeprecatedFeature, Version } from '../version.ts';
 import {
   absoluteLimit,
@@ -56,9 +57,12 @@ const leaderLocator: ValueFormat<LeaderLocator> = {
 
 const channelMax = (key: Version['channelMaxKey']) =>
   ({
-    ...inField('channelMax', zeroForUnlimited, 2_047),
+    ...inField('channelMax', zeroForUnlimited, (series) => settings.channelMax.in[series].value),
     isWritten: ({ channelMaxKey }: Version) => channelMaxKey === key,
-    formerDefaults: [{ before: '3.6.16 3.7.5', value: 0 }],
+    formerDefaults: [
+      { before: '3.6.16 3.7.5', value: 0 },
+      { before: '4.4.1', value: 2_047 },
+    ],
     fix: { tries: 'higher', reason: BELOW_LIMIT },
     preventsGrouping: false,
   }) as const;
@@ -171,6 +175,19 @@ export const BROKER_SETTINGS = {
       tries: 'both',
       reason: either('to wait for a partitioned consumer', 'to requeue its messages sooner'),
     },
+    preventsGrouping: false,
+  },
+  [NODE_CLEANUP.onlyWarnsKey]: {
+    ...inField('nodeCleanupOnlyWarns', trueOrFalse),
+    since: '3.7.0',
+    fix: { tries: 'default', reason: 'so that a node that is away stays a member' },
+    preventsGrouping: false,
+  },
+  [NODE_CLEANUP.intervalKey]: {
+    ...inField('nodeCleanupIntervalUs', integer('a positive number of seconds', { factor: 1_000_000 })),
+    since: '3.7.0',
+    // A longer interval only makes it less likely that a check meets an outage.
+    fix: 'never',
     preventsGrouping: false,
   },
   channel_max: channelMax('channel_max'),

@@ -67,8 +67,6 @@ export const onTheWayTexts = {
   reply_to_nobody: () => 'These replies never reached their caller, and Direct Reply-To does not queue them',
   routed_nowhere_by_link: ({ link }) =>
     `${capitalise(link)} published messages to an exchange that routes them to no queue`,
-  too_large_for_link: ({ link }) =>
-    `${capitalise(link)} dropped messages that exceeded the max_message_size of its destination`,
   sent_by_link: ({ link, ackMode }) =>
     `${capitalise(link)} acknowledged messages to their source (${ackMode}), but they never reached the destination`,
   unsafe_behind_link: ({ queue, link, ackMode }) =>

@@ -81,8 +81,6 @@ interface ChannelClose extends MethodBase<'channel.close'> {
   readonly because?: number;
   /** The type of the message that the server's channel was handling, which need not be a method. */
   readonly during?: string;
-  /** The size limit that the text names, if a publish has exceeded it. */
-  readonly maxMessageBytes?: number;
 }
 
 // --- exchanges and queues -----------------------------------------------------------------------------------

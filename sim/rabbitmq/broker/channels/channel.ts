@@ -308,7 +308,7 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
 
   /** Closes the channel, or the connection if the error concerns it. Queues are notified before the client (BRK-36). */
   refuse(error: ChannelError): void {
-    const { code, text, maxMessageBytes, during = this.handling } = error;
+    const { code, text, during = this.handling } = error;
     const because = this.noteRefusal(error);
     // The queues take back what its consumers hold, and ask why.
     if (this.consumers.size > 0) this.vm.why.noteEndUnlessKnown(this, because);
@@ -326,7 +326,6 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
         text: formatReplyText(code, text),
         because,
         during,
-        ...(maxMessageBytes !== undefined && { maxMessageBytes }),
       });
       this.end();
     });

@@ -15,7 +15,6 @@ import type { ExitReason, Incoming, Message } from '../../../world/erlang/messag
 import {
   forwarded,
   linkCleanedUp,
-  linkDropped,
   linkPassesAlarm,
   linkRefused,
   linkRequeued,
@@ -42,7 +41,7 @@ import type { LinkName, NodeId, QueueId } from '../../../world/records/names.ts'
 import type { TextId } from '../../../kernel/record-values.ts';
 import { UnconfirmedMessages } from './unconfirmed-messages.ts';
 
-const { BRK_60, BRK_85, V44_3 } = rulesByName;
+const { BRK_60, BRK_85 } = rulesByName;
 
 /** Processor time for a forwarded message and for any other one: a link forwards some 15,000 messages per second. */
 const FORWARD_COST_US = 60;
@@ -66,8 +65,6 @@ export interface LinkOptions extends Pick<LinkStatus, 'kind' | 'facts'> {
   readonly ackMode: LinkAckMode;
   /** Absent: the link publishes whatever state its destination is in. */
   readonly flowControl?: LinkFlowControl;
-  /** Absent: a message that is too large for the destination ends the link. */
-  readonly dropsOversized?: boolean;
   /** True: the link closes each channel before its connection (BRK-93). */
   readonly closesChannels?: boolean;
 }
@@ -109,8 +106,6 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   private readonly pending = new RingQueue<BasicDeliver>();
   protected isRunning = false;
   private hasForwarded = false;
-  /** True while the destination's channel is replaced. */
-  private isReopening = false;
   /** The record of the latest refusal by a broker. */
   private refusal = 0;
   private isSourceChannelClosed = false;
@@ -324,7 +319,6 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     code,
     text,
     because = 0,
-    maxMessageBytes,
   }: ChannelMethodFromServer & { type: 'channel.close' }): void {
     this.refusal = because;
     const side: LinkSide = channel % 2 === 1 ? 'source' : 'destination';
@@ -336,38 +330,9 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
       awaited.refused(code);
       return;
     }
-    const refused = this.vm.simulation.journal.record(linkRefused, { link: this.linkId, code, text });
-    if (maxMessageBytes !== undefined && this.options.dropsOversized === true)
-      this.dropOversized(maxMessageBytes, refused);
-    else {
-      this.isSourceChannelClosed = channel === CHANNEL.source;
-      this.channelRefused(code, this.endAfterRefusal(side));
-    }
-  }
-
-  /** Gives up the message that the destination has refused, and repeats the other unconfirmed ones on a new channel. */
-  private dropOversized(maxMessageBytes: number, because: number): void {
-    this.vm.markRule(V44_3);
-    const unconfirmed = this.unconfirmed.takeAll();
-    const oversized = unconfirmed.find(({ message }) => message.bodyBytes > maxMessageBytes);
-    const repeated = unconfirmed.filter((delivery) => delivery !== oversized);
-    const waiting = [...repeated, ...this.pending];
-    this.pending.clear();
-    for (const delivery of waiting) this.pending.push(delivery);
-    this.unpublished(repeated.length);
-    this.isReopening = true;
-    this.rpc('destination', { type: 'channel.open' }, () =>
-      this.selectConfirms(() => {
-        this.isReopening = false;
-        this.takePending();
-      }),
-    );
-    if (oversized === undefined) return;
-    const { message, deliveryTag } = oversized;
-    const fields = { link: this.linkId, node: this.nodeId, queue: this.sourceQueueId, rule: V44_3, because };
-    this.vm.simulation.journal.record(linkDropped, { message, ...fields });
-    this.connections.source?.writeSmall(new BasicAck(CHANNEL.source, deliveryTag, false));
-    this.settled(1);
+    this.vm.simulation.journal.record(linkRefused, { link: this.linkId, code, text });
+    this.isSourceChannelClosed = channel === CHANNEL.source;
+    this.channelRefused(code, this.endAfterRefusal(side));
   }
 
   private connected({ connection }: Connected): void {
@@ -395,7 +360,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   // --- forwarding -------------------------------------------------------------------------------------------
 
   private takePending(): void {
-    while (this.pending.length > 0 && this.exitReason === undefined && !this.isReopening) {
+    while (this.pending.length > 0 && this.exitReason === undefined) {
       if (this.connections.destination!.isBlocked) return this.vm.markRule(BRK_85);
       this.take(this.pending.shift()!);
     }
@@ -471,9 +436,6 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
 
   /** Called when `_count` more messages are settled. */
   protected settled(_count: number): void {}
-
-  /** Called when `_count` messages that the link has taken will be taken again. */
-  protected unpublished(_count: number): void {}
 
   /** Passes a confirm or refusal of the destination on to the source, for the same range of messages. */
   private settle(answer: BasicAck | BasicNack): void {

@@ -46,7 +46,6 @@ export class ShovelWorker extends LinkWorker {
       decidedBy: BRK_53,
       facts: describeShovel(identity, definition),
       ackMode: definition.ackMode,
-      dropsOversized: home.context.config.shovelsDropOversizedMessages,
       closesChannels: home.context.config.shovelsCloseChannelsFirst,
       flowControl: {
         heedsAlarms: home.context.config.shovelsPauseWhenBlocked,
@@ -150,10 +149,6 @@ export class ShovelWorker extends LinkWorker {
       routingKey: exchangeKey ?? message.routingKey,
       properties: this.buildProperties(message.properties),
     });
-  }
-
-  protected override unpublished(count: number): void {
-    this.toPublish += count;
   }
 
   protected override settled(count: number): void {

@@ -10,14 +10,6 @@ export class UnconfirmedMessages {
     this.deliveries.set(this.published, delivery);
   }
 
-  /** Removes all messages, because their channel has closed. The next channel numbers its publishes anew. */
-  takeAll(): readonly BasicDeliver[] {
-    const all = [...this.deliveries.values()];
-    this.deliveries.clear();
-    this.published = 0;
-    return all;
-  }
-
   /** Removes one settled message, or with `multiple` all up to it. Returns their deliveries from the source. */
   settle(number: number, multiple: boolean): readonly BasicDeliver[] {
     if (!this.deliveries.has(number)) return [];

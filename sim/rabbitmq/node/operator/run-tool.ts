@@ -122,12 +122,14 @@ function checkNodeState(node: NodeCommands, needed: NeededState, isUp: boolean):
 }
 
 function execute(
-  { tools, words: [name] }: CommandLineRun,
+  { tools, node, words: [name] }: CommandLineRun,
   command: ToolCommand,
   call: Call,
   end: Finish,
 ): void {
+  const stopWaiting = node.awaitAnswer(() => finish({ reason: 'nodedown' }));
   const finish: Finish = (ending) => {
+    stopWaiting();
     const result = put(tools.refusals, ending, call.node);
     if (result.isMisuse === true) return end(result);
     const output = formatResult(result, call.values.get('formatter'), call.node);

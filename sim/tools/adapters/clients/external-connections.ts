@@ -39,6 +39,8 @@ export interface ExternalConnection {
   close(): void;
   /** Ends the connection as if the client had been killed. The owner is not notified. */
   abort(): void;
+  /** Lets no packet pass any more, so that the broker misses a following `abort`. */
+  cutOff(): void;
 }
 
 export type OpenConnection = (request: ConnectionRequest, owner: ConnectionOwner) => ExternalConnection;
@@ -86,6 +88,7 @@ function toClientConnection(node: string, connection: ExternalConnection): Clien
     sendSmall: (method) => connection.send(method),
     close: () => connection.close(),
     abort: () => connection.abort(),
+    cutOff: () => connection.cutOff(),
     freeze: () => {},
   };
 }

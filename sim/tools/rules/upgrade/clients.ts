@@ -38,7 +38,10 @@ export const checkConnectionLimits: UpgradeCheck = (hop, cluster) => {
   const leastFrame = after.defaults.frameMinBytes ?? 0;
   const largest = next?.nodes[0]?.config.maxMessageSizeBytes ?? Infinity;
   const largestBefore = scenario.nodes[0]?.config.maxMessageSizeBytes ?? Infinity;
+  const channelMax = next?.nodes[0]?.config.channelMax || Infinity;
+  const channelMaxBefore = scenario.nodes[0]?.config.channelMax || Infinity;
   return listClients(hop, cluster).flatMap(({ spec, who, path, at }): CheckOutcome => {
+    const channels = (isSubscriber(spec) && spec.channels) || 1;
     const { frameMaxBytes: frame } = spec;
     const body = 'bodyBytes' in spec ? spec.bodyBytes : 0;
     const about = { weight: 'refused', ...who, hazard: 'U-HAZ-29' } as const;
@@ -62,6 +65,17 @@ export const checkConnectionLimits: UpgradeCheck = (hop, cluster) => {
           remedy: 'raise the maximum message size',
           copy: { place: 'rabbitmq.conf', text: `max_message_size = ${body}` },
           changes: [{ path: 'config.max_message_size', value: body }],
+        },
+      channels > channelMax &&
+        channels <= channelMaxBefore && {
+          weight: 'refused',
+          ...who,
+          kind: 'many_channels',
+          place: at('channels'),
+          effect: `opens ${formatNumber(channels)} channels on a connection, and upgraded nodes allow ${formatNumber(channelMax)} by default`,
+          remedy: 'use fewer channels for each connection, or raise the limit',
+          copy: { place: 'rabbitmq.conf', text: `channel_max = ${channels}` },
+          changes: [{ path: 'config.channel_max', value: channels }],
         },
     ];
   });

@@ -1,6 +1,7 @@
 /** Obstacles in shovels and federation upstreams. */
 import { toMap } from '../../../scenario/text/document.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
+import { findPatchBehaviours } from '../../../catalog/versions/patches.ts';
 import { brings } from '../../../catalog/versions/changes.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { toText } from '../cluster/scenario-data.ts';
@@ -56,6 +57,8 @@ export const checkLinkOptions: UpgradeCheck = (hop, cluster) => {
 /** Only a cluster whose shovels could retry for ever has something to lose: before 4.3, every requeue counted. */
 export const checkShovelledQueues: UpgradeCheck = (hop, cluster) => {
   if (!brings(hop, 'shovelRefusalsCount') || brings(hop, 'onlyFailuresCount')) return [];
+  if (findPatchBehaviours(hop.before.name, cluster.scenario?.statedRelease).shovelsFailRefusedMessages)
+    return [];
   const sources = cluster.definitions.parameters
     .filter(({ fields }) => fields['component'] === 'shovel')
     .map(({ fields }) => toMap(fields['value']))
@@ -71,7 +74,7 @@ export const checkShovelledQueues: UpgradeCheck = (hop, cluster) => {
     kind: 'shovel_refusals',
     weight: 'lost',
     effect:
-      "will drop messages at the delivery limit if {its|their} shovel's destination keeps refusing them (inferred from the release notes)",
+      "will drop messages at the delivery limit if {its|their} shovel's destination keeps refusing them",
     remedy: 'set dead-letter-exchange, or delivery-limit: -1, in a policy before the upgrade',
   });
 };

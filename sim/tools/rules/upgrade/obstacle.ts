@@ -59,6 +59,7 @@ export const OBSTACLE_KINDS = [
   // Clients
   'client_frames',
   'large_messages',
+  'many_channels',
   'no_confirms',
   'own_x_death',
   'priorities',
@@ -78,6 +79,7 @@ export const OBSTACLE_KINDS = [
   'old_locator_queue',
   'retry_queue',
   'delayed_exchange',
+  'delay_plugin_build',
   'modulus_hash',
   'delivery_limit',
   'mirrored_queue',

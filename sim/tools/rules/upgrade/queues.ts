@@ -1,15 +1,11 @@
 /** Obstacles in queues and exchanges. */
 import type { Change } from '../../../fixes/edits/change.ts';
-import { planDelayQueues } from '../../../fixes/candidates/delay-queues.ts';
 import { type DataMap, toList, toMap } from '../../../scenario/text/document.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
-import { listExchangeUsers } from '../../../scenario/delayed-exchanges.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { brings } from '../../../catalog/versions/changes.ts';
-import { DELAY_PLUGIN, hasDelayPlugin } from '../../../catalog/versions/plugins.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
 import type { Hop } from '../cluster/hop.ts';
-import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
+import { checkDelayPlugin } from './delay-plugin.ts';
 import { canMigrate, planMigration } from './migration.ts';
 import {
   groupQueueObstacles,
@@ -18,7 +14,6 @@ import {
   endsMirroring,
   formatVhostCommand,
   type HopObstacle,
-  type CheckOutcome,
   listKnownQueues,
   toQueuePath,
   permitLine,
@@ -388,32 +383,6 @@ export const checkExchangeTypes: UpgradeCheck = (hop, cluster) => [
         }) as const,
     ),
 ];
-
-function checkDelayPlugin(hop: Hop, cluster: Cluster): CheckOutcome {
-  if (!brings(hop, 'khepriIsStable') && !brings(hop, 'mnesiaIsGone')) return [];
-
-  return findDelayedExchanges(cluster).map(({ name, location }) => {
-    const users =
-      cluster.scenario === null ? [] : listExchangeUsers(hop.scenario, name).map((each) => each.name);
-    const whose = users.length === 0 ? '' : ` of ${formatNounWithNames('client', users)}`;
-    const afterwards = hasDelayPlugin(hop.target)
-      ? 'Without the plugin, every publish to it fails'
-      : `The plugin has no release for RabbitMQ ${hop.target.name}, where every publish${whose} to it closes its channel`;
-    const changes = planDelayQueues(hop.scenario, name);
-    return {
-      place: location,
-      subject: `exchange "${name}"`,
-      kind: 'delayed_exchange',
-      weight: 'lost',
-      effect: `stores delayed messages in Mnesia tables, which the migration to Khepri deletes. ${afterwards}`,
-      remedy:
-        'move its publishers to delay queues (a TTL and a dead-letter exchange), wait until its messages are delivered, delete it, then disable the plugin',
-      copy: { place: 'shell', text: `rabbitmq-plugins disable ${DELAY_PLUGIN}` },
-      hazard: 'U-HAZ-10',
-      ...(changes.length > 0 && { changes }),
-    };
-  });
-}
 
 export const checkStoredMessages: UpgradeCheck = (hop, cluster) => {
   const queues = listKnownQueues(cluster);

@@ -23,6 +23,7 @@ export function findRefusedLines(
   const refusedQueues = new Set(refused.flatMap(({ queues = [] }) => queues));
   const subjects = new Set([
     ...refused.flatMap(({ queues, subject }) => (queues === undefined ? subject : [])),
+    ...known.flatMap(({ kind, subject }) => (kind === 'delayed_exchange' ? subject : [])),
     ...cluster.definitions.queues.flatMap((queue) =>
       refusedQueues.has(queue.shownName) ? nameQueues([queue]) : [],
     ),
@@ -74,6 +75,9 @@ function traceLine(
     ...definitions.policies
       .filter((policy) => !isQueueRow && isRow(policy))
       .map((policy) => ({ subject: describePolicy(policy), place: policy.locate() })),
+    ...topology.exchanges
+      .filter(isAtLine)
+      .map(({ vhost, name }) => ({ subject: `exchange "${formatDisplayName(vhost, name)}"`, place: null })),
     ...(workload === undefined ? [] : [{ subject: `client "${workload.name}"`, place: null }]),
     ...definitions.settings
       .filter(({ key }) => excerpt.trimStart().startsWith(`${key}:`))

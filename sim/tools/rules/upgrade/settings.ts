@@ -1,6 +1,8 @@
 /** Obstacles in the settings of nodes. */
 import { isBareUnit } from '../../../catalog/versions/settings/sizes.ts';
 import { brings, findSettingChange, isShippedPlugin } from '../../../catalog/versions/changes.ts';
+import { DELAY_PLUGIN } from '../../../catalog/versions/plugins.ts';
+import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
 import { describeSettingFix, findBootRefusals } from '../../../catalog/versions/boot-refusals.ts';
 import { formatNumber } from '../../../output/words/phrases.ts';
 import type { UpgradeCheck, HopObstacle, CheckOutcome } from './obstacle.ts';
@@ -170,13 +172,15 @@ export const checkAmqp10Clients: UpgradeCheck = (hop, cluster) => {
 };
 
 /** Plugins that come from elsewhere. A node does not start if its package lacks an enabled plugin. */
-export const checkForeignPlugins: UpgradeCheck = ({ to, isFirst }, { definitions: { settings } }) =>
-  settings
+export const checkForeignPlugins: UpgradeCheck = ({ to, isFirst }, cluster) =>
+  cluster.definitions.settings
     .filter(({ key }) => isFirst && key === 'enabled_plugins')
     .flatMap(({ value, place }) =>
       value
         .split(',')
         .filter((plugin) => !isShippedPlugin(plugin))
+        // `checkDelayPlugin` reports this plugin if an exchange uses it.
+        .filter((plugin) => plugin !== DELAY_PLUGIN || findDelayedExchanges(cluster).length === 0)
         .map((plugin) => ({
           kind: 'foreign_plugin',
           weight: 'refused',

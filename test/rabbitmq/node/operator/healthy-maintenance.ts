@@ -14,6 +14,8 @@ export function healthyMaintenance(): NodeCommands['maintenance'] {
     listeners: () => [],
     sees: () => true,
     accepts: () => true,
+    askPeers: (done) => done(null),
+    findAlarm: () => 0,
     alarms: () => [],
     isDrained: () => false,
     partitions: unused,

@@ -30,6 +30,8 @@ function nodeWith({ vm = 'running', app = true, ...changes }: State): NodeComman
     ],
     sees: () => true,
     accepts: () => true,
+    askPeers: done,
+    findAlarm: () => 0,
     alarms: () => [],
     isDrained: () => false,
     partitions: (answer) => answer(null, []),
@@ -47,6 +49,7 @@ function nodeWith({ vm = 'running', app = true, ...changes }: State): NodeComman
   };
   const node: Partial<NodeCommands> = {
     name: 'rabbit1',
+    awaitAnswer: () => () => {},
     vmState: () => vm,
     isAppRunning: () => app,
     maintenance,

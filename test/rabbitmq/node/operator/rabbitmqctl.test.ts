@@ -92,6 +92,7 @@ class FakeNode implements NodeCommands {
   };
   stuck = false;
 
+  awaitAnswer = () => () => {};
   vmState = () => this.vm;
   isAppStopped = (): boolean => !this.isAppRunning();
   isAppRunning = () => this.app;

@@ -1,17 +1,23 @@
-// RabbitMQ 4.4 runs as 4.3, except for what its release notes and its manual announce.
+// RabbitMQ 4.4 runs as 4.3, except for what was read in its source.
 import { describe, expect, test } from 'vitest';
 import { readBehaviours } from '../../../../sim/catalog/versions/behaviours.ts';
 import { ADVISED_SERIES } from '../../../../sim/catalog/versions/releases.ts';
-import { complaintsAbout, simulateResult } from '../../../language/one-run.ts';
+import { complaintsAbout, selectEvents, simulateResult } from '../../../language/one-run.ts';
 
-test('4.4 differs from 4.3 only in the announced behaviours, and advice does not lead to it', () => {
-  const announced = { shovelsFailRefusedMessages: true, placesMembersByTag: true };
-  expect(readBehaviours('4.4')).toEqual({ ...readBehaviours('4.3'), ...announced });
+test('4.4 differs from 4.3 only in the behaviours that were read, and advice does not lead to it', () => {
+  const changed = {
+    shovelsFailRefusedMessages: true,
+    shovelsCloseChannelsFirst: false,
+    placesMembersByTag: true,
+    cleanupNeedsWholeList: true,
+  };
+  expect(readBehaviours('4.4')).toEqual({ ...readBehaviours('4.3'), ...changed });
   expect(ADVISED_SERIES).toBe('4.3');
 });
 
 test.each([
-  ['4.3', 'quorum', 10],
+  ['4.3.6', 'quorum', 10],
+  ['4.3.7', 'quorum', 2],
   ['4.4', 'quorum', 2],
   ['4.4', 'classic', 10],
 ])('V44-1: on %s, a shovel from a %s queue to a full one delivers %i of 10', (version, type, delivered) => {
@@ -29,23 +35,33 @@ workloads:
   expect(result.by_workload['clerk']!.delivered).toBe(delivered);
 });
 
-test.each([
-  ['4.4.0', 'on-confirm', { delivered: 0, lost: 0 }],
-  ['4.4.1', 'on-confirm', { delivered: 10, lost: 2 }],
-  ['4.4.1', 'on-publish', { delivered: 10, lost: 2 }],
-])('V44-3: on %s, an %s shovel meets oversized messages: %j', (version, mode, expected) => {
-  const result = simulateResult(`rabbitmq: "${version}"
+test('on 4.4.1, a shovel keeps the messages that are too large for its destination', () => {
+  const { messages } = simulateResult(`rabbitmq: "4.4.1"
 nodes: { a: { cluster: a }, b: { cluster: b, config: { max_message_size: 4096 } } }
 queues: [{ name: scans, cluster: [a, b] }]
 parameters:
-  - { component: shovel, name: move, value: { src-uri: "amqp://", src-queue: scans, dest-uri: "amqp://b", dest-queue: scans, ack-mode: ${mode} } }
+  - { component: shovel, name: move, value: { src-uri: "amqp://", src-queue: scans, dest-uri: "amqp://b", dest-queue: scans } }
 workloads:
   - { name: camera, publish: { routing_key: scans, via: a, rate: 1000/s, messages: 2, body: 5kB, confirms: true } }
-  - { name: till, publish: { routing_key: scans, via: a, start: 1s, rate: 100/s, messages: 10, confirms: true } }
   - { name: clerk, consume: { queue: scans, via: b } }
+settle: 10s
 `);
-  const { by_workload: workloads, messages } = result;
-  expect({ delivered: workloads['clerk']!.delivered, lost: messages.confirmed_lost }).toEqual(expected);
+  expect(messages).toMatchObject({ confirmed: 2, confirmed_lost: 0 });
+});
+
+test.each([
+  ['4.3.9', true],
+  ['4.4.0', true],
+  ['4.4.1', false],
+  ['4.4', false],
+])('V44-4: on %s, a consumer with 257 channels keeps its connection: %s', (version, isKept) => {
+  const result = simulateResult(`rabbitmq: "${version}"
+nodes: [mq]
+queues: [{ name: jobs }]
+workloads: [{ name: clerk, consume: { queue: jobs, channels: 257, reconnect: never } }]
+settle: 1s
+`);
+  expect(selectEvents(result, 'connection_lost', { code: 530 })).toHaveLength(isKept ? 0 : 1);
 });
 
 describe('V44-2: members by zone', () => {
@@ -103,6 +119,8 @@ workloads: [{ name: till, publish: { ${keys}, messages: 1 } }]
 test.each([
   ['4.3', 'config: { channel_tx_message_max: 100 }', 'is valid in RabbitMQ, but is not modelled'],
   ['4.3', 'config: { stomp.max_connections: 5 }', 'requires RabbitMQ 4.4'],
+  ['4.3', 'config: { consumer_timeout_response: close }', 'one of notify_consumer, close_channel'],
+  ['4.4', 'config: { management.listeners.tcp.1: 15672 }', 'is not modelled'],
   [
     '4.3',
     'queues: [{ name: q, type: quorum, arguments: { x-member-placement-tag: zone } }]',

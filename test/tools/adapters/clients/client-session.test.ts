@@ -25,6 +25,7 @@ function startSession(more: string) {
         bytesWaiting: 0,
         send: () => {},
         close: () => note('close'),
+        cutOff: () => {},
         abort: () => note('abort'),
       };
     },

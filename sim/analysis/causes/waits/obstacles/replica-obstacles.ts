@@ -359,9 +359,11 @@ export class ReplicaObstacles {
     return (this.requeues.get(queue) ?? []).flatMap((requeue) => {
       const { timeUs, causes } = requeue;
       if (timeUs < period.fromUs || causes.length === 0) return [];
-      const silence = network
-        .listTimeouts(causes[0]!.number, { fromUs: period.fromUs, untilUs: timeUs })
-        .at(-1);
+      const silences = network.listTimeouts(causes[0]!.number, { fromUs: period.fromUs, untilUs: timeUs });
+      // One step can silence the consumers of several queues.
+      const isOfOtherQueue = ({ on }: { readonly on: string }): boolean =>
+        isClientHost(on) && !history.clients.hasSubscribed(on.slice(CLIENT_HOST_PREFIX.length), queue);
+      const silence = silences.findLast((each) => !isOfOtherQueue(each)) ?? silences.at(-1);
       if (silence === undefined) return [];
       const { on, fromUs, record } = silence;
       const statement = state('heldDeliveries', this.queues.identify(queue), on);

@@ -1,0 +1,24 @@
+// A command line tool whose node goes away.
+import { expect, test } from 'vitest';
+import { selectEvents, simulateResult } from './one-run.ts';
+
+function listEndings(step: string) {
+  const result = simulateResult(`rabbitmq: "4.2"
+nodes: [a, b]
+chaos: [{ at: 1s, rabbitmqctl: await_online_nodes 3, on: b }, { at: 5s, ${step} }]
+settle: 5s
+`);
+  return selectEvents(result, 'operator').map(({ exit, time }) => [exit, Math.floor(time)]);
+}
+
+test.each(['kill: b', 'power_off: b'])('CLU-40: a command fails at the moment of "%s"', (step) => {
+  expect(listEndings(step)).toEqual([[69, 5]]);
+});
+
+test('CLU-40: a command that stops its own node succeeds, and ends the others', () => {
+  expect(listEndings('rabbitmqctl: stop, on: b').map(([exit]) => exit)).toEqual([0, 69]);
+});
+
+test('the end of another node does not end a command', () => {
+  expect(listEndings('kill: a')).toEqual([]);
+});
