@@ -63,7 +63,7 @@ const NO_SECRET = new RegExp(
     name description assumed rabbitmq feature_flags zone cpu chart image kubernetes operator definitions handler
     vhost user tags hashing_algorithm configure read write pattern component type ack_mode client_id topic address
     exchange queue source destination routing_key binding_key error_queue via to then tool clients process
-    leader_of follower_of node_of reset crash restart \\w+_client kill_handler dependency_down replace_machines
+    leader_of follower_of node_of reset crash restart \\w+_client half_open kill_handler dependency_down replace_machines
     after\\.(?!command)\\w+ (?:arguments|definition)\\.[\\w-]+ definition\\.\\*
   `)}$|^\\.expect\\.`,
 );

@@ -16,6 +16,7 @@ import {
   forwarded,
   linkCleanedUp,
   linkPassesAlarm,
+  linkDropped,
   linkRefused,
   linkRequeued,
   linkRunning,
