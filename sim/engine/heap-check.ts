@@ -1,8 +1,11 @@
 /** Compares the memory that a run needs with the heap, because a process that runs out of it dies without an answer. */
 import { getHeapStatistics } from 'node:v8';
+import { formatCounted, formatNumber } from '../output/words/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { createProblem, ScenarioError, type Warning } from '../scenario/problem.ts';
-import { estimateHeapBytes, FAULT_HEAP_FACTOR } from '../scenario/queries/planned-memory.ts';
+import { estimateHeap, FAULT_HEAP_FACTOR, type HeapEstimate } from '../scenario/queries/planned-memory.ts';
+import { countPlannedMessages } from '../scenario/queries/planned-size.ts';
+import { isPublisher } from '../scenario/workload-roles.ts';
 import { readSourceData } from '../scenario/reading/source-data.ts';
 
 const GIB = 1_024 * 1_024 * 1_024;
@@ -10,23 +13,30 @@ const GIB = 1_024 * 1_024 * 1_024;
 /** The default of Node.js on a small machine. `check` goes by this, so that it says the same everywhere. */
 const USUAL_HEAP_BYTES = 2 * GIB;
 
+/** A run stops before it has filled the heap, to leave room for its analysis. */
+const USABLE_SHARE = 0.75;
+
 export function listHeapWarnings(scenarios: readonly Scenario[]): readonly Warning[] {
   return scenarios
-    .filter((each) => estimateHeapBytes(each) > USUAL_HEAP_BYTES)
+    .filter((each) => estimateHeap(each).bytes > USUAL_HEAP_BYTES * USABLE_SHARE)
     .slice(0, 1)
     .map((each) => describeNeed(each, `often has a heap of only ${formatGib(USUAL_HEAP_BYTES)}`));
 }
 
 /**
- * Throws ScenarioError if a run is estimated to need more than the heap. A scenario that sets `limits` is let through,
+ * Throws ScenarioError if a run is estimated to fill the heap. A scenario that sets `limits` is let through,
  * because those may end the run in time. Call it before each run.
  */
 export function requireHeap(scenario: Scenario, heapBytes = getHeapStatistics().heap_size_limit): void {
-  if (estimateHeapBytes(scenario) <= heapBytes || readSourceData(scenario).data['limits'] !== undefined)
-    return;
+  if (estimateHeap(scenario).bytes <= heapBytes * USABLE_SHARE || hasOwnLimits(scenario)) return;
   throw new ScenarioError([
     { ...describeNeed(scenario, `has a heap of ${formatGib(heapBytes)}`), kind: 'invalid' },
   ]);
+}
+
+/** Such a file is meant to stop at its limits, and is never refused. */
+export function hasOwnLimits(scenario: Scenario): boolean {
+  return readSourceData(scenario).data['limits'] !== undefined;
 }
 
 /** Warns of a run that may not fit, and throws like `requireHeap`. */
@@ -34,24 +44,47 @@ export function checkHeap(
   scenarios: readonly Scenario[],
   heapBytes = getHeapStatistics().heap_size_limit,
 ): readonly Warning[] {
-  const large = scenarios.filter((each) => estimateHeapBytes(each) * FAULT_HEAP_FACTOR > heapBytes);
+  const large = scenarios.filter((each) => estimateHeap(each).bytes * FAULT_HEAP_FACTOR > heapBytes);
   for (const each of large) requireHeap(each, heapBytes);
   return large.slice(0, 1).map((each) => describeNeed(each, `has a heap of ${formatGib(heapBytes)}`));
 }
 
 function describeNeed(scenario: Scenario, heap: string): Warning {
-  const leastBytes = estimateHeapBytes(scenario);
-  const mostBytes = leastBytes * FAULT_HEAP_FACTOR;
-  const [largest] = scenario.workloads.toSorted((a, b) => b.count - a.count);
-  const crowd =
-    largest !== undefined && largest.count > scenario.topology.queues.length ? largest : undefined;
-  const message = `the run needs about ${formatGib(leastBytes)} to ${formatGib(mostBytes)} of memory, and Node.js ${heap}`;
-  const shrink = crowd ? `lower the count of "${crowd.name}"` : 'simulate fewer queues and clients';
-  const { kind: _kind, ...warning } = createProblem(scenario.source, crowd?.line ?? 1, message);
+  const estimate = estimateHeap(scenario);
+  const mostBytes = estimate.bytes * FAULT_HEAP_FACTOR;
+  const { line, cause, shrink } = findLargestPart(scenario, estimate);
+  const message = `${cause}the run needs about ${formatGib(estimate.bytes)} to ${formatGib(mostBytes)} of memory, and Node.js ${heap}`;
+  const { kind: _kind, ...warning } = createProblem(scenario.source, line, message);
   return {
     ...warning,
     hint: `${shrink}, or raise the heap: NODE_OPTIONS=--max-old-space-size=${Math.ceil(mostBytes / GIB) * 1_024}`,
   };
+}
+
+function findLargestPart(
+  scenario: Scenario,
+  { bytes, backlogBytes, waitingBytes, waiting }: HeapEstimate,
+): { readonly line: number; readonly cause: string; readonly shrink: string } {
+  const { workloads, topology } = scenario;
+  if (waitingBytes > bytes / 2)
+    return {
+      line: workloads.find(isPublisher)!.line,
+      cause: `${formatNumber(countPlannedMessages(scenario))} messages leave ${formatNumber(waiting.copies)} copies in ${formatCounted(waiting.queues, 'queue')} without a consumer, so `,
+      shrink: 'publish fewer messages',
+    };
+  if (backlogBytes > bytes / 2) {
+    const filled = topology.queues.filter((queue) => queue.backlog !== undefined);
+    const messages = filled.reduce((sum, { backlog }) => sum + backlog!.messages, 0);
+    return {
+      line: filled[0]!.line,
+      cause: `the queues start with ${formatNumber(messages)} messages, so `,
+      shrink: 'lower the backlogs',
+    };
+  }
+  const [largest] = workloads.toSorted((a, b) => b.count - a.count);
+  return largest !== undefined && largest.count > topology.queues.length
+    ? { line: largest.line, cause: '', shrink: `lower the count of "${largest.name}"` }
+    : { line: 1, cause: '', shrink: 'simulate fewer queues and clients' };
 }
 
 function formatGib(bytes: number): string {

@@ -129,6 +129,7 @@ export class OpenRun {
       createCluster,
       fastForward: plan,
       onStage: options.onStage,
+      isOutOfMemory: options.isOutOfMemory,
       formsInSlices: options.formsInSlices === true,
       countsMetrics: options.countsMetrics === true,
       takesInventory: options.takesInventory === true && !hasLargeCluster(scenario),

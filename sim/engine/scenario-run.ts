@@ -53,6 +53,8 @@ export interface RunOptions extends SimulateOptions {
   readonly checkpoint?: () => Promise<unknown>;
   /** Collects `rehearsal`, so that a recovery need not repeat the run for its inventory. The run stays the same. */
   readonly takesInventory?: boolean;
+  /** Asked now and then. True ends the run as a limit does. */
+  readonly isOutOfMemory?: () => boolean;
   /** The caller forms the cluster, with `formOn`. */
   readonly formsInSlices?: boolean;
   /** Does each step of a run in slices, from forming the cluster to the analysis. It may abandon one and throw. */

@@ -5,6 +5,7 @@ import { readPackageVersion } from './package.ts';
 import type { RunWithHistory, RunOptions } from './scenario-run.ts';
 import { runToVerdict, simulateInSlices as inSlicesAs } from './run-to-verdict.ts';
 import { requireHeap } from './heap-check.ts';
+import { isHeapNearlyFull } from './heap-watch.ts';
 
 /** Runs a scenario with one seed to its verdict. `app/api/simulate.ts` lists what it throws. */
 export function simulate(scenario: Scenario, options: RunOptions = {}): RunWithHistory {
@@ -12,7 +13,7 @@ export function simulate(scenario: Scenario, options: RunOptions = {}): RunWithH
   if (!isScenario(scenario))
     throw new TypeError('simulate takes one scenario, from loadScenario(FILE) or defineScenario({ ... })');
   requireHeap(scenario);
-  return runToVerdict(readPackageVersion(), scenario, options);
+  return runToVerdict(readPackageVersion(), scenario, { isOutOfMemory: isHeapNearlyFull, ...options });
 }
 
 /**
@@ -25,5 +26,10 @@ export async function simulateInSlices(
   isInterrupted: () => Promise<boolean>,
 ): Promise<RunWithHistory> {
   requireHeap(scenario);
-  return inSlicesAs(readPackageVersion(), scenario, options, isInterrupted);
+  return inSlicesAs(
+    readPackageVersion(),
+    scenario,
+    { isOutOfMemory: isHeapNearlyFull, ...options },
+    isInterrupted,
+  );
 }

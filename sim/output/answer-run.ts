@@ -91,6 +91,7 @@ export function* answerRun(
     describeFates(tabulateDamage(metrics), findPublisherWords(result)),
     listeners.keyEvents,
   );
+  const canRerun = facts.brokenOff?.limit !== 'memory';
   let texts: MessageTexts | undefined;
   return {
     ...explained,
@@ -109,12 +110,17 @@ export function* answerRun(
           allLanes: buildAllLanes(facts, metrics, result, ledger.traffic),
           commandLines: facts.commandLines,
           resourceSeries: facts.resourceSeries,
-          ...(texts ??= describeMessages((listen) => rerun(listen, onProgress), ledger, stepLog, {
-            journal: facts.journal,
-            groups,
-            workSources: metrics.workSources,
-            classifyGroup: (group) => classifyGroup(group, result.messages),
-          })),
+          ...(texts ??= describeMessages(
+            canRerun ? (listen) => rerun(listen, onProgress) : null,
+            ledger,
+            stepLog,
+            {
+              journal: facts.journal,
+              groups,
+              workSources: metrics.workSources,
+              classifyGroup: (group) => classifyGroup(group, result.messages),
+            },
+          )),
           endUs: facts.endUs,
           replayCommand,
           version,
@@ -210,7 +216,7 @@ interface MessageTexts {
  * these messages are logged.
  */
 function describeMessages(
-  rerun: RunAnswerOptions['rerun'],
+  rerun: RunAnswerOptions['rerun'] | null,
   ledger: Ledger,
   log: StepLog,
   sources: Omit<FlowSources, 'log' | 'publisherName'>,
@@ -218,7 +224,7 @@ function describeMessages(
   const { journal, groups } = sources;
   const ids = ledger.interestingIds(livesOfGroup);
   const hasLife = haveLives(ids);
-  if (!log.isComplete && groups.length > 0) {
+  if (rerun !== null && !log.isComplete && groups.length > 0) {
     let livesLog: StepLog | undefined;
     const second = rerun((copy) => {
       livesLog = new StepLog(copy, log.kinds, hasLife);

@@ -272,7 +272,7 @@ export const messageOutcomes = ['lost', 'duplicated', 'reordered', 'stuck', 'mis
 export type MessageOutcome = (typeof messageOutcomes)[number];
 
 /** Limits that can end a run. `interrupt`: the user ended it. */
-export type LimitName = 'events' | 'virtual_time' | 'messages' | 'interrupt';
+export type LimitName = 'events' | 'virtual_time' | 'messages' | 'memory' | 'interrupt';
 
 export const nodeStates = ['running', 'paused', 'stopped', 'down', 'frozen', 'booting'] as const;
 export const queueStates = ['running', 'syncing', 'down', 'stopped', 'crashed'] as const;

@@ -33,6 +33,8 @@ export interface RunEnding extends PerformedChaos {
   readonly events: number;
   /** The limit that ended the run early; null if the run came to its end. */
   readonly limitReached: LimitName | null;
+  /** The queues at the moment when the run ran out of memory. */
+  readonly queuesAtLimit?: Observation['queues'];
   /** The time until the workloads were closed, or until a limit ended the run. */
   readonly durationUs: number;
   /** The time at which the run ended, after the drain. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkHeap, listHeapWarnings } from '../../sim/engine/heap-check.ts';
+import { simulate } from '../../sim/engine/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 
 const load = (count: number, consume: string, more = '') =>
@@ -23,4 +24,48 @@ test('a run with written limits only gets a warning', () => {
 test('check warns of a scenario that needs several GB', () => {
   expect(listHeapWarnings(load(10_000, 'queue: jobs'))).toEqual([]);
   expect(listHeapWarnings(load(100_000, 'queue: jobs'))).toHaveLength(1);
+});
+
+const backlogs = (queue: string) =>
+  loadText(
+    'full.yaml',
+    `name: full\nrabbitmq: "3.13"\nnodes: [a, b, c]\nqueues: [${['x', 'y', 'z'].map((name) => `{ name: ${name}, backlog: 4000000${queue} }`).join()}]`,
+  );
+
+test('backlogs count together, unless quorum queues hold them', () => {
+  expect(listHeapWarnings(backlogs(''))).toMatchObject([
+    { line: 4, message: expect.stringContaining('12,000,000') },
+  ]);
+  expect(listHeapWarnings(backlogs(', type: quorum'))).toEqual([]);
+});
+
+const broadcast = (consume: string, more = '') =>
+  loadText(
+    'feed.yaml',
+    `name: feed\nrabbitmq: "4.2"\nnodes: [mq1]\n${more}\nworkloads:
+  - { name: feed, publish: { exchange: amq.fanout, rate: 500/s, start: 2s, stop: 202s } }
+  - { name: screen, count: 200, consume: { queue: "s-{n}", bind: [{ exchange: amq.fanout }], ${consume} } }`,
+  );
+
+test('each copy counts that waits in a queue whose consumer has left', () => {
+  const [warning] = listHeapWarnings(broadcast('declare: { durable: true }, stop: 102s'));
+  expect(warning?.message).toContain('10,000,000 copies in 200 queues');
+});
+
+test.each([
+  ['stays', 'declare: { durable: true }', ''],
+  ['takes its queue along', 'declare: { exclusive: true }, stop: 1s', ''],
+  ['has a length limit', 'declare: { durable: true, arguments: { x-max-length: 9 } }, stop: 1s', ''],
+  ['has left a node that can raise an alarm', 'declare: { durable: true }, stop: 1s', 'memory: 1GB'],
+])('no copies count for a consumer that %s', (_, consume, more) => {
+  expect(listHeapWarnings(broadcast(consume, more))).toEqual([]);
+});
+
+test('a run that is out of memory stops without a verdict, and names its longest queues', () => {
+  const [scenario] = broadcast('declare: { durable: true }, stop: 1s', 'limits: { messages: 1000 }');
+  const { result } = simulate(scenario!, { isOutOfMemory: () => true });
+  expect(result).toMatchObject({
+    verdict: 'unknown',
+    failures: [{ limit: 'memory', observed: expect.stringMatching(/\d in "s-\d+"/) }],
+  });
 });

@@ -48,9 +48,12 @@ export function gatherFacts(
   };
 }
 
+const LONGEST_QUEUES_MAX = 3;
+
 function describeReachedLimit({
   scenario: { limits },
   limitReached: limit,
+  queuesAtLimit = {},
   endUs,
 }: EndedRun): BrokenOff | null {
   if (limit === null) return null;
@@ -58,9 +61,15 @@ function describeReachedLimit({
     events: `${limits.events}`,
     virtual_time: `${limits.virtualTimeUs / 1_000_000}s`,
     messages: `${limits.messages}`,
+    memory: '',
     interrupt: '',
   };
-  return { limit, value: values[limit], timeUs: endUs };
+  const longestQueues = Object.entries(queuesAtLimit)
+    .map(([name, queue]) => ({ name, messages: queue.messages_ready + queue.messages_unacknowledged }))
+    .filter(({ messages }) => messages > 0)
+    .toSorted((a, b) => b.messages - a.messages)
+    .slice(0, LONGEST_QUEUES_MAX);
+  return { limit, value: values[limit], timeUs: endUs, longestQueues };
 }
 
 /** The rules by which processes decided, and the rules that the causes cite, in the order of the registry. */

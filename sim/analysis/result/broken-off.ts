@@ -6,4 +6,6 @@ export interface BrokenOff {
   readonly limit: LimitName;
   readonly value: string;
   readonly timeUs: number;
+  /** The queues with the most messages, if the run ran out of memory. */
+  readonly longestQueues: readonly { readonly name: string; readonly messages: number }[];
 }

@@ -23,7 +23,7 @@ import { addSettingCaveats } from './with-setting-caveats.ts';
 
 /** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
 export interface RunListener {
-  /** True if a single run is refused when it is certain to stop at the default limit of messages. */
+  /** True if a scenario is refused when it would stop at a default limit. */
   readonly needsVerdict?: boolean;
   /** True if somebody will read the comparison of a matrix, which is then worth extra seeds. */
   readonly showsComparison?: boolean;

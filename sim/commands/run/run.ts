@@ -31,7 +31,7 @@ import { repeatForReport } from './repeat-for-report.ts';
 import { type RunListener, SetRunner } from './run-sets.ts';
 import type { RunbookStep } from './runbook/try-runbook.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
-import { refuseBeyondMessageLimit, refuseBeyondTimeLimit } from './default-limits.ts';
+import { refuseOversized } from '../../engine/oversized.ts';
 
 /** One scenario, or one cell of its matrix, over all its seeds. */
 export interface ConfigurationResult {
@@ -105,9 +105,7 @@ export function runScenarios(
   const request = { ...given, remedies: kind !== 'matrix' && given.remedies !== false };
   return runFeature(async function* (session): AsyncFeature<InternalRunsResult> {
     const plan = await buildRunPlan(kind, request, session, listener.showsComparison);
-    if (listener.needsVerdict === true) refuseBeyondTimeLimit(plan.sets.map((set) => set.plan.scenario));
-    if (listener.needsVerdict === true && plan.total === 1)
-      yield* refuseBeyondMessageLimit(plan.sets[0]!.plan);
+    if (listener.needsVerdict === true) refuseOversized(plan.sets.map((set) => set.plan.scenario));
     listener.onPlan?.(plan);
     if (kind === 'matrix') requireMatrix(plan);
     const cache =

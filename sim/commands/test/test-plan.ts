@@ -1,5 +1,5 @@
 /** Plans the cases of a test run: the cells of every file, filtered by name, and of these the part of one shard. */
-import { requireHeap } from '../../engine/heap-check.ts';
+import { refuseOversized } from '../../engine/oversized.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCell, formatCellValues, type PlannedSet, planChecks } from '../../runs/plan.ts';
@@ -56,7 +56,7 @@ export function planTests(
     throw new UsageError(`no scenario matches ${patterns.map((each) => `"${each}"`).join(' or ')}`);
   // Oversized cases are only refused after the shard is selected. Shards may have different heaps, and must still
   // divide the cases in the same way.
-  const mine = (shard === null ? wanted : selectShard(wanted, shard)).map(refuseOversized);
+  const mine = (shard === null ? wanted : selectShard(wanted, shard)).map(checkSize);
   if (!varyFaults) return mine;
   return mine.map((file) => ({
     ...file,
@@ -80,9 +80,9 @@ export function listSuiteFiles(
   }));
 }
 
-function refuseOversized(file: PlannedFile): PlannedFile {
+function checkSize(file: PlannedFile): PlannedFile {
   try {
-    for (const { plan } of file.cases) requireHeap(plan.scenario);
+    refuseOversized(file.cases.map(({ plan }) => plan.scenario));
     return file;
   } catch (error) {
     if (error instanceof ScenarioError) return { ...file, error, cases: [] };

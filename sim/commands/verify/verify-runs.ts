@@ -2,6 +2,7 @@
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import { refuseOversized } from '../../engine/oversized.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { planChecks } from '../../runs/plan.ts';
@@ -115,8 +116,9 @@ function listRefutations({ result, judgement }: ScenarioRun): readonly CheckedEx
   return failed.filter(({ isUndecided }) => !isUndecided);
 }
 
-/** Throws the error of a cluster that cannot form, and internal errors. */
+/** Throws the error of a scenario that is too large or whose cluster cannot form, and internal errors. */
 export async function* runSets(sets: readonly VerifiedSet[], session: Session): AsyncFeature<void> {
+  refuseOversized(sets.map(({ subject }) => subject.scenario));
   yield* runEach(listJobs(sets), {
     getRerun:
       ({ set, seed }) =>

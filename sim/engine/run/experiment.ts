@@ -66,6 +66,8 @@ export interface ExperimentOptions {
   readonly fastForward?: FastForwardPlan | undefined;
   /** True: the constructor leaves forming the cluster to `formOn`, because that takes seconds for a large one. */
   readonly formsInSlices?: boolean;
+  /** Asked between slices. True ends the run as a limit does. */
+  readonly isOutOfMemory?: (() => boolean) | undefined;
   /** Called before the first event, so that the caller can subscribe to the journal. */
   prepare?(simulation: Simulation): void;
   /** Called when a stage of a rehearsal begins. */
@@ -131,6 +133,8 @@ export class OpenExperiment {
   private readonly observations: Observation[] = [];
   private changeWatch: ChangeWatch | null = null;
   private messages = 0;
+  /** The number of events at which the heap is looked at next. */
+  private nextHeapCheck = SLICE_EVENTS;
   private settlingFromUs: number | null = null;
   private drainFromUs: number | null = null;
   private durationUs: number | null = null;
@@ -409,6 +413,7 @@ export class OpenExperiment {
       events: this.events,
       originUs: this.originUs,
       limitReached: this.limitReached,
+      ...(this.limitReached === 'memory' && { queuesAtLimit: this.observe().queues }),
       durationUs: this.durationUs ?? this.nowUs,
       settlingFromUs: this.settlingFromUs,
       drainFromUs: this.drainFromUs,
@@ -560,7 +565,15 @@ export class OpenExperiment {
     if (eventsLeft() <= 0) throw new LimitReached('events');
     if (this.messages >= limits.messages) throw new LimitReached('messages');
     if (simulation.nowUs >= lastUs) throw new LimitReached('virtual_time');
+    if (this.isOutOfMemory()) throw new LimitReached('memory');
     this.options.progress?.(this.nowUs, simulation.eventsExecuted);
+  }
+
+  /** Most slices are short, so the heap is only looked at after a number of events. */
+  private isOutOfMemory(): boolean {
+    if (this.events < this.nextHeapCheck) return false;
+    this.nextHeapCheck = this.events + SLICE_EVENTS;
+    return this.options.isOutOfMemory?.() === true;
   }
 
   private enter(name: ExperimentPhase): void {

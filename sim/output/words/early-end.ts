@@ -2,23 +2,26 @@
 import type { Workload } from '../../scenario/workload-model.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Failure, MessageMetrics } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from './phrases.ts';
+import { formatCounted, formatNumber, quote } from './phrases.ts';
 import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 
 /** The reached limit as a failure of the result. */
 export function toLimitFailure(brokenOff: BrokenOff, line: number): Failure {
-  const isInterrupt = brokenOff.limit === 'interrupt';
-  return {
-    line,
-    expected: isInterrupt ? 'the run comes to its end' : `the run ends within ${formatLimit(brokenOff)}`,
-    observed: isInterrupt ? interruptText(brokenOff) : `reached at ${brokenOff.timeUs / 1_000_000} s`,
-    limit: brokenOff.limit,
-  };
+  const { limit, timeUs } = brokenOff;
+  if (limit === 'interrupt')
+    return { line, expected: 'the run comes to its end', observed: interruptText(brokenOff), limit };
+  const observed = `reached at ${timeUs / 1_000_000} s${formatLongestQueues(brokenOff)}`;
+  return { line, expected: `the run ends within ${formatLimit(brokenOff)}`, observed, limit };
 }
 
 export function describeStop(brokenOff: BrokenOff): string {
   if (brokenOff.limit === 'interrupt') return `was ${interruptText(brokenOff)}`;
-  return `hit ${formatLimit(brokenOff)} at ${brokenOff.timeUs / 1_000_000} s`;
+  return `hit ${formatLimit(brokenOff)} at ${brokenOff.timeUs / 1_000_000} s${formatLongestQueues(brokenOff)}`;
+}
+
+function formatLongestQueues({ longestQueues }: BrokenOff): string {
+  const queues = longestQueues.map(({ name, messages }) => `${formatNumber(messages)} in ${quote(name)}`);
+  return queues.length === 0 ? '' : ` (most waiting messages: ${queues.join(', ')})`;
 }
 
 function interruptText({ timeUs }: BrokenOff): string {
@@ -26,7 +29,7 @@ function interruptText({ timeUs }: BrokenOff): string {
 }
 
 function formatLimit({ limit, value }: BrokenOff): string {
-  return `limits.${limit} = ${value}`;
+  return limit === 'memory' ? "the limit of Node.js's heap" : `limits.${limit} = ${value}`;
 }
 
 /**

@@ -66,3 +66,11 @@ const QUICKLY_ANALYSED = 1_000;
 export function isSlowToAnalyse({ topology, workloads }: Scenario): boolean {
   return workloads.reduce((sum, { count }) => sum + count, topology.queues.length) > QUICKLY_ANALYSED;
 }
+
+/** True if the scenario gives a node the size of its memory or disk, or has a step that fills one of them. */
+export function mayRaiseAlarm({ nodes, chaos }: Scenario): boolean {
+  return (
+    nodes.some(({ disk, memoryBytes }) => disk.freeBytes !== null || memoryBytes !== undefined) ||
+    chaos.some(({ action }) => action.verb === 'fill_disk' || action.verb === 'fill_memory')
+  );
+}
