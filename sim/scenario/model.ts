@@ -61,6 +61,8 @@ export interface Scenario {
   readonly statedRelease?: string;
   /** True if the file has no `rabbitmq`, so that nodes without a version of their own run the default. */
   readonly isVersionAssumed?: true;
+  /** True if `rabbitmq` is only a major version, which stands for its first series. */
+  readonly isMajorOnly?: true;
   /** Metadata store of the cluster; absent if the file does not name one. */
   readonly metadataStore?: 'mnesia' | 'khepri';
   /** Feature flags that are enabled at first. If absent, all flags of a new cluster are enabled. */

@@ -21,7 +21,7 @@ import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 
 export type VersionFacts = Pick<
   Scenario,
-  'rabbitmq' | 'patchRelease' | 'isVersionAssumed' | 'nodes' | 'chaos' | 'statefulSet'
+  'rabbitmq' | 'patchRelease' | 'isVersionAssumed' | 'isMajorOnly' | 'nodes' | 'chaos' | 'statefulSet'
 >;
 
 export const UNVERIFIED_RELEASE = 'whether the real release behaves as modelled';
@@ -31,7 +31,20 @@ export function listScenarioVersionCaveats(
   scenario: VersionFacts,
   rules: readonly string[],
 ): readonly RunCaveat[] {
-  return [...listVersionCaveats(scenario, rules), ...describePatchBugs(scenario, rules)];
+  return [
+    ...describeMajorOnly(scenario),
+    ...listVersionCaveats(scenario, rules),
+    ...describePatchBugs(scenario, rules),
+  ];
+}
+
+/** As the tag of an image, a major version stands for its newest series. */
+function describeMajorOnly({ isMajorOnly, rabbitmq = '' }: VersionFacts): readonly RunCaveat[] {
+  if (isMajorOnly !== true) return [];
+  const [major] = rabbitmq.split('.');
+  return [
+    `RabbitMQ ${rabbitmq} was simulated, because "rabbitmq: ${major}" names no series. Write the one that you run.`,
+  ];
 }
 
 /** One caveat if a cause cites a rule that this version is only assumed to share with another. */

@@ -59,6 +59,9 @@ export function buildTimeBounds(
   return converted === null ? [] : buildBounds(at, converted, metrics, forms);
 }
 
+/** A comparison, and all that follows it if that is a number with a unit, or a time such as `00:01:30`. */
+const BOUND_WITH_UNIT = /^([<>=!]{0,2}\s{0,9}-?)(\d[^a-zµ:]{0,40}[a-zµ:].{0,100})$/i;
+
 /** The bound with plain numbers in place of quantities; null if a unit is wrong. */
 function convertUnits(
   at: Checker,
@@ -71,10 +74,10 @@ function convertUnits(
   const convert = <Value>(value: Value): Value | string =>
     typeof value !== 'string'
       ? value
-      : value.replace(/(?:\d[\d.]{0,30} ?[a-z]{1,30}\s*){1,4}$/i, (quantity) => {
+      : value.trim().replace(BOUND_WITH_UNIT, (_, comparison: string, quantity: string) => {
           const base = parseQuantity(kind, respellQuantity(kind, quantity.replaceAll(' ', '')));
           if (base === undefined) wrong.push(quantity);
-          return String(toNumber(base ?? 0));
+          return comparison + String(toNumber(base ?? 0));
         });
   const converted =
     typeof written === 'object' ? { min: convert(written.min), max: convert(written.max) } : convert(written);

@@ -49,7 +49,7 @@ export function buildOutage(at: Checker, written: WrittenBound): readonly Bound[
   // The scorecard shows no outage as "none".
   const bounds = buildTimeBounds(at, written === 'none' ? 0 : written, [], OUTAGE_FORMS);
   const texts = typeof written === 'object' ? [written.min, written.max] : [written];
-  const bare = texts.map(String).find((text) => /^[^a-z]*[1-9][^a-z]*$/i.test(text));
+  const bare = texts.map(String).find((text) => /^[^a-z:]*[1-9][^a-z:]*$/i.test(text));
   const exact = bounds.find(({ comparison, than }) => comparison === '=' && than !== 0);
   if (bounds.length > 0 && bare !== undefined) at.problem('an outage needs a unit', OUTAGE_FORMS);
   else if (exact !== undefined)

@@ -1,4 +1,5 @@
 /** Builds a scenario from the written file, in the order in which a reader would check it. */
+import { readSourceText } from '../text/document.ts';
 import type { ChaosRow, Scenario, Proxy } from '../model.ts';
 import { listRoles } from '../chaos/action-nodes.ts';
 import { chooseMetadataStore } from '../predictions/metadata-store.ts';
@@ -94,6 +95,7 @@ export function buildScenario(
     source,
     ...(rabbitmq !== undefined && rabbitmq !== DEFAULT_VERSION && { rabbitmq }),
     ...(rabbitmq === undefined && { isVersionAssumed: true as const }),
+    ...(/^\d$/.test(readSourceText(checker.file.document, ['rabbitmq'])) && { isMajorOnly: true as const }),
     ...patchRelease,
     ...(metadataStore !== undefined && { metadataStore }),
     ...(featureFlags !== undefined && { featureFlags }),

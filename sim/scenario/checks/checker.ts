@@ -363,6 +363,13 @@ export class Checker {
     if (names.numbered.has(name)) return `each client has its own, such as ${numberClient(name, 1)}`;
     if (name.includes(CLIENT_NUMBER))
       return `${CLIENT_NUMBER} stands for the client number, and is only valid in a workload with a count`;
+    const listed = name.split(/[\s,;]+/).filter((each) => each !== '');
+    if (
+      listed.length > 1 &&
+      listed.some((each) => sets.some((set) => set.has(each))) &&
+      (/[,;]/.test(name) || kinds.includes('node'))
+    )
+      return `this is read as one name: for a list, write [${listed.join(', ')}]`;
     if (kinds.includes('exchange') && names.queue.has(name))
       return `"${name}" is a queue: omit the exchange and use it as the routing_key`;
     if (this.path.at(-1) === 'leader_of' && /metadata|khepri/i.test(name)) return `write ${METADATA_STORE}`;

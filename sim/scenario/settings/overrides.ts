@@ -4,7 +4,7 @@
  *
  * A path consists of keys with dots between them. Some keys contain dots (`config.vm_memory_high_watermark.relative`,
  * `policies.ha.all.priority`); then the longest existing key counts. An element of a list is given by its number, from
- * 0, or by its `name`. `+` adds a new element at the end. The value `!unset` removes a key
+ * 0, or by its `name` or `vhost/name`. `+` adds a new element at the end. The value `!unset` removes a key
  * or an element.
  */
 import { isMap, isNode, isSeq, Pair, Scalar, YAMLMap, YAMLSeq, type Node } from 'yaml';
@@ -139,6 +139,9 @@ export function setPath(
   return problem;
 }
 
+/** Baselines put quotes around a name that has a dot. */
+const QUOTED_NAME = /(?<=\.)"([^".]*\.[^"]*)"(?=\.|$)/g;
+
 /** Adds each key and index on the way to `followed`. */
 function followAndSet(
   document: SourceDocument,
@@ -147,7 +150,7 @@ function followAndSet(
   removes: boolean,
   followed: (string | number)[],
 ): PathProblem | undefined {
-  const steps = path.split('.');
+  const steps = path.replaceAll(QUOTED_NAME, '$1').split('.');
   if (steps.some((step) => step === '' || step === '__proto__'))
     return { message: `"${path}" is not a valid path` };
   let node: unknown = document.yaml.contents;
@@ -161,7 +164,7 @@ function followAndSet(
       followed.push(found.key);
       const last = at + found.length === steps.length;
       const pair = map.items.find((each) => readKeyText(each) === found.key);
-      if (found.key === 'name') namesOfLists.delete(document);
+      if (found.key === 'name' || found.key === 'vhost') namesOfLists.delete(document);
       if (removes && (last || pair === undefined)) {
         map.items = map.items.filter((each) => each !== pair);
         return undefined;
@@ -237,10 +240,18 @@ function indexPlacesByName(document: SourceDocument, list: YAMLSeq): ReadonlyMap
   if (!namesOfLists.has(document)) namesOfLists.set(document, new Map());
   const index = getOrInsert(namesOfLists.get(document)!, list, () => ({ places: new Map(), indexed: 0 }));
   for (; index.indexed < list.items.length; index.indexed++) {
-    const name = readName(list.items[index.indexed]);
-    if (!index.places.has(name)) index.places.set(name, index.indexed);
+    for (const name of listNames(list.items[index.indexed]))
+      if (!index.places.has(name)) index.places.set(name, index.indexed);
   }
   return index.places;
+}
+
+/** Results write an entry of another virtual host as `vhost/name`. */
+function listNames(item: unknown): readonly unknown[] {
+  const [name, vhost] = [readName(item), isMap(item) ? item.get('vhost') : undefined];
+  return typeof name === 'string' && typeof vhost === 'string' && vhost !== '/'
+    ? [name, `${vhost}/${name}`]
+    : [name];
 }
 
 function readName(item: unknown): unknown {

@@ -56,10 +56,19 @@ export function readHaproxyText(text: string, context: HaproxyContext): readonly
   return proxies;
 }
 
+const WORD_OR_COMMENT = /(?:"[^"]*"|'[^']*'|\\.|[^\s#])+|#.*/g;
+
+/** The words of a line, without its comment. HAProxy removes quotes, and the backslash before a space or a `#`. */
+export function splitHaproxyWords(line: string): ConfigLine {
+  return (line.match(WORD_OR_COMMENT) ?? [])
+    .filter((word) => !word.startsWith('#'))
+    .map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'|\\([ #"'])/g, '$1$2$3'));
+}
+
 function splitSections(text: string, context: HaproxyContext): readonly HaproxySection[] {
   const sections: HaproxySection[] = [];
   for (const written of text.split('\n')) {
-    const line: ConfigLine = written.replace(/#.*/, '').match(/\S+/g) ?? [];
+    const line = splitHaproxyWords(written);
     const [first, ...rest] = line;
     if (first === undefined) continue;
     const section = sections.at(-1);

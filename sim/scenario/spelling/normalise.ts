@@ -28,7 +28,7 @@ import {
   STEP_SPELLINGS,
   type StepMeaning,
 } from '../values/spellings.ts';
-import { isHaproxyText, readHaproxyText } from './haproxy-text.ts';
+import { isHaproxyText, readHaproxyText, splitHaproxyWords } from './haproxy-text.ts';
 import { PauseLines } from './pause-lines.ts';
 import { chooseStepMeaning } from './step-meaning.ts';
 
@@ -192,8 +192,8 @@ class Normaliser implements DocumentSpelling {
   private locateLine(block: Scalar, words: readonly string[]): Place {
     const { document } = this;
     const [from = 0, to = 0] = (document.foreign.has(block) ? null : block.range) ?? [];
-    const found = [...document.text.slice(from, to).matchAll(/[^\s#][^#\n]*/g)].find(
-      ([line]) => line.trim().split(/\s+/).join(' ') === words.join(' '),
+    const found = [...document.text.slice(from, to).matchAll(/\S.*/g)].find(
+      ([line]) => words.length > 0 && splitHaproxyWords(line).join(' ') === words.join(' '),
     );
     return found ? locateOffset(document, from + found.index) : locateNode(document, block);
   }

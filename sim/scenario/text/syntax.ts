@@ -81,6 +81,8 @@ function toProblem(text: string, error: YAMLError, isFirst: boolean): SyntaxProb
   const [offset] = error.pos;
   const said = error.message.split(' at line ')[0] ?? error.message;
   const message = plainWords.get(said) ?? said;
+  const bound = findUnquotedBound(text, offset);
+  if (bound !== undefined) return bound;
   switch (error.code) {
     case 'TAB_AS_INDENT':
       return { offset, message: 'YAML must be indented with spaces, not tabs' };
@@ -106,6 +108,23 @@ function toProblem(text: string, error: YAMLError, isFirst: boolean): SyntaxProb
       return misplaced ?? { offset, message, ...suggestSpace(text, offset) };
     }
   }
+}
+
+const unquotedBound = /: +((?:>=?|!=) *(?:\d[\w.:]*(?: [a-z]+)?|[a-z_]+))(?= *(?:[,}#\r]|$))/g;
+
+/** Explains `published: >= 10`. Without quotes, `< 10` is valid, so people write the other comparisons alike. */
+function findUnquotedBound(text: string, offset: number): SyntaxProblem | undefined {
+  const start = findLineStart(text, offset);
+  for (const { index, 0: whole, 1: bound = '' } of readLine(text, offset).matchAll(unquotedBound)) {
+    const end = start + index + whole.length;
+    if (offset < end - bound.length || offset > end) continue;
+    return {
+      offset: end - bound.length,
+      message: `a value that starts with ${bound[0]} needs quotes in YAML`,
+      hint: `write "${bound}"`,
+    };
+  }
+  return undefined;
 }
 
 /** Explains text that is not valid where it appears. `isFirst`: there was no earlier error. */
@@ -199,9 +218,17 @@ export function describeMissingSpace(key: string): string {
   return `add a space after the colon: "${key}: ..."`;
 }
 
+const oddSpace = /[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000\ufeff]/;
+
+/** The code point of the first character that only looks like a space, or that is invisible. */
+export function findOddSpace(text: string): string | undefined {
+  const [found] = oddSpace.exec(text) ?? [];
+  return found && formatCodePoint(found);
+}
+
 /** Characters that look like YAML's own. The first group of each pattern is the text before the character. */
 const lookAlikes = [
-  { pattern: /()[\u00a0\u1680\u2000-\u200b\u202f\u205f\u3000\ufeff]/, what: 'looks like a space' },
+  { pattern: oddSpace, what: 'looks like a space' },
   { pattern: /^([ \t]*)[\u2010-\u2015\u2022\u2212]/, what: 'looks like a hyphen' },
   { pattern: /([:,[{][ \t]*)[\u00ab\u00bb\u2018-\u201f]/, what: 'looks like a quote' },
   { pattern: /^([ \t]*(?:- +)*[\w.-]+)\uff1a/, what: 'looks like a colon' },

@@ -138,6 +138,10 @@ export function suggestQuantity(quantity: Quantity, text: string): string | unde
     .replace(/[,;]$/, '')
     .replace(/,(?=\d{1,2}(?!\d))/, '.');
   // In a bandwidth, a capital B stands for bytes.
-  const forms = [plain, plain.replaceAll(' ', ''), ...(quantity === bandwidth ? [] : [plain.toLowerCase()])];
+  const forms = [
+    plain,
+    plain.replaceAll(/\s/g, ''),
+    ...(quantity === bandwidth ? [] : [plain.toLowerCase()]),
+  ];
   return forms.map((form) => respellQuantity(quantity, form)).find((form) => quantity.pattern.test(form));
 }

@@ -1,4 +1,5 @@
 /** Schemas of small values. Each converts a value to the engine's units. Its error says what to write instead. */
+import { findOddSpace } from '../text/syntax.ts';
 import * as z from 'zod';
 import type { Duration, FieldTable, FieldValue } from '../model-parts.ts';
 import { compareVersions, knownVersions, parseMinorVersion } from '../../catalog/versions/versions.ts';
@@ -14,7 +15,11 @@ export const queueType = z
 
 /** Formats a value for a message. Strings are quoted, and truncated if they are too long. */
 export function formatValue(value: unknown): string {
-  if (typeof value === 'string') return `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`;
+  if (typeof value === 'string') {
+    const odd = findOddSpace(value);
+    const quoted = `"${value.length > 40 ? `${value.slice(0, 40)}…` : value}"`;
+    return odd === undefined ? quoted : `${quoted} (with ${odd}, which only looks like a space)`;
+  }
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) return 'a list';
   return value === null ? 'nothing' : 'a map';

@@ -114,7 +114,7 @@ const test: Command = {
     'vary-faults': flag('Also end the fault just as the cluster reacts to it, with many seeds'),
     shard: text('Run one shard of the tests: --shard 1/3'),
     bail: {
-      ...text('Skip the remaining scenarios after this many have failed (default: 1)'),
+      ...text('Skip the remaining scenarios after this many have failed; --bail alone means 1'),
       requiresArg: false,
     },
     watch: flag('Watch the files, and rerun the affected scenarios after each change'),
