@@ -40,6 +40,7 @@ const READERS = [
   'sim/tools/incident/logs/',
   'sim/output/document/terminal/width.ts',
   'sim/engine/heap-check.ts',
+  'sim/engine/heap-watch.ts',
   'sim/engine/package.ts',
   'sim/engine/run/handler-module.ts',
   'sim/tools/alerts/alerts.ts',

@@ -55,6 +55,6 @@ function estimateBacklogBytes(scenario: Scenario, queue: Queue): number {
 
 function countMirrors(scenario: Scenario, queue: Queue): number {
   const { 'ha-mode': mode, 'ha-params': params } = findPolicy(scenario, queue)?.definition ?? {};
-  const wanted = mode === 'all' ? Infinity : Array.isArray(params) ? params.length : Number(params ?? 1);
-  return Math.min(wanted, scenario.nodes.length) - 1;
+  const named = Array.isArray(params) ? params.length : Number(params ?? 1);
+  return Math.min(mode === 'all' ? Infinity : named, scenario.nodes.length) - 1;
 }

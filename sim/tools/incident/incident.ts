@@ -62,7 +62,9 @@ async function* explainIncident(
   session: Session,
 ): AsyncFeature<InternalIncidentResult> {
   const given = readInputs(request);
-  const files = given.conf.map((file) => readSettingsFile(file, readText(file)));
+  const files = given.conf
+    .map((file) => ({ file, text: readText(file) }))
+    .map((each, _, all) => readSettingsFile(each, all));
   const written = joinSettings(files);
   const ticktime = Number(written.find(({ key }) => key === 'net_ticktime')?.value ?? Number.NaN);
   const collector = new Collector();

@@ -10,6 +10,8 @@ import {
   rankByDamage,
 } from '../rules/index.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
+import { readTicktimeS } from '../readers/cluster/cluster-rows.ts';
+import { mayDecide } from '../readers/cluster/unread-settings.ts';
 import { listGuessedKeys } from '../readers/cluster/set-rows.ts';
 import { isUncompared } from '../../catalog/versions/old-releases/releases.ts';
 
@@ -32,7 +34,7 @@ export function summariseImport(cluster: ModelledCluster): string {
       ? mark(`RabbitMQ ${version.name}`, deployment?.scenario?.isVersionGuessed)
       : `RabbitMQ ${model.load().statedRelease ?? unmodelled} (simulated as ${version.name})`,
     ...(nodes.length > 1 && metadataStore === 'mnesia'
-      ? [mark(`partition handling ${partitionHandling}`, !knows(cluster, 'partitionHandling'))]
+      ? [mark(`partition handling ${partitionHandling}`, isStrategyAssumed(cluster))]
       : []),
     names.length === 0 ? 'no declared queue' : formatNounWithNames('queue', names),
     clients.length === 0
@@ -40,6 +42,18 @@ export function summariseImport(cluster: ModelledCluster): string {
       : formatCounted(new Set(clients.map((each) => each.name)).size, 'recognised client'),
   ];
   return `${quote(name)}: ${parts.join(', ')}.`;
+}
+
+function isStrategyAssumed(cluster: ModelledCluster): boolean {
+  return (
+    !knows(cluster, 'partitionHandling') ||
+    (cluster.metadataStore === 'mnesia' && mayBeSetElsewhere(cluster, 'cluster_partition_handling'))
+  );
+}
+
+/** For a setting that matters only between nodes. True if a source that was not read could set it. */
+function mayBeSetElsewhere({ deployment, nodes }: ModelledCluster, key: string): boolean {
+  return nodes.length > 1 && deployment?.gaps.some((gap) => mayDecide(gap, key)) === true;
 }
 
 /** The series that the files state, if it runs on the model of another. */
@@ -65,7 +79,10 @@ export function listAssumed(cluster: ModelledCluster): readonly string[] {
       : [`that RabbitMQ ${unmodelled} behaves as ${cluster.version.name}`]),
     ...guesses.filter(({ kind }) => kind !== 'version' || unmodelled === null).map(({ entry }) => entry),
     // Where `audit` cannot tell, the scenario still needs a value.
-    ...(knows(cluster, 'partitionHandling') ? [] : [`partition handling ${cluster.partitionHandling}`]),
+    ...(isStrategyAssumed(cluster) ? [`partition handling ${cluster.partitionHandling}`] : []),
+    ...(mayBeSetElsewhere(cluster, 'net_ticktime')
+      ? [`net_ticktime ${readTicktimeS(cluster.deployment!.settings)}s`]
+      : []),
     ...(knows(cluster, 'policies') ? [] : ['that no other policy applies to the queues']),
     ...(podKeys.length === 0 ? [] : [`the value of ${list(podKeys)}`]),
     ...listUnsimulatedRisks(cluster),

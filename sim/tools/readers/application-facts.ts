@@ -72,6 +72,8 @@ interface AppClient {
   readonly reconnects?: boolean;
   /** Further settings of its framework. */
   readonly settings?: DataMap;
+  /** The modelled settings whose value is a placeholder, is not understood, or differs between profiles. */
+  readonly skippedSettings?: readonly string[];
 }
 
 /** Here and below, a value is absent if it does not matter for this client. */

@@ -45,7 +45,8 @@ import {
 } from '../../catalog/versions/old-releases/additions.ts';
 import { addCodeBindings, routePublishers } from './cluster/code-routes.ts';
 import type { FindingLocation } from '../../analysis/result/finding.ts';
-import { citeLine, type Guess } from './cluster/guess.ts';
+import { listSettingGaps } from './cluster/unread-settings.ts';
+import { citeLine, describeUnreadSources, type Guess } from './cluster/guess.ts';
 
 /** The files of a real cluster. */
 export interface ClusterFiles {
@@ -86,7 +87,7 @@ export function importClusterFiles({
     throw new UsageError('--definitions is required', 'export them with rabbitmqctl export_definitions FILE');
   }
   const files = [...(file === null ? [] : [file]), ...conf];
-  return assembleScenario({
+  const scenario = assembleScenario({
     kubernetes,
     settings,
     definitions: found,
@@ -96,6 +97,10 @@ export function importClusterFiles({
     files,
     flags: files.flatMap((each) => readFlagStatements({ file: each, text: readText(each) })),
   });
+  const unread = listSettingGaps(scenario.settings).map(
+    ({ what, location }) => [what, citeLine(location)] as const,
+  );
+  return { ...scenario, guesses: [...scenario.guesses, ...describeUnreadSources(new Map(unread))] };
 }
 
 /** What has been read from the files of a cluster. */

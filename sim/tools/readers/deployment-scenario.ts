@@ -1,8 +1,8 @@
 /** The model that `init` prints and `audit` examines: a deployment with its code, its scripts and the guesses. */
 import path from 'node:path';
-import { listFew, formatShortList, list } from '../../output/words/phrases.ts';
+import { listFew, formatShortList } from '../../output/words/phrases.ts';
 import type { AuditSource } from './audit-sources.ts';
-import { citeLine, type Guess } from './cluster/guess.ts';
+import { citeLine, describeUnreadSources, type Guess } from './cluster/guess.ts';
 import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';
 import type { Application, AppQueue } from './application-facts.ts';
 import { NO_APPLICATION } from './application/frameworks/settings.ts';
@@ -174,11 +174,5 @@ function describeUnread(
       project.unread.filter(({ isDoubtful }) => !isDoubtful).map(({ location }) => location.file),
     ),
   ]);
-  // They share one entry, which keeps the line beside a verdict short.
-  const entry = `no effect of what was not read: ${list([...places.keys()])}`;
-  return [...places].map(([what, place]) => ({
-    kind: 'not_read',
-    entry,
-    sentence: `Seen, but not read: ${what} (${place}).`,
-  }));
+  return describeUnreadSources(places);
 }

@@ -94,7 +94,11 @@ export async function readChosenSource(
 ): Promise<SourceCluster & { readonly factsFile: string | null }> {
   const { clusters: all, project, factsFile = null } = await readAuditSources(sources, options);
   const clusters = all.filter((each) => each.source !== 'application');
-  const unread = (project?.unread ?? []).map(({ location, message }) => `${location.file}: ${message}`);
+  const unread = (project?.unread ?? []).map(({ location, message, command }) =>
+    command === null
+      ? `${location.file}: ${message}`
+      : `${location.file}: ${message} Pass the output of: ${command}`,
+  );
   if (clusters.length + unread.length === 0) throw createNoClusterError(sources, project!);
   const deployments = rankDeployments(
     clusters.flatMap((each) => (each.source === 'files' ? each.files : [])),

@@ -15,7 +15,7 @@ export type ValueOrigin =
   | { readonly kind: 'read'; readonly location: FindingLocation | null }
   /** Nothing sets the value, and its default is verified. The location is where it would be set. */
   | { readonly kind: 'default'; readonly location: FindingLocation | null }
-  | { readonly kind: 'assumed'; readonly reason: string }
+  | { readonly kind: 'assumed'; readonly reason: string; readonly location?: FindingLocation }
   | { readonly kind: 'unknown'; readonly missing: readonly MissingEvidence[] };
 
 export function readAt(location: FindingLocation | null): ValueOrigin {
@@ -40,5 +40,5 @@ export function explainUnknownOrigin(
 }
 
 export function locate(origin: ValueOrigin): FindingLocation | null {
-  return 'location' in origin ? origin.location : null;
+  return 'location' in origin ? (origin.location ?? null) : null;
 }

@@ -96,7 +96,10 @@ describe('the result', () => {
     });
     expect(
       buildRunResult(
-        parts({ moreFailures: [failure], brokenOff: { limit: 'events', value: '10', timeUs: 5_000_000 } }),
+        parts({
+          moreFailures: [failure],
+          brokenOff: { limit: 'events', value: '10', timeUs: 5_000_000, longestQueues: [] },
+        }),
       ).result.verdict,
     ).toBe('unknown');
   });

@@ -24,5 +24,5 @@ const refused = [
 
 test.each(refused)('manifests and Compose files with %s are refused', (_, text, message) => {
   for (const head of ['kind: RabbitmqCluster', 'services: { a: { image: rabbitmq } }'])
-    expect(() => readSettingsFile('f.yaml', `${head}\n${text}`)).toThrow(message);
+    expect(() => readSettingsFile({ file: 'f.yaml', text: `${head}\n${text}` })).toThrow(message);
 });

@@ -1,11 +1,18 @@
 /** Reads `advanced.config` and `rabbitmq.config`. Settings without a key in `rabbitmq.conf` become a remark. */
 import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 import { classifySetting } from '../../../scenario/queries/classify-setting.ts';
-import { createOrigin, type Data, isDataMap, type Origin } from '../../../scenario/text/document.ts';
+import {
+  createOrigin,
+  type Data,
+  isDataMap,
+  locateOffset,
+  type Origin,
+} from '../../../scenario/text/document.ts';
 import { redactStaticShovel } from '../../../scenario/redaction/definitions.ts';
 import type { ConfSetting } from './conf-file.ts';
 import { type DefinitionFields, readTextField } from './definitions.ts';
 import { readTerms, refuseAt, type Term } from './erlang-terms.ts';
+import { affectsRun, noteUnreadValue } from './unread-settings.ts';
 
 type Pair = readonly [name: string, value: Term];
 
@@ -28,14 +35,21 @@ export function readAdvancedConfig(file: string, text: string): readonly ConfSet
   const applications = readPairs(origin, config, 'applications, such as [{rabbit, [...]}]');
   return applications.flatMap(([application, value]) => {
     const pairs = readPairs(origin, value, `${application} settings, such as [{heartbeat, 60}]`);
-    const settings = pairs.map((pair) => ({ name: pair[0], known: translateSetting(application, pair) }));
+    const settings = pairs.map((pair) => ({
+      name: pair[0],
+      at: pair[1].at,
+      known: translateSetting(application, pair),
+    }));
     const unknown = settings.filter(({ known }) => known === null).map(({ name }) => formatFlowValue(name));
     const remark = `Erlang settings for ${formatFlowValue(application)}: ${unknown.join(', ')}`;
     const mayImport = settings.some(
       ({ name, known }) => known === null && IMPORT_SETTINGS.has(`${application}.${name}`),
     );
     return [
-      ...settings.flatMap(({ known }) => known ?? []),
+      ...settings.flatMap(({ name, at, known }) => {
+        const isNeeded = application === (name === 'net_ticktime' ? 'kernel' : 'rabbit') && affectsRun(name);
+        return known ?? (isNeeded ? noteUnreadValue(name, locateOffset(origin, at)) : []);
+      }),
       ...(unknown.length > 0
         ? [{ key: application, value: '', remark, ...(mayImport && { mayImport }) }]
         : []),
@@ -139,6 +153,7 @@ function toData(term: Term): Data {
   if (term.kind === 'map')
     return Object.fromEntries(term.entries.map(([key, value]) => [readName(key), toData(value)]));
   if (term.kind === 'atom' && ['true', 'false'].includes(term.text)) return term.text === 'true';
+  if (term.kind === 'other') return null;
   if (!('items' in term)) return term.text;
   const entries = term.items.map(toEntry);
   const isTable = term.kind === 'list' && entries.length > 0 && entries.every((entry) => entry !== null);

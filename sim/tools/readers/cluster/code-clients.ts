@@ -91,7 +91,7 @@ function translateConsumer(consumer: AppConsumer): CodeClient {
 }
 
 function combine(source: AppPublisher | AppConsumer, traits: readonly ClientTrait[]): CodeClient {
-  const { name, location, queue, client } = source;
+  const { name, location, queue, client, skippedSettings = [] } = source;
   const merge = (maps: readonly (DataMap | undefined)[]): DataMap =>
     Object.fromEntries(maps.flatMap((map) => Object.entries(map ?? {})));
   const settings = merge([source, ...traits].map((each) => each.settings));
@@ -104,7 +104,10 @@ function combine(source: AppPublisher | AppConsumer, traits: readonly ClientTrai
       ...(Object.keys(settings).length > 0 && { settings }),
       ...merge(traits.map(({ keys }) => keys)),
     },
-    guessed: traits.flatMap(({ guessed }) => guessed ?? []),
+    guessed: [
+      ...traits.flatMap(({ guessed }) => guessed ?? []),
+      ...skippedSettings.filter((key) => !(key in settings)).map((key) => `the setting ${key}`),
+    ],
   };
 }
 

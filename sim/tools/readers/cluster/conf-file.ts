@@ -1,11 +1,12 @@
 /**
  * Reads `rabbitmq.conf`: one `key = value` per line, with comments after `#`. A value is bare, in quotes, or between
- * `'''` over several lines. Included files are not read.
+ * `'''` over several lines. The caller reads included files.
  */
 import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 import { createOrigin, locateOffset } from '../../../scenario/text/document.ts';
 import { type Place, type Problem, ScenarioError } from '../../../scenario/problem.ts';
 import { WITHHELD } from '../../../scenario/redaction/values.ts';
+import type { ProjectGap } from '../project/project.ts';
 import type { DefinitionFields } from './definitions.ts';
 
 export interface ConfSetting {
@@ -21,6 +22,10 @@ export interface ConfSetting {
   readonly shovel?: DefinitionFields;
   /** Comment for a setting that a scenario cannot express. */
   readonly remark?: string;
+  /** Present if it stands for a source or a value that was not read. */
+  readonly gap?: ProjectGap;
+  /** True for an `include` line. `value` is its pattern. */
+  readonly isInclude?: true;
   /** True if it stands for settings that were not read, and that may import definitions. */
   readonly mayImport?: true;
   /** True if the comment warns of a risk to the real cluster, in which case it is also printed. */
@@ -50,7 +55,11 @@ export function readConf(file: string, text: string): readonly ConfSetting[] {
   for (let offset = 0; offset < text.length;) {
     const { setting, problem, end } = readLine(text, offset);
     const place = locateOffset(origin, findFirstNonBlank(text, offset));
-    if (setting !== undefined) settings.set(setting.key, { ...setting, place, isConfLine: true });
+    if (setting !== undefined) {
+      // The later line also decides the place among included files.
+      settings.delete(setting.key);
+      settings.set(setting.key, { ...setting, place, isConfLine: true });
+    }
     if (problem !== undefined) problems.push({ kind: 'syntax', ...place, message: problem });
     offset = end;
   }
@@ -122,7 +131,8 @@ function parseInclude(written: string): ConfSetting {
   return {
     key: `include ${files}`,
     value: files,
-    remark: `include ${formatFlowValue(files)}: included files are not read`,
+    remark: `include ${formatFlowValue(files)}: these files were not read`,
+    isInclude: true,
     mayImport: true,
   };
 }

@@ -1,10 +1,12 @@
-/** Reads Erlang terms: everything that Erlang reads from settings files, except references to functions. */
+/** Reads Erlang terms: everything that Erlang reads from settings files. */
 import { createOrigin, locateOffset, type Origin } from '../../../scenario/text/document.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 
 /** `at` is the offset at which the term begins. */
 export type Term = { readonly at: number } & (
   | { readonly kind: 'atom' | 'string' | 'binary'; readonly text: string }
+  /** A reference to a function, or an improper list. No setting that matters has one. */
+  | { readonly kind: 'other' }
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'list' | 'tuple'; readonly items: readonly Term[] }
   | { readonly kind: 'map'; readonly entries: readonly (readonly [Term, Term])[] }
@@ -13,16 +15,22 @@ export type Term = { readonly at: number } & (
 /** Deepest nesting of terms. Settings are never nested more deeply. */
 const depthMax = 100;
 
-const closers = { '[': ']', '{': '}', '#{': '}', '<<': '>>' } as const;
+const closers = { '[': ']', '{': '}', '#{': '}', '<<': '>>', '(': ')' } as const;
 type OpeningBracket = keyof typeof closers;
 
 const space = /(?:\s|%[^\n]*)+/y;
-const opener = /\[|\{|#\{|<</y;
-const atom = /[a-z][\w@]*/y;
+const opener = /\[|\{|#\s*\{|<<|\(/y;
+const atom = /[a-zß-öø-ÿ][\w@À-ÖØ-öø-ÿ]*/y;
+const reference = /fun\s+(?:[a-z][\w@]*|'[^']*')\s*:\s*(?:[a-z][\w@]*|'[^']*')\s*\/\s*\d+/y;
+/** Between three or more quotes, on lines of its own. */
+const longString = /(?:~[bBsS]?)?("{3,})[ \t]*\r?\n([^]*?)\s*^[ \t]*\1/my;
+/** The prefix of a sigil, such as `~"shop"` or `~s[shop]`, with its opening delimiter. */
+const sigil = /~([bBsS]?)([([{</|'"`#])/y;
+const sigilClosers: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}', '<': '>' };
 const quotedAtom = /'([^'\\]*(?:\\[^][^'\\]*)*)'/y;
 const string = /"([^"\\]*(?:\\[^][^"\\]*)*)"/y;
 const numberWithBase = /([+-]?)(\d{1,2})#([0-9a-z]+(?:_[0-9a-z]+)*)/iy;
-const number = /[+-]?\d+(?:_\d+)*(?:\.\d+(?:e[+-]?\d+)?)?/iy;
+const number = /(?:[+-] *)?\d[\d_]*(?:\.\d[\d_]*(?:e[+-]?\d+)?)?/iy;
 const character = /\$(\\x\{[0-9a-f]+\}|\\x[0-9a-f]{2}|\\[0-7]{1,3}|\\\^?[^]|[^\\])/iy;
 /** Size and type after a part of a binary. */
 const storage = /(?::\d+)?(?:\/[\w:-]+)?/y;
@@ -64,8 +72,11 @@ class TermReader {
   private term(): Term {
     this.take(space);
     const { at } = this;
-    const opened = this.take(opener)?.[0] as OpeningBracket | undefined;
+    const opened = this.take(opener)?.[0].replaceAll(/\s/g, '') as OpeningBracket | undefined;
     if (opened !== undefined) return this.bracketed(opened, at);
+    if (this.take(reference) !== null) return { at, kind: 'other' };
+    const special = this.take(longString)?.[2]?.trim() ?? this.sigil();
+    if (special !== null) return { at, kind: 'string', text: special };
     const quoted = this.take(quotedAtom);
     if (quoted !== null) return { at, kind: 'atom', text: unescapeText(quoted[1] ?? '') };
     const name = this.take(atom);
@@ -88,7 +99,31 @@ class TermReader {
     const read = <Item>(item: () => Item): readonly Item[] => this.items(closers[opened], at, item);
     if (opened === '<<') return { at, kind: 'binary', text: read(() => this.binaryPart()).join('') };
     if (opened === '#{') return { at, kind: 'map', entries: read(() => this.entry()) };
-    return { at, kind: opened === '[' ? 'list' : 'tuple', items: read(() => this.term()) };
+    if (opened === '{') return { at, kind: 'tuple', items: read(() => this.term()) };
+    if (opened === '(') return read(() => this.term())[0] ?? this.refuseTerm('a term');
+    const tails: Term[] = [];
+    const items = read(() => {
+      const item = this.term();
+      if (!this.isAtEnd && this.takeText('|')) tails.push(this.term());
+      return item;
+    });
+    const [tail = { kind: 'list', items: [] }] = tails;
+    return tail.kind === 'list'
+      ? { at, kind: 'list', items: [...items, ...tail.items] }
+      : { at, kind: 'other' };
+  }
+
+  /** With a capital letter, a sigil has no escapes. */
+  private sigil(): string | null {
+    const [, letter = '', opening] = this.take(sigil) ?? [];
+    if (opening === undefined) return null;
+    const closing = `\\${sigilClosers[opening] ?? opening}`;
+    const isVerbatim = /[BS]/.test(letter);
+    const content = isVerbatim ? `[^${closing}]*` : `(?:[^${closing}\\\\]|\\\\[^])*`;
+    const [, text] = this.take(new RegExp(`(${content})${closing}`, 'y')) ?? [];
+    if (text === undefined)
+      return refuseAt(this.origin, this.at, 'unterminated sigil: its closing delimiter is missing');
+    return isVerbatim ? text : unescapeText(text);
   }
 
   private items<Item>(closer: string, openedAt: number, item: () => Item): readonly Item[] {
@@ -148,7 +183,7 @@ class TermReader {
     const [, letter] = this.take(character) ?? [];
     if (letter !== undefined) return unescapeText(letter).codePointAt(0) ?? 0;
     const written = this.take(number)?.[0];
-    return written === undefined ? null : Number(written.replaceAll('_', ''));
+    return written === undefined ? null : Number(written.replaceAll(/[_ ]/g, ''));
   }
 
   private refuseTerm(needed: string): never {

@@ -1,5 +1,6 @@
 /** Something that a generated scenario assumes, and how the scenario marks it. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
+import { list } from '../../../output/words/phrases.ts';
 import { toPrintable } from '../../../output/words/printable.ts';
 
 export interface Guess {
@@ -22,6 +23,17 @@ export interface Guess {
 
 export function citeLine({ file, line }: FindingLocation): string {
   return toPrintable(`${file}:${line}`);
+}
+
+/** `places` has the file or line of each source, by its description. */
+export function describeUnreadSources(places: ReadonlyMap<string, string>): readonly Guess[] {
+  // They share one entry, which keeps the line beside a verdict short.
+  const entry = `no effect of what was not read: ${list([...places.keys()])}`;
+  return [...places].map(([what, place]) => ({
+    kind: 'not_read',
+    entry,
+    sentence: `Seen, but not read: ${what} (${place}).`,
+  }));
 }
 
 /** Adds `assumed` to the text of a generated scenario. */

@@ -26,17 +26,19 @@ import { readClusterName, readTopologyRows } from './topology-objects.ts';
 import type { FoundSet } from '../kubernetes/manifests/found-set.ts';
 import { listUnknownClusterFields } from '../kubernetes/manifests/misspelt-fields.ts';
 import { findMisspeltValues } from '../kubernetes/manifests/misspelt-values.ts';
-import { describeChart } from '../../../inputs/manifests/chart-versions.ts';
 import type { Part } from '../../../inputs/manifests/part.ts';
 import { createOrigin } from '../../../scenario/text/document.ts';
 import { redactExcerpt } from '../../../scenario/redaction/values.ts';
 import type { Warning } from '../../../scenario/problem.ts';
-import { parseInformationUnit } from '../../../catalog/versions/settings/sizes.ts';
+import { readEnvironment } from '../kubernetes/manifests/variables.ts';
+import { OLD_FORMAT_WINS } from '../project/container-files.ts';
 import { readPodZones } from '../kubernetes/manifests/placement.ts';
 import { readAdvancedConfig } from './advanced-config.ts';
 import { readConf, type ConfSetting } from './conf-file.ts';
 import { refuseAt } from './erlang-terms.ts';
-import { parseImageVersion } from './broker-version.ts';
+import { readChartSettings } from './chart-settings.ts';
+import { applyEnvFile, applyEnvironment, type ConfiguredSettings } from './node-environment.ts';
+import { noteIgnoredFile, noteMountedSettings, noteUnreadVariables } from './unread-settings.ts';
 import { readEmbedded, listReplicaNodes, type YamlSettings } from './yaml-settings.ts';
 
 export interface KubernetesCluster extends YamlSettings {
@@ -154,35 +156,66 @@ function readSettings(
   set: FoundSet | null,
   within: readonly EmbeddedFile[],
 ): YamlSettings {
-  const nodes = set === null ? [] : listReplicaNodes(set);
-  const image = set?.image;
-  if (set?.dialect === 'RabbitmqCluster')
-    return {
-      conf: [
-        ...nodes,
-        ...listOperatorSettings(set),
-        ...read(set.home.get('rabbitmq', 'additionalConfig'), readConf),
-      ],
-      advanced: read(set.home.get('rabbitmq', 'advancedConfig'), readAdvancedConfig),
-      image,
-    };
   const chart = set === null ? undefined : charts.get(set);
-  if (chart !== undefined) {
-    const { conf, advanced } = readChartSettings(chart, image ?? '');
-    return { conf: [...nodes, ...conf], advanced, image };
-  }
+  const readOwn = (): ConfiguredSettings => {
+    if (chart !== undefined) return readChartSettings(chart, set!.image, resources);
+    if (set?.dialect === 'RabbitmqCluster') return readOperatorSettings(set, resources);
+    return readPodSettings(set, resources, within);
+  };
+  const { conf, advanced } = readOwn();
+  return { conf: [...(set === null ? [] : listReplicaNodes(set)), ...conf], advanced, image: set?.image };
+}
+
+function readOperatorSettings(set: FoundSet, resources: readonly Part[]): ConfiguredSettings {
+  const own = set.home.get('rabbitmq');
+  const container =
+    set.home
+      .itemsAt('override', 'statefulSet', 'spec', 'template', 'spec', 'containers')
+      .find((each) => each.textAt('name') === 'rabbitmq') ?? null;
+  const { variables, missing } = readEnvironment(container, resources);
+  const settings = {
+    conf: [
+      ...listOperatorSettings(set),
+      ...read(own?.get('additionalConfig') ?? null, readConf),
+      ...noteMountedSettings(container?.itemsAt('volumeMounts') ?? []),
+      ...missing.map(({ text, place }) => noteUnreadVariables(`the variables in "${text}"`, place)),
+    ],
+    advanced: read(own?.get('advancedConfig') ?? null, readAdvancedConfig),
+  };
+  return applyEnvironment(settings, applyEnvFile(variables, own?.get('envConfig') ?? null));
+}
+
+/** An init container may copy a file to any place, so the files count by their names, wherever they are mounted. */
+function readPodSettings(
+  set: FoundSet | null,
+  resources: readonly Part[],
+  within: readonly EmbeddedFile[],
+): ConfiguredSettings {
+  const named = (wanted: string): readonly EmbeddedFile[] => within.filter(({ name }) => name === wanted);
   const readAll = (files: readonly EmbeddedFile[], reader: typeof readConf): readonly ConfSetting[] =>
     files.flatMap(({ part, decoded }) => readEmbedded(part, reader, decoded));
-  const main = within.filter(({ name }) => name === CONF);
-  const terms = within.filter(({ name }) => name === 'advanced.config' || name === 'rabbitmq.config');
-  return {
+  const old = named('rabbitmq.config');
+  const usual = [...named(CONF), ...named('advanced.config')];
+  const further = set === null ? [] : findFurtherConf(set, resources);
+  const settings = {
     conf: [
-      ...nodes,
-      ...readAll([...main, ...(set === null ? [] : findFurtherConf(set, resources))], readConf),
+      ...(old.length > 0
+        ? usual.map(({ name }) => noteIgnoredFile(name, OLD_FORMAT_WINS))
+        : readAll(named(CONF), readConf)),
+      ...readAll(
+        further.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
+        readConf,
+      ),
     ],
-    advanced: readAll(terms, readAdvancedConfig),
-    image,
+    advanced: readAll(old.length > 0 ? old : named('advanced.config'), readAdvancedConfig),
   };
+  const container = set && findBrokerContainer(set.home.get('template', 'spec'));
+  const { variables } = readEnvironment(container, resources);
+  const [envFile] = named('rabbitmq-env.conf');
+  return applyEnvironment(
+    settings,
+    applyEnvFile(variables, envFile?.part ?? null, envFile?.decoded ?? undefined),
+  );
 }
 
 /** The `.conf` files with other names that the broker's container mounts in its configuration folder. */
@@ -224,79 +257,4 @@ function listOperatorSettings({ name }: FoundSet): readonly ConfSetting[] {
     { key: 'queue_master_locator', value: 'min-masters' },
     { key: 'disk_free_limit.absolute', value: '2GB' },
   ];
-}
-
-/** Returns the settings that the chart gives the nodes, in the order in which the chart writes them. */
-function readChartSettings(
-  chart: ChartValues,
-  image: string,
-): Required<Pick<YamlSettings, 'conf' | 'advanced'>> {
-  const { maker, values } = chart;
-  if (maker === 'groundhog2k')
-    return {
-      conf: [
-        ...readWatermark(values.get('options', 'memoryHighWatermark')),
-        ...read(values.get('customConfig'), readTemplate),
-      ],
-      advanced: read(values.get('customAdvancedConfig'), readAdvancedConfig),
-    };
-  if (maker === 'cloudpirates')
-    return {
-      conf: [
-        ...readWatermark(values.get('config', 'memoryHighWatermark')),
-        ...read(values.get('config', 'extraConfiguration'), readTemplate),
-      ],
-      advanced: read(values.get('config', 'advancedConfiguration'), readAdvancedConfig),
-    };
-  const handling = values.textAt('clustering', 'partitionHandling') || 'autoheal';
-  return {
-    conf: [
-      // The chart's comments name the strategies with dashes.
-      { key: 'cluster_partition_handling', value: handling.replaceAll('-', '_') },
-      buildLocatorSetting(chart, image),
-      ...readWatermark(values.get('memoryHighWatermark')),
-      ...readPassedOnLimit(values),
-      ...read(values.get('configuration'), readTemplate),
-      ...read(values.get('extraConfiguration'), readTemplate),
-    ],
-    advanced: read(values.get('advancedConfiguration'), readAdvancedConfig),
-  };
-}
-
-const FIRST_OF_4 = 4_000;
-
-/** Without the exact version of Bitnami's chart, images of 4.x are taken to come with the newer key. */
-function buildLocatorSetting({ values, version }: ChartValues, image: string): ConfSetting {
-  const exact = /^v?\d+\.\d+\.\d+$/.exec(version?.text ?? '')?.[0];
-  const isNewer =
-    exact === undefined
-      ? (parseImageVersion(image) ?? 0) >= FIRST_OF_4
-      : describeChart(exact).writesLeaderLocator;
-  const old = values.textAt('queue_master_locator');
-  if (!isNewer) return { key: 'queue_master_locator', value: old || 'min-masters' };
-  return { key: 'queue_leader_locator', value: old || values.textAt('queue_leader_locator') || 'balanced' };
-}
-
-/** With its watermark enabled, Bitnami's chart tells RabbitMQ the memory limit of the container. */
-function readPassedOnLimit(values: Part): readonly ConfSetting[] {
-  const bytes = parseInformationUnit(values.textAt('resources', 'limits', 'memory'), 1_000);
-  if (bytes === undefined || values.textAt('memoryHighWatermark', 'enabled') !== 'true') return [];
-  return [{ key: 'total_memory_available_override_value', value: String(bytes) }];
-}
-
-function readWatermark(limit: Part | null): readonly ConfSetting[] {
-  if (limit?.textAt('enabled') !== 'true') return [];
-  const kind = limit.textAt('type') || 'relative';
-  return [{ key: `vm_memory_high_watermark.${kind}`, value: limit.textAt('value') || '0.4' }];
-}
-
-/** Reads `rabbitmq.conf` from a Helm template, without lines that the template fills in or writes under a condition. */
-function readTemplate(file: string, text: string): readonly ConfSetting[] {
-  let depth = 0;
-  const lines = text.split('\n').map((line) => {
-    const isFixed = depth === 0 && !line.includes('{{');
-    for (const [, word] of line.matchAll(/\{\{-?\s*(if|range|with|end)\b/g)) depth += word === 'end' ? -1 : 1;
-    return isFixed ? line : '';
-  });
-  return lines.some((line) => /^\s*[^#\s]/.test(line)) ? readConf(file, lines.join('\n')) : [];
 }

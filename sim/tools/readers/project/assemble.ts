@@ -9,6 +9,7 @@ import { type DefinitionRow, type DefinitionsSource, readRows } from '../cluster
 import { readTextField, readVhost } from '../cluster/definitions.ts';
 import type { FlagStatement } from '../cluster/feature-flags.ts';
 import { joinSettings, type SettingsFiles, listUnreadSettings } from './settings-file.ts';
+import { listSettingGaps } from '../cluster/unread-settings.ts';
 import { isNodeSetting } from '../cluster/yaml-settings.ts';
 import type { ProjectDeclarations, DeclaredEntry, Mentions, ProjectCluster } from './project.ts';
 import { toLocation, type ProjectFiles } from './project-files.ts';
@@ -86,7 +87,7 @@ export function assembleCluster(
   files: ProjectFiles,
   mentions: Mentions,
 ): ProjectCluster {
-  const { name, platform, location, brokers, joining, strangers, gaps, definitions } = found;
+  const { name, platform, location, brokers, joining, strangers, definitions } = found;
   const rows = definitions === null ? [] : files.attempt(() => readRows(definitions));
   const settings = joinSettings(found.settings);
   const images = brokers.flatMap(({ image }) => (image?.version ? [image] : []));
@@ -130,7 +131,7 @@ export function assembleCluster(
     strangers,
     clusterHint: found.clusterHint,
     peers: found.peers,
-    gaps,
+    gaps: [...found.gaps, ...listSettingGaps(settings)],
     mountsDefinitions: found.mountsDefinitions,
     mentions,
     literals,

@@ -11,8 +11,10 @@ import {
   readRows,
 } from '../cluster/definition-sources.ts';
 import { readEmbedded } from '../cluster/yaml-settings.ts';
-import type { Variable } from '../kubernetes/manifests/variables.ts';
-import type { ProjectGap } from './project.ts';
+import { applyEnvFile, applyEnvironment, type NodeVariables } from '../cluster/node-environment.ts';
+import { noteIgnoredFile, noteUnreadValue } from '../cluster/unread-settings.ts';
+import { ContainerFiles, LOCATION_VARIABLES } from './container-files.ts';
+import type { BrokerImage, ProjectGap } from './project.ts';
 import { toLocation, type ProjectFiles } from './project-files.ts';
 
 export interface Mount {
@@ -26,7 +28,7 @@ export interface Mount {
 export interface BrokerContainer {
   /** Later mounts hide earlier ones. */
   readonly mounts: readonly Mount[];
-  readonly variables: ReadonlyMap<string, Variable>;
+  readonly variables: NodeVariables;
 }
 
 export interface Configuration {
@@ -40,21 +42,19 @@ export interface Configuration {
 }
 
 const confFolder = String.raw`(?:/etc/rabbitmq|/bitnami/rabbitmq/conf|/opt/bitnami/rabbitmq/etc/rabbitmq)`;
-const mainConf = new RegExp(`^${confFolder}/(?:rabbitmq|custom)\\.conf$`);
-const furtherConf = new RegExp(`^${confFolder}/conf\\.d/[^/]+\\.conf$`);
-const erlangConf = new RegExp(`^${confFolder}/(?:rabbitmq|advanced)\\.config$`);
-const confOrFolder = new RegExp(`^${confFolder}(?:/conf\\.d)?$|\\.conf(?:ig)?$|\\.json$`);
+const confOrFolder = new RegExp(`^${confFolder}(?:/conf\\.d)?$|\\.conf(?:ig)?$`);
+const OVERRIDING = { mayOverride: true } as const;
 
 export const importKeys = ['load_definitions', 'definitions.local.path', 'management.load_definitions'];
 
 export function readConfiguration(
-  { mounts, variables }: BrokerContainer,
+  { mounts, variables: given }: BrokerContainer,
+  flavour: BrokerImage['flavour'],
   files: ProjectFiles,
 ): Configuration {
-  const gaps: ProjectGap[] = mounts
-    .filter(({ source, target }) => source === null && confOrFolder.test(target))
-    .map(({ target, location }) => ({ what: `the source of ${target}`, location }));
+  const gaps: ProjectGap[] = [];
   const paths = mapContainerPaths(mounts, files);
+  const inContainer = new ContainerFiles([...paths.keys()], flavour);
   const used = new Set<string>();
   const readContent = (target: string): Part | null => {
     const source = paths.get(target)!;
@@ -64,35 +64,49 @@ export function readConfiguration(
     const text = files.text(source);
     return text === null ? null : Part.fromFile(source, text);
   };
-  const matching = (pattern: RegExp, variable = ''): readonly string[] => {
-    const moved = variables.get(variable)?.value;
-    const isMoved = (target: string): boolean =>
-      [moved, `${moved}.conf`, `${moved}.config`].includes(target) || path.posix.dirname(target) === moved;
-    return [...paths.keys()].filter((target) => (moved ? isMoved(target) : pattern.test(target))).toSorted();
-  };
-  const read = <T>(targets: readonly string[], reader: (content: Part) => readonly T[]): readonly T[] =>
+  const read = <T>(
+    targets: readonly (string | null)[],
+    reader: (content: Part) => readonly T[],
+  ): readonly T[] =>
     targets.flatMap((target) => {
+      if (target === null) return [];
       const content = readContent(target);
       const result = content && files.attempt(() => reader(content));
       const location = content === null ? mounts[0]!.location : toLocation(content.place);
-      if (result === null) gaps.push({ what: `the contents of ${target}`, location });
+      if (result === null)
+        gaps.push({
+          what: `the contents of ${target}`,
+          location,
+          ...(!target.endsWith('.json') && OVERRIDING),
+        });
       return result ?? [];
     });
-  const main = matching(mainConf, 'RABBITMQ_CONFIG_FILE');
-  const isTerms = (target: string): boolean => target.endsWith('.config');
-  const conf = read(
-    [
-      ...main.filter((each) => !isTerms(each)),
-      ...matching(furtherConf, 'RABBITMQ_CONFIG_FILES').filter((each) => each.endsWith('.conf')),
+  // An `include` line stays if it finds nothing, because the image may have the files.
+  const included = new Set<string>();
+  const readWithIncludes = (target: string): readonly ConfSetting[] =>
+    read([target], (content) => readEmbedded(content, readConf)).flatMap((setting) => {
+      if (setting.isInclude !== true) return setting;
+      const found = inContainer.match(path.posix.resolve(path.posix.dirname(target), setting.value));
+      if (found.length === 0 || included.has(`${target} ${setting.key}`)) return setting;
+      included.add(`${target} ${setting.key}`);
+      return found.flatMap(readWithIncludes);
+    });
+  const [envFile = null] = read([inContainer.findEnvFile(given)], (content) => [content]);
+  const environment = applyEnvFile(given, envFile);
+  const { variables } = environment;
+  gaps.unshift(...listGaps(mounts, variables));
+  const { main, further, terms, ignored } = inContainer.choose(variables);
+  for (const target of ignored.keys()) readContent(target);
+  const written = flavour === 'bitnami' ? readBitnamiVariables(variables) : [];
+  const ofFiles = {
+    conf: [
+      ...(main === null ? written : readWithIncludes(main)),
+      ...further.flatMap(readWithIncludes),
+      ...[...ignored].map(([target, reason]) => noteIgnoredFile(target, reason)),
     ],
-    (content) => readEmbedded(content, readConf),
-  );
-  const advanced = [
-    ...read([...main.filter(isTerms), ...matching(erlangConf, 'RABBITMQ_ADVANCED_CONFIG_FILE')], (content) =>
-      readEmbedded(content, readAdvancedConfig),
-    ),
-    ...readVariableSettings(variables),
-  ];
+    advanced: read([terms], (content) => readEmbedded(content, readAdvancedConfig)),
+  };
+  const { conf, advanced } = applyEnvironment(ofFiles, environment);
   const imported = [...conf, ...advanced]
     .findLast(({ key }) => importKeys.includes(key))
     ?.value.replaceAll('"', '');
@@ -113,10 +127,8 @@ export function readConfiguration(
     );
     gaps.push(error === undefined ? gap : { ...gap, syntaxError: error.location });
   }
-  const [nodeName = null] = read(
-    matching(/\/rabbitmq-env\.conf$/),
-    ({ text }) => /^\s*(?:export\s+)?(?:RABBITMQ_)?NODENAME=["']?([^\s"']+)/m.exec(text)?.slice(1) ?? [],
-  );
+  const nodeName =
+    /^\s*(?:export\s+)?(?:RABBITMQ_)?NODENAME=["']?([^\s"']+)/m.exec(envFile?.text ?? '')?.[1] ?? null;
   return { conf, advanced, definitions, nodeName, gaps, files: [...used] };
 }
 
@@ -148,51 +160,35 @@ const bitnamiSettings = new Map([
   ['RABBITMQ_DISK_FREE_RELATIVE_LIMIT', 'disk_free_limit.relative'],
 ]);
 
-/** Settings on the command line of the Erlang VM, such as `-rabbit consumer_timeout 60000`. */
-export function readVariableSettings(variables: BrokerContainer['variables']): readonly ConfSetting[] {
-  const isBitnami = variables.has('BITNAMI_APP_NAME');
+/** The `rabbitmq.conf` that Bitnami's image writes if none is mounted. */
+function readBitnamiVariables(variables: NodeVariables): readonly ConfSetting[] {
   return [...variables].flatMap(([name, { value, place }]): readonly ConfSetting[] => {
-    const key = isBitnami ? bitnamiSettings.get(name) : undefined;
+    const key = bitnamiSettings.get(name);
+    if (key !== undefined && value === null) return [noteUnreadValue(key, place)];
     if (key !== undefined && value) return [{ key, value, place }];
-    if (isBitnami && name === 'RABBITMQ_LOAD_DEFINITIONS' && /^(?:yes|true)$/.test(value ?? ''))
-      return [
-        {
-          key: 'load_definitions',
-          value: variables.get('RABBITMQ_DEFINITIONS_FILE')?.value ?? '/app/load_definition.json',
-          place,
-        },
-      ];
-    if (name === 'RABBITMQ_DISTRIBUTION_BUFFER_SIZE') return [noteDistributionSetting(name)];
-    if (!/^RABBITMQ_SERVER_\w*ARGS$/.test(name)) return [];
-    const leftOut = (value?.match(UNMODELLED_DISTRIBUTION_FLAG) ?? []).map(noteDistributionSetting);
-    const read = [...(value ?? '').matchAll(/-(rabbit\w*|kernel) +(\w+) +(\S+)/g)].flatMap(
-      ([, application, setting, term]) => {
-        if (setting === 'load_definitions')
-          return [
-            {
-              key: application === 'rabbit' ? setting : `management.${setting}`,
-              value: term!.replaceAll(/["'\\]/g, ''),
-              place,
-            },
-          ];
-        if (!/^(?:\d+(?:\.\d+)?|[a-z]\w*)$/.test(term!)) return [];
-        return readAdvancedConfig(place.file, `[{${application}, [{'${setting}', ${term}}]}].`)
-          .filter(({ remark }) => remark === undefined)
-          .map((each) => ({ ...each, place }));
-      },
-    );
-    return [...read, ...leftOut];
+    if (name !== 'RABBITMQ_LOAD_DEFINITIONS' || !/^(?:yes|true)$/.test(value ?? '')) return [];
+    const file = variables.get('RABBITMQ_DEFINITIONS_FILE')?.value ?? '/app/load_definition.json';
+    return [{ key: 'load_definitions', value: file, place }];
   });
 }
 
-/** Flags of the Erlang VM that change when nodes declare a peer down, or how much they buffer for each other. */
-const UNMODELLED_DISTRIBUTION_FLAG =
-  /\+zdbbl\b|-proto_dist\b|-kernel +(?:net_(?!ticktime\b)\w+|dist_\w+|inet_dist_\w+_options|prevent_overlapping_partitions)/g;
-
-function noteDistributionSetting(name: string): ConfSetting {
-  return {
-    key: name,
-    value: '',
-    remark: `${name}: the run assumes the default of this distribution setting`,
-  };
+/** The mounts without a source that may hold settings or definitions, and the locations without a value. */
+function listGaps(mounts: readonly Mount[], variables: NodeVariables): ProjectGap[] {
+  const locations = LOCATION_VARIABLES.flatMap((name) => variables.get(name)?.value || []);
+  const holdsSettings = (target: string): boolean =>
+    confOrFolder.test(target) || locations.some((each) => `${each}/`.startsWith(`${target}/`));
+  return [
+    ...mounts
+      .filter(({ source, target }) => source === null && (holdsSettings(target) || target.endsWith('.json')))
+      .map(({ target, location }) => ({
+        what: `the source of ${target}`,
+        location,
+        ...(!target.endsWith('.json') && OVERRIDING),
+      })),
+    ...LOCATION_VARIABLES.filter((name) => variables.get(name)?.value === null).map((name) => ({
+      what: `the value of ${name}`,
+      location: toLocation(variables.get(name)!.place),
+      ...OVERRIDING,
+    })),
+  ];
 }

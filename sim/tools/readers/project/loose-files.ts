@@ -25,7 +25,13 @@ export function findDockerfileClusters(files: ProjectFiles): readonly FoundClust
       );
       const image = built && parseBrokerImage(built.base, built.location);
       if (built === null || image === null || image.flavour === 'other') return [];
-      const { conf, advanced, definitions, gaps, files: read } = readConfiguration(built, files);
+      const {
+        conf,
+        advanced,
+        definitions,
+        gaps,
+        files: read,
+      } = readConfiguration(built, image.flavour, files);
       const name = nameAfterFolder(file);
       const { location, hasOwnStart } = built;
       const variables = listVariablePlaces(built.variables);
@@ -64,7 +70,7 @@ export function isSettingsFile({ file, text }: TextFile): boolean {
   const name = path.basename(file);
   if (/^(?:rabbitmq|advanced)\.config$/.test(name)) return /\{\s*(?:rabbit\w*|kernel)\s*,/.test(text);
   const hasSetting =
-    /^\s*(?:cluster_(?:formation\.|partition_handling|name)|listeners\.(?:tcp|ssl)|loopback_users|default_(?:user|vhost)|management\.|vm_memory_|disk_free_limit|load_definitions|log\.console)[\w.]*\s*=/m.test(
+    /^\s*(?:cluster_(?:formation\.|partition_handling|name)|listeners\.(?:tcp|ssl)|loopback_users|default_(?:user|vhost)|management\.|net_ticktime|vm_memory_|disk_free_limit|load_definitions|log\.console)[\w.]*\s*=/m.test(
       text,
     );
   return name === 'rabbitmq.conf' || (name.endsWith('.conf') && hasSetting);
@@ -95,9 +101,11 @@ export function findLooseClusters(files: ProjectFiles): readonly FoundCluster[] 
     const exports = group.filter(
       (each) => isDefinitionsFile(each) && files.attempt(() => readRows(each)) !== null,
     );
+    const isFurther = ({ file }: TextFile): boolean => path.basename(path.dirname(file)) === 'conf.d';
     const settings = group
       .filter(hasSettings)
-      .flatMap(({ file, text }) => files.attempt(() => readSettingsFile(file, text)) ?? []);
+      .toSorted((a, b) => Number(isFurther(a)) - Number(isFurther(b)))
+      .flatMap((each, _, all) => files.attempt(() => readSettingsFile(each, all)) ?? []);
     const read = group
       .map(({ file }) => file)
       .filter((file) => !files.unread.some(({ location }) => location.file === file));

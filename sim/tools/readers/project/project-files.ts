@@ -21,7 +21,7 @@ import { runQuotingKeysOnly } from './redacted-errors.ts';
 
 /** Other files are only read if one of these refers to them. */
 const relevant =
-  /rabbit|rmq\b|\b5672\b|khepri_db|\bha-mode\b|\/api\/policies\/(?:%2F|\$)|:15672\/api\/|^kind: *["']?(?:PodDisruptionBudget|PersistentVolumeClaim|StorageClass|ConfigMap|Secret|Service|HelmRepository)\b/im;
+  /rabbit|rmq\b|\b5672\b|khepri_db|^(?:cluster_partition_handling|net_ticktime) *=|\bha-mode\b|\/api\/policies\/(?:%2F|\$)|:15672\/api\/|^kind: *["']?(?:PodDisruptionBudget|PersistentVolumeClaim|StorageClass|ConfigMap|Secret|Service|HelmRepository)\b/im;
 const relevantName = /rabbit|compose|kustomization|chart\.yaml|values|definitions|advanced\.config/i;
 
 export class ProjectFiles {

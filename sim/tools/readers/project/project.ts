@@ -148,9 +148,13 @@ export interface ProjectGap {
   readonly location: FindingLocation;
   /**
    * What it may hide: the broker's settings (the default), its definitions, settings of its pods, Kubernetes objects
-   * around them, or only environment variables and credentials.
+   * around them, only environment variables and credentials, or the value of one setting.
    */
-  readonly hides?: 'settings' | 'variables' | 'definitions' | 'pods' | 'resources';
+  readonly hides?: 'settings' | 'variables' | 'definitions' | 'pods' | 'resources' | 'value';
+  /** The setting whose value it hides. */
+  readonly key?: string;
+  /** True if the node reads it as settings, so that it may override those that were read. */
+  readonly mayOverride?: true;
   /** Set for definitions that are imported on boot, but are not JSON. */
   readonly syntaxError?: FindingLocation;
 }

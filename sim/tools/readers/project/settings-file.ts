@@ -1,4 +1,6 @@
 /** Reads the settings of a cluster from its files, whichever format they have. */
+import path from 'node:path';
+import { Part } from '../../../inputs/manifests/part.ts';
 import { isCompose } from '../../../inputs/cluster-file.ts';
 import { createOrigin, locateOffset } from '../../../scenario/text/document.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
@@ -16,6 +18,9 @@ import {
   parseOldRelease,
 } from '../cluster/broker-version.ts';
 import { isNodeSetting, type YamlSettings } from '../cluster/yaml-settings.ts';
+import { applyEnvFile, applyEnvironment } from '../cluster/node-environment.ts';
+import { noteIgnoredFile } from '../cluster/unread-settings.ts';
+import { OLD_FORMAT_WINS } from './container-files.ts';
 import { runQuotingKeysOnly } from './redacted-errors.ts';
 import { compareReleases } from '../../../catalog/versions/versions.ts';
 import { CONF_FILE, lacks } from '../../../catalog/versions/old-releases/additions.ts';
@@ -51,13 +56,18 @@ export function readSettingsFiles(files: readonly TextFile[], wantedSet?: string
   return {
     settings: [
       ...(kubernetes === null ? [] : [toSettingsFile(kubernetes)]),
-      ...others.map(({ file, text }) => readSettingsFile(file, text)),
+      ...others.map((each) => readSettingsFile(each, others)),
     ],
     kubernetes,
   };
 }
 
-export function readSettingsFile(file: string, text: string): SettingsFile {
+/** `all` are the files that the node has, because one of them may take the place of this one. */
+export function readSettingsFile({ file, text }: TextFile, all: readonly TextFile[] = []): SettingsFile {
+  const oldFormat = path.join(path.dirname(file), 'rabbitmq.config');
+  const isUsual = ['rabbitmq.conf', 'advanced.config'].includes(path.basename(file));
+  if (isUsual && all.some((each) => path.normalize(each.file) === oldFormat))
+    return toSettingsFile({ conf: [noteIgnoredFile(path.basename(file), OLD_FORMAT_WINS)] });
   return toSettingsFile(runQuotingKeysOnly(() => parseSettings(file, text)));
 }
 
@@ -92,6 +102,11 @@ function parseSettings(file: string, text: string): YamlSettings {
     return { conf: [{ key: 'enabled_plugins', value: value.join(','), remark, place }] };
   }
   if (/^[%[]/.test(text.trimStart())) return { advanced: readAdvancedConfig(file, text) };
+  if (file.endsWith('-env.conf'))
+    return applyEnvironment(
+      { conf: readConf(file, text), advanced: [] },
+      applyEnvFile(new Map(), Part.fromFile(file, text)),
+    );
   if (!isYaml(text)) return { conf: readConf(file, text) };
   return isForKubernetes(text) ? readKubernetes([{ file, text }]) : readCompose(file, text);
 }

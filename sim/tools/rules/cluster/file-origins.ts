@@ -1,7 +1,9 @@
 /** Decides which values the files of a deployment show, one value at a time. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { getVersion } from '../../../catalog/versions/versions.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, list } from '../../../output/words/phrases.ts';
+import { isWithheld } from '../../readers/cluster/allowed-settings.ts';
+import { mayDecide } from '../../readers/cluster/unread-settings.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import type { ProjectGap, Literal, ProjectCluster } from '../../readers/project/project.ts';
 import { findValuesAnchor } from '../../readers/kubernetes/manifests/found-set.ts';
@@ -91,8 +93,10 @@ export function findMetadataStore(files: ProjectCluster): Described<'metadataSto
     : { metadataStore: store, origin: createDefaultOrigin(files.location) };
 }
 
+const STRATEGY = 'cluster_partition_handling';
+
 function findStrategy({ settings }: ProjectCluster): ProjectCluster['settings'][number] | undefined {
-  return settings.findLast(({ key }) => key === 'cluster_partition_handling');
+  return settings.findLast(({ key, value }) => key === STRATEGY && !isWithheld(value));
 }
 
 /** The line that sets the strategy, or else the definition of the brokers. */
@@ -119,6 +123,10 @@ export function findPartitionHandling(
       location,
     ),
   });
+  const unread = matters ? files.gaps.filter((gap) => mayDecide(gap, STRATEGY)) : [];
+  const nameAll = (gaps: readonly ProjectGap[]): string => list([...new Set(gaps.map(({ what }) => what))]);
+  const decisive = unread.filter(({ mayOverride, key }) => mayOverride === true || key === STRATEGY);
+  if (decisive.length > 0) return unknown(`Watership could not read ${nameAll(decisive)}.`);
   if (matters && partitionHandling === 'ignore' && mentions.khepri !== null)
     return unknown(`It may use Khepri, which ${mentions.khepri} mentions.`);
   const unset = brokers
@@ -129,11 +137,14 @@ export function findPartitionHandling(
     return unknown(
       `Every node needs ${partitionHandling}, but no file sets it for ${formatNounWithNames('service', unset)}.`,
     );
-  if (setting !== undefined || stated !== undefined)
+  if (setting !== undefined || stated !== undefined) {
+    const place = setting === undefined ? stated!.location : locateStrategy(files);
+    const reason = `The partition handling is taken to be ${partitionHandling}, although Watership did not read ${nameAll(unread)}.`;
     return {
       partitionHandling,
-      origin: readAt(setting === undefined ? stated!.location : locateStrategy(files)),
+      origin: unread.length === 0 ? readAt(place) : { kind: 'assumed', reason, location: place },
     };
+  }
   const [forming] = findLiterals(files, 'forms_cluster');
   // A chart or a managed service brings a strategy of its own.
   if (findLiterals(files, 'replicas').length > 0 && forming === undefined)

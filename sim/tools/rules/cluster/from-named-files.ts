@@ -1,4 +1,5 @@
 /** Describes a cluster from the manifests, configuration files and definitions that the user named one by one. */
+import { listSettingGaps } from '../../readers/cluster/unread-settings.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { DEFAULT_VERSION } from '../../../catalog/versions/versions.ts';
 import type { ScenarioOfCluster } from '../../readers/cluster/scenario-of-cluster.ts';
@@ -47,7 +48,7 @@ export function describeNamedFiles(
     brokers: [],
     joining: 'configured',
     strangers: set !== null && isSeparate(set) ? nodes : [],
-    gaps: hasConfiguration ? [] : [{ what: 'rabbitmq.conf', location }],
+    gaps: hasConfiguration ? listSettingGaps(settings) : [{ what: 'rabbitmq.conf', location }],
     mountsDefinitions: false,
     mentions: { ...NO_MENTIONS, khepri: read.khepriLocation?.file ?? null },
     literals: [],

@@ -236,6 +236,7 @@ include conf.d/*.conf
 /** A term in a short form, without its place. */
 function short(term: Term): unknown {
   if (term.kind === 'number') return term.value;
+  if (term.kind === 'other') return 'other';
   if (term.kind === 'map') return new Map(term.entries.map(([key, value]) => [short(key), short(value)]));
   return 'items' in term ? { [term.kind]: term.items.map(short) } : `${term.kind} ${term.text}`;
 }
@@ -250,6 +251,10 @@ test.each([
   ],
   ['<<"größe"/utf8, 33, 16#21:8>>', 'binary größe!!'],
   ['<<>>', 'binary '],
+  ["{fun ssl_verify:go/3, fun 'a b':c/0, [a | b]}", { tuple: ['other', 'other', 'other'] }],
+  [String.raw`[~"a\"b", ~s[c], ~B/d\n/]`, { list: ['string a"b', 'string c', String.raw`string d\n`] }],
+  ['"""\n  a "b"\n  """', 'string a "b"'],
+  ['[(1), - 2 | [é]]', { list: [1, -2, 'atom é'] }],
   ['[-1, 2.5e3, 1_000, 2#101, $a, $\\s]', { list: [-1, 2_500, 1_000, 5, 97, 32] }],
   ['{a,[{}, []]}', { tuple: ['atom a', { list: [{ tuple: [] }, { list: [] }] }] }],
   ['#{<<"k">> => 1}', new Map([['binary k', 1]])],

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Part } from '../../../../inputs/manifests/part.ts';
 import { readDocuments } from '../../../../inputs/manifests/documents.ts';
-import type { Data, DataMap } from '../../../../scenario/text/document.ts';
+import type { Data } from '../../../../scenario/text/document.ts';
 import { ScenarioError } from '../../../../scenario/problem.ts';
 import { getFrameworkSettings } from '../../../../scenario/frameworks/framework-settings.ts';
 import type { FindingLocation } from '../../../../analysis/result/finding.ts';
@@ -57,7 +57,7 @@ type CallFilter = (call: Construction, source: SourceFile) => boolean;
 function toValue(text: string): Data | undefined {
   if (text.includes('${')) return undefined;
   if (/^(?:true|yes|on|false|no|off)$/i.test(text)) return /^(?:true|yes|on)$/i.test(text);
-  return /^\d+$/.test(text) ? Number(text) : text;
+  return /^\d+(?:\.\d+)?$/.test(text) ? Number(text) : text;
 }
 
 function flatten(part: Part, name: string): readonly SettingLine[] {
@@ -172,7 +172,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
     spell: (location) => `${findContainer(location)}acknowledge-mode`,
     defaultAt: null,
   });
-  const findSettings = (role: 'listener' | 'template', { file }: FindingLocation): DataMap => {
+  const findSettings = (role: 'listener' | 'template', { file }: FindingLocation): CollectedSettings => {
     const isOfListeners = ({ name }: SettingLine): boolean => name.includes('.listener.');
     const applied = [
       ...keepApplied(connectionFactories).filter(
@@ -220,9 +220,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
             ...readSendAddress(source, call, names),
           }));
         }),
-      ].map((publisher) =>
-        addAddress({ ...publisher, settings: findSettings('template', publisher.location) }),
-      ),
+      ].map((publisher) => addAddress({ ...publisher, ...findSettings('template', publisher.location) })),
       consumers: [
         ...bindings.map((binding): AppConsumer => {
           const mayKeep =
@@ -239,7 +237,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
         ...autoAcks.map((autoAck) => ({
           ...describeClient(autoAck),
           autoAck,
-          settings: findSettings('listener', autoAck.location),
+          ...findSettings('listener', autoAck.location),
         })),
         ...listCalls(({ name }) => name === 'RabbitListener').map(
           ({ source, call, location }): AppConsumer => {
@@ -259,7 +257,7 @@ function readSpring(codebase: Codebase): readonly Application[] {
             return {
               ...describeClient({ location }),
               configuredQueue: readListenerQueue(source, call, names),
-              settings: findSettings('listener', location),
+              ...findSettings('listener', location),
               requeuesFailures,
             };
           },
@@ -269,15 +267,21 @@ function readSpring(codebase: Codebase): readonly Application[] {
   ];
 }
 
+type CollectedSettings = Pick<AppPublisher, 'settings' | 'skippedSettings'>;
+
 /** The modelled settings on which all profiles agree. No credential or address is among them. */
-function collectSettings(lines: readonly SettingLine[]): DataMap {
-  const entries = [...groupBy(lines, ({ name }) => boot.findKey(name))].flatMap(([key, own]) => {
+function collectSettings(lines: readonly SettingLine[]): CollectedSettings {
+  const settings: Record<string, Data> = {};
+  const skippedSettings: string[] = [];
+  for (const [key, own] of groupBy(lines, ({ name }) => boot.findKey(name))) {
+    if (key === undefined) continue;
     const { name, value } = own[0]!;
-    if (key === undefined || value === undefined || own.some((line) => line.value !== value)) return [];
     const spelling = name.includes('.listener.direct.') ? name.replace('spring.rabbitmq.', '') : key;
-    return boot.parse(key, value) === null ? [] : [[spelling, value] as const];
-  });
-  return Object.fromEntries(entries);
+    if (value === undefined || own.some((line) => line.value !== value) || boot.parse(key, value) === null)
+      skippedSettings.push(spelling);
+    else settings[spelling] = value;
+  }
+  return { settings, skippedSettings };
 }
 
 function isCode(file: string): boolean {

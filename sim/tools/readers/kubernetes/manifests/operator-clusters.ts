@@ -122,9 +122,9 @@ function readPersistenceKeys(spec: Part, resources: readonly Part[]): Keys {
   const persistence = spec.get('persistence');
   if (persistence === null) return keys;
   const storage = persistence.get('storage');
-  const emptyDir = persistence.get('emptyDir');
+  // The operator ignores `emptyDir` unless the storage is zero.
   const isNone = storage !== null && /^0(?:\.0+)?[a-zA-Z]*$/.test(storage.text);
-  if (isNone || emptyDir !== null) keys.add('volumes', 'emptyDir', storage ?? emptyDir);
+  if (isNone) keys.add('volumes', 'emptyDir', storage);
   keys.addAll(readStorageKeys(resources, persistence.get('storageClassName'), persistence).list);
   return keys;
 }

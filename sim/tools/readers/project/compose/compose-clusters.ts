@@ -7,7 +7,7 @@ import { toSettingsFile } from '../settings-file.ts';
 import type { FoundCluster } from '../assemble.ts';
 import type { Literal, MentionFinder, Mentions } from '../project.ts';
 import { isInside, toLocation, type ProjectFiles } from '../project-files.ts';
-import { composeSettings, isJoined } from './compose-settings.ts';
+import { composeSettings, describeProfiles, isJoined } from './compose-settings.ts';
 import { type ServiceBroker, readServiceBroker } from './service-broker.ts';
 import { findServices, readServices } from './services.ts';
 import { readClientServices } from './client-services.ts';
@@ -139,7 +139,7 @@ export function groupServices(
       joining,
       strangers:
         joining === 'separate' && members[0] === brokers[0] && looksLikeCluster(brokers) ? nodes : [],
-      clusterHint: nodes.length === 1 ? findClusterHint(members[0]!, mentions) : undefined,
+      clusterHint: nodes.length === 1 ? findClusterHint(members[0]!, mentions) : describeProfiles(members),
       literals: members.flatMap(findNodeCleanup).slice(0, 1),
       gaps: members.flatMap(({ configuration }) => configuration.gaps),
       kubernetes: null,

@@ -1,12 +1,13 @@
 /** Reads a single Compose file as one cluster, with the configuration that its services mount. */
 import { readParts } from '../../../../inputs/manifests/documents.ts';
 import { createOrigin } from '../../../../scenario/text/document.ts';
-import { composeSettings, isJoined } from './compose-settings.ts';
+import { composeSettings, describeProfiles, isJoined } from './compose-settings.ts';
 import { readServiceBroker } from './service-broker.ts';
 import { readServices } from './services.ts';
 import { ProjectFiles } from '../project-files.ts';
 import type { ConfSetting } from '../../cluster/conf-file.ts';
 import { refuseAt } from '../../cluster/erlang-terms.ts';
+import { noteGap } from '../../cluster/unread-settings.ts';
 import type { YamlSettings } from '../../cluster/yaml-settings.ts';
 
 export function readCompose(file: string, text: string): YamlSettings {
@@ -27,9 +28,14 @@ export function readCompose(file: string, text: string): YamlSettings {
     );
   const { conf, advanced, memoryBytes } = composeSettings(brokers);
   const gaps = brokers.flatMap(({ configuration }) => configuration.gaps);
+  const profiles = describeProfiles(brokers);
   return {
     conf: [
       ...conf,
+      ...gaps.map(noteGap),
+      ...(profiles === undefined
+        ? []
+        : [{ key: 'profiles', value: '', remark: profiles, isWarning: true } as const]),
       ...brokers
         .filter(({ broker }) => broker.hasStableName === false)
         .map(({ broker }) => noteMissingHostname(broker.name)),

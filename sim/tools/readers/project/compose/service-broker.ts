@@ -27,10 +27,14 @@ export interface ServiceBroker {
   readonly memoryBytes: number | null;
   /** True if a variable or the size of a swarm decides how many containers it has. */
   readonly isCountUnknown: boolean;
+  /** The profiles of which it needs one to start. Empty if it starts anyway. */
+  readonly profiles: readonly string[];
 }
 
 /** More replicas than a scenario can have nodes. */
 const replicasMax = 1_000;
+
+const WRITES_SETTINGS = /partition_handling|net_ticktime|_ERL_ARGS|RABBITMQ_\w*CONFIG_FILE/;
 
 /** Null if the service is not a broker. */
 export function readServiceBroker(service: ComposeService, files: ProjectFiles): ServiceBroker | null {
@@ -59,8 +63,6 @@ export function readServiceBroker(service: ComposeService, files: ProjectFiles):
 
   const location = toLocation(service.home.place);
   const image = parseBrokerImage(imageName, built?.location ?? written?.valuePlace ?? service.home.place);
-  if (image.flavour === 'bitnami')
-    variables.set('BITNAMI_APP_NAME', { value: 'rabbitmq', place: service.home.place });
   if (image.flavour === 'other')
     gaps.push({ what: 'the configuration inside the image', location: image.location });
   const mounts = [
@@ -68,7 +70,9 @@ export function readServiceBroker(service: ComposeService, files: ProjectFiles):
     ...volumes.filter(({ kind }) => kind !== 'anonymous'),
     ...readConfigs(service, files),
   ];
-  const read = readConfiguration({ mounts, variables }, files);
+  if (WRITES_SETTINGS.test([command, ...(built?.commands ?? [])].join('\n')))
+    gaps.push({ what: 'the settings that a command writes', location, mayOverride: true });
+  const read = readConfiguration({ mounts, variables }, image.flavour, files);
   const allFiles = [...service.files, ...(built === null ? [] : [built.location.file]), ...read.files];
   const configuration = { ...read, gaps: [...gaps, ...read.gaps], files: allFiles };
   const nodeName = (variables.get('RABBITMQ_NODENAME') ?? variables.get('RABBITMQ_NODE_NAME'))?.value;
@@ -108,11 +112,18 @@ export function readServiceBroker(service: ComposeService, files: ProjectFiles):
     },
     imageName: stripForeignTag(imageName),
     isCountUnknown: replicas.includes('${') || service.text(service.last('deploy', 'mode')) === 'global',
+    profiles: listNeededProfiles(service),
     nodes: listNodeNames(service, nodeName ?? read.nodeName ?? '', Number(replicas)),
     configuration,
     startText,
     memoryBytes,
   };
+}
+
+function listNeededProfiles(service: ComposeService): readonly string[] {
+  const active = service.lookup('COMPOSE_PROFILES')?.split(',') ?? [];
+  const profiles = service.items('profiles').map(({ part }) => service.text(part));
+  return active.includes('*') || profiles.some((each) => active.includes(each)) ? [] : profiles;
 }
 
 interface BrokerSetup extends BrokerContainer {

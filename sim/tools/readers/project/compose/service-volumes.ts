@@ -1,6 +1,7 @@
 /** Reads what a Compose service mounts, and whether that keeps a broker's data. */
 import path from 'node:path';
 import type { FindingLocation } from '../../../../analysis/result/finding.ts';
+import { Part } from '../../../../inputs/manifests/part.ts';
 import { dataFolders } from '../../kubernetes/manifests/pod-spec.ts';
 import type { Variable } from '../../kubernetes/manifests/variables.ts';
 import type { Mount } from '../container.ts';
@@ -50,11 +51,20 @@ export function readConfigs(service: ComposeService, files: ProjectFiles): reado
           key === 'configs' ? '/' : '/run/secrets',
           service.text(part.get('target')) || name,
         ),
-        source: file === null ? (config?.get('content') ?? null) : files.resolve(folder, service.text(file)),
+        source:
+          file === null
+            ? fillIn(config?.get('content') ?? null, service)
+            : files.resolve(folder, service.text(file)),
         location: toLocation(part.place),
       };
     }),
   );
+}
+
+/** Compose fills in its variables in the content of a config, as in any other value. */
+function fillIn(content: Part | null, service: ComposeService): Part | null {
+  const text = service.text(content);
+  return content === null || text === content.text ? content : Part.made(text, content);
 }
 
 export function detectStorage(

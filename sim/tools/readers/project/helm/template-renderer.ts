@@ -142,7 +142,10 @@ export class Renderer {
     if (typeof base !== 'string') return fields.reduce(readField, this.evaluatePipeline(base, scope));
     const start = base === '.' ? scope.dot : (scope.variables.get(base)?.value ?? null);
     return fields.reduce((value, field) => {
-      if (value === null) throw new UnsetValueError('it needs a value that is not set');
+      if (value === null)
+        throw new UnsetValueError(
+          `it needs ${base === '.' ? '' : base}.${fields.join('.')}, which is not set`,
+        );
       return readField(value, field);
     }, start);
   }

@@ -3,6 +3,7 @@ import { findConfiguredImage } from '../../kubernetes/manifests/operator-cluster
 import { readKubernetesCluster } from '../../cluster/kubernetes-files.ts';
 import type { ConfSetting } from '../../cluster/conf-file.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
+import { noteMountedSettings } from '../../cluster/unread-settings.ts';
 import { toSettingsFile } from '../settings-file.ts';
 import { findResource } from '../../kubernetes/manifests/related-resources.ts';
 import { allowsOnlyOlder } from '../../kubernetes/manifests/chart-range.ts';
@@ -15,7 +16,7 @@ import { findBrokerContainer } from '../../kubernetes/manifests/pod-spec.ts';
 import { readEnvironment, type Variable } from '../../kubernetes/manifests/variables.ts';
 import type { FoundCluster } from '../assemble.ts';
 import { admitsGuest, listVariablePlaces } from '../broker.ts';
-import { readConfiguration, readVariableSettings } from '../container.ts';
+import { readConfiguration } from '../container.ts';
 import { isUsualStart } from '../dockerfile.ts';
 import { parseBrokerImage } from '../image.ts';
 import { findOwnImage } from '../own-images.ts';
@@ -70,7 +71,8 @@ function readWorkload(
   const [written] = found.sets;
   if (written === undefined || written.replicas === 0) return null;
   const built = isChart ? null : findOwnImage(written.image, files);
-  const baked = built && readConfiguration(built, files);
+  const builtImage = built && parseBrokerImage(built.base, built.location);
+  const baked = built && readConfiguration(built, builtImage!.flavour, files);
   const mayJoin = built !== null && written.clustering === 'separate';
   const joining = detectJoining(mayJoin ? { ...written, clustering: 'unknown' } : written, mentions(entry));
   const isStorageOpaque = !isChart && hasOpaqueStorage(written, own);
@@ -91,7 +93,6 @@ function readWorkload(
   const pod = home.get('spec', 'template', 'spec');
   const container = isChart ? null : findBrokerContainer(pod);
   const { variables, missing } = readEnvironment(container, own);
-  const builtImage = built && parseBrokerImage(built.base, built.location);
   const image = isChart
     ? readChartImage(subject, set)
     : (builtImage ??
@@ -110,11 +111,7 @@ function readWorkload(
       ? [{ what: 'the configuration inside the image', location: image.location }]
       : []),
   ];
-  const advanced = [
-    ...(baked?.advanced ?? []),
-    ...(kubernetes.advanced ?? []),
-    ...readVariableSettings(variables),
-  ];
+  const advanced = [...(baked?.advanced ?? []), ...(kubernetes.advanced ?? [])];
   const conf = [...(baked?.conf ?? []), ...(kubernetes.conf ?? [])];
   const hasOwnStart = container !== null && changesStart(container);
   const runsStockImage = container !== null && built === null && !hasOwnStart;
@@ -207,11 +204,19 @@ function listMountGaps(pod: Part | null, resources: readonly Part[]): readonly P
   return listMountedHolders(pod)
     .filter(({ kind, reference }) => findResource(resources, kind, reference.text) === null)
     .filter(({ reference }) => !/tls|cert|cookie/i.test(reference.text))
-    .map((each) => toHolderGap(each.reference, mayConfigure(each, pod) ? 'settings' : 'variables'));
+    .map((each) => ({
+      ...toHolderGap(each.reference, mayConfigure(each, pod) ? 'settings' : 'variables'),
+      ...(isMountedAsSettings(each, pod) && { mayOverride: true as const }),
+    }));
 }
 
 function toHolderGap({ text, place }: Part, hides: ProjectGap['hides']): ProjectGap {
   return { what: `the ConfigMap or Secret "${text}"`, hides, location: toLocation(place) };
+}
+
+function isMountedAsSettings({ volume }: MountedHolder, pod: Part | null): boolean {
+  const mounts = findBrokerContainer(pod)?.itemsAt('volumeMounts') ?? [];
+  return noteMountedSettings(mounts.filter((mount) => mount.textAt('name') === volume)).length > 0;
 }
 
 /** An init container may copy a file to any place. */
