@@ -76,8 +76,10 @@ export function groupByQueue(
 export function listPublishedMessages({ workloads }: Scenario, flows?: RunFlows): readonly RoutedMessage[] {
   const ids = flows && new Set(flows.published.map(toFlowId));
   return workloads.flatMap(listClientSpecs).flatMap((spec) => {
-    const tables = listPossibleHeaders(spec, workloads);
-    return listPublishedFlows(spec)
+    const published = listPublishedFlows(spec);
+    // For a client that only consumes, the search through all workloads would be wasted.
+    const tables = published.length === 0 ? [] : listPossibleHeaders(spec, workloads);
+    return published
       .filter((flow) => ids?.has(toFlowId(flow)) ?? true)
       .flatMap(({ vhost = DEFAULT_VHOST, exchange, key }) =>
         tables.map((headers) => ({

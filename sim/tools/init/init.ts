@@ -1,6 +1,7 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
 import type { CommandOptions } from '../../runs/runner.ts';
 import { surveyQueues } from '../../runs/setup-risks.ts';
+import { formatCounted } from '../../output/words/phrases.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Warning } from '../../scenario/problem.ts';
 import { type QueueRisk, SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
@@ -24,6 +25,8 @@ import { type FactQuestion, listQuestions } from '../review/questions.ts';
 export interface InitOptions extends CommandOptions {
   /** Where the caller will save the scenario. It then loads a definitions file in that folder or below it. */
   readonly out?: string | undefined;
+  /** Called before each stage of the work, which takes many seconds for thousands of queues. */
+  readonly onStage?: (description: string) => void;
 }
 
 export interface InitResult {
@@ -46,31 +49,35 @@ export interface InitResult {
   readonly queueRisks?: readonly QueueRisk[];
 }
 
-/** Simulates nothing, so it reports no progress. Rejects with UsageError or ScenarioError if the input is wrong. */
+/** Simulates nothing. Rejects with UsageError or ScenarioError if the input is wrong. */
 export async function init(
   cluster: string | ClusterFiles | ClusterSources,
-  { signal, out }: InitOptions = {},
+  { signal, ...options }: InitOptions = {},
 ): Promise<InitResult> {
   signal?.throwIfAborted();
   const given = typeof cluster === 'string' ? { sources: [cluster] } : cluster;
-  if (!('sources' in given)) return writeFirstScenario(describeNamedFiles(importClusterFiles(given)), out);
+  if (!('sources' in given))
+    return writeFirstScenario(describeNamedFiles(importClusterFiles(given)), options);
   const notes: string[] = [];
   const chosen = await readChosenSource({ signal, ...given, readsExample: true }, (note) => notes.push(note));
   if (chosen.source === 'scenario')
     throw new UsageError(`${chosen.file} is already a scenario`, 'run it with watership run');
-  const result = writeFirstScenario(requireModel(describeSource(chosen)), out, chosen.factsFile);
+  const result = writeFirstScenario(requireModel(describeSource(chosen)), options, chosen.factsFile);
   return { ...result, notes: [...notes, ...result.notes] };
 }
 
 function writeFirstScenario(
   cluster: ModelledCluster,
-  out: string | undefined,
+  { out, onStage }: InitOptions,
   factsFile: string | null = null,
 ): InitResult {
   const { model, queues } = cluster;
   const { warnings, notes, leftOut } = model.generated!;
   const unread = model.assumptions.filter(({ kind }) => kind === 'not_read').map(({ message }) => message);
+  const size = formatCounted(queues.length, 'queue');
+  onStage?.(`Writing the scenario for ${size}`);
   const { text, freshness, unchecked } = writeFirstCheck(cluster, out);
+  onStage?.(`Looking for the risks of ${size}`);
   const scenario = markGuesses(
     text.replace('\n', () => `\n# ${freshness}\n`),
     [...listAssumed(cluster), ...unchecked],

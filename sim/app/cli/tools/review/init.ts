@@ -7,6 +7,7 @@ import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cl
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';
 import { type ParsedOptions, readTextOption } from '../../options.ts';
+import { ProgressDisplay } from '../../progress.ts';
 import { type Terminal, wantsColour } from '../../terminal.ts';
 import { printCaveats, printErr } from '../../print-blocks.ts';
 import { init } from '../../../../tools/init/init.ts';
@@ -16,6 +17,9 @@ import { field } from '../../../../output/document/blocks.ts';
 import { STARTER_SCENARIO } from '../../../../tools/init/starter.ts';
 import { clusterOptions } from './source-flags.ts';
 import { describeQuestions } from '../../../../tools/review/questions.ts';
+
+/** Nobody expects that writing a scenario takes long, so a log soon says why. */
+const FIRST_LOGGED_MS = 3_000;
 
 export async function runInitCommand(
   given: ParsedArguments,
@@ -30,6 +34,7 @@ export async function runInitCommand(
     operands.length > 0 || hasSourceFlags(options)
       ? readSourceOperands(given, terminal)
       : readClusterFileOptions(options);
+  const progress = new ProgressDisplay(terminal, false, FIRST_LOGGED_MS);
   const {
     scenario,
     summary,
@@ -40,7 +45,10 @@ export async function runInitCommand(
     warnings,
     questions,
     queueRisks = [],
-  } = await init(cluster, { out: readTextOption(options, 'out') ?? undefined });
+  } = await init(cluster, {
+    out: readTextOption(options, 'out') ?? undefined,
+    onStage: (description) => progress.showText(description),
+  }).finally(() => progress.end());
   printErr(terminal, field('Cluster', summary), { proseColumns: Infinity });
   printCaveats(caveats, terminal);
   printErr(terminal, field('Note', freshness), { proseColumns: Infinity });
