@@ -23,7 +23,7 @@ test.each([
 
 test('a bound takes every spelling of a time', () => {
   const load = (time: string) =>
-    loadText('t.yaml', `${BASE}expect: { outage: "< ${time}" }`)[0]!.expect!.columns;
+    loadText('t.yaml', `${BASE}expect: { outage: "< ${time}" }`)[0]!.expect!.scorecard;
   for (const time of ['00:01:30', '1m 30s', '90 sec']) expect(load(time)).toEqual(load('90s'));
 });
 

@@ -19,7 +19,7 @@ async function written(version: string, ...conf: readonly string[]): Promise<Wri
   const options = ['--definitions', definitions(version), ...conf.flatMap((file) => ['--conf', file])];
   const { code, out, err } = await perform(['init', ...options]);
   const notes =
-    /^(?:Cluster "|Note {4}The scenario is a copy|Caveat {2}(?:Client behaviour|The scenario assumes that clients) |\d+ items? |nothing joins |service "\w+" has no hostname).*\n(?: {8}.*\n)*/gm;
+    /^(?:Cluster "|Note {4}The scenario is a copy|Caveat {2}(?:Client behaviour|The scenario assumes that clients|Seen, but not read:) |\d+ items? |nothing joins |service "\w+" has no hostname).*\n(?: {8}.*\n)*/gm;
   expect([code, err.replaceAll(notes, '')]).toEqual([0, '']);
   return { text: out, scenario: loadText('init.yaml', out)[0]! };
 }
@@ -378,8 +378,9 @@ configuration: |-
   cluster_partition_handling = {{ .Values.clustering.partitionHandling }}
   heartbeat = 99
   {{- end }}
-  # queue master locator
   queue_master_locator = client-local
+  vm_memory_high_watermark.{{ .Values.memoryHighWatermark.type }} = {{ .Values.memoryHighWatermark.value }}
+  {{ tpl .Values.extraConfiguration . }}
 extraConfiguration: |-
   consumer_timeout = 3600000
 advancedConfiguration: |-
@@ -409,7 +410,7 @@ test.each([
 test('`init --conf` refuses mistakes in Helm values, and YAML without settings of RabbitMQ', async () => {
   const setting = 'heartbeat = 5\n  consumer_timeout =';
   expect(await refusal(chart.replace('consumer_timeout =', setting.replace(/=$/, '')))).toContain(
-    ':16:3: expected key = value',
+    ':17:3: expected key = value',
   );
   expect(await refusal('# Ours\nreplicas: 3\ndatabase: { size: 3 }\n')).toContain(
     ':2:1: this is neither a rabbitmq.conf file nor YAML with RabbitMQ settings',
