@@ -1,4 +1,4 @@
-/** Finds a number that YAML has split at its comma: `{ x-delay: 15,000 }` is read as 15, and a key `000`. */
+/** Finds a number with a comma that YAML would misread: `{ x-delay: 15,000 }` is 15, and a key `000`. */
 import { isScalar, type Node, type Pair, type YAMLMap } from 'yaml';
 import { isSecretName } from '../redaction/secret-mask.ts';
 
@@ -13,10 +13,12 @@ interface SplitNumber {
 const FIRST_PART = /^[<>= ]*[+-]?\d+$/;
 const LATER_PART = /^\d[\w./% ]{0,20}$/;
 
+const WITH_THOUSANDS = /^\d{1,3}(?:,\d{3})+$/;
+
 /** Looks at the value of the pair with this index, and at the keys without a value that follow it. */
 export function findSplitNumber({ flow, items }: YAMLMap, index: number): SplitNumber | undefined {
-  if (flow !== true || items[index + 1]?.value !== null) return undefined;
   const { key, value } = items[index]!;
+  if (flow !== true || items[index + 1]?.value !== null) return findNumberAsText(items[index]!);
   const first = readPlainText(value);
   if (!FIRST_PART.test(first)) return undefined;
   const parts = [first];
@@ -31,6 +33,13 @@ export function findSplitNumber({ flow, items }: YAMLMap, index: number): SplitN
     message: `in braces, a comma ends the value, so YAML reads ${parts.join(',')} as ${first}`,
     hint: `write ${parts.join(hasThousands ? '' : '.')}`,
   };
+}
+
+/** Outside braces, YAML reads the same number as text. Only the `x-` keys of AMQP tables take both, and ignore text. */
+function findNumberAsText({ key, value }: Pair): SplitNumber | undefined {
+  const text = readPlainText(value);
+  if (!WITH_THOUSANDS.test(text) || !readPlainText(key).startsWith('x-')) return undefined;
+  return { node: value as Node, message: `YAML reads ${text} as text, not as a number`, hint: `write ${text.replaceAll(',', '')}` };
 }
 
 function isLaterPart(pair: Pair | undefined): boolean {

@@ -81,7 +81,8 @@ export function importClusterFiles({
   const within = settings.findLast(({ definitions }) => definitions)?.definitions ?? null;
   const found = file === null ? within : { file, text: readText(file) };
   const hasBrokers = Boolean(kubernetes?.set) || settings.some(({ separate }) => separate !== undefined);
-  if (found === null && !hasBrokers) {
+  const hasNamedNodes = Boolean(nodes) && joinSettings(settings).length > 0;
+  if (found === null && !hasBrokers && !hasNamedNodes) {
     const empty = conf.find((each) => readText(each).trim() === '');
     if (empty !== undefined) throw new UsageError(`${empty} is empty`);
     throw new UsageError('--definitions is required', 'export them with rabbitmqctl export_definitions FILE');
@@ -261,7 +262,7 @@ export function assembleScenario(parts: ClusterParts): ScenarioOfCluster {
         (name) => `the files define another cluster, "${name}", which is not part of this scenario`,
       ),
       ...(kubernetes?.unused ?? []).map((file) => `${file} was not used: it does not describe RabbitMQ pods`),
-      ...dangers.map(({ remark = '' }) => remark),
+      ...new Set(dangers.map(({ remark = '' }) => remark)),
     ],
   };
 }
