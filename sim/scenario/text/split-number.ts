@@ -39,7 +39,11 @@ export function findSplitNumber({ flow, items }: YAMLMap, index: number): SplitN
 function findNumberAsText({ key, value }: Pair): SplitNumber | undefined {
   const text = readPlainText(value);
   if (!WITH_THOUSANDS.test(text) || !readPlainText(key).startsWith('x-')) return undefined;
-  return { node: value as Node, message: `YAML reads ${text} as text, not as a number`, hint: `write ${text.replaceAll(',', '')}` };
+  return {
+    node: value as Node,
+    message: `YAML reads ${text} as text, not as a number`,
+    hint: `write ${text.replaceAll(',', '')}`,
+  };
 }
 
 function isLaterPart(pair: Pair | undefined): boolean {

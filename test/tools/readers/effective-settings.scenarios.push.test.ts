@@ -263,7 +263,10 @@ test('among loose files, conf.d overrides rabbitmq.conf', async () => {
 
 test('advanced.config is read around a function reference, also without definitions', async () => {
   const file = inFolder('fun.config');
-  writeFileSync(file, terms(PAUSE, 11).replace('[{cluster', '[{ssl_options, [{verify_fun, {fun a:b/3, []}}]}, {cluster'));
+  writeFileSync(
+    file,
+    terms(PAUSE, 11).replace('[{cluster', '[{ssl_options, [{verify_fun, {fun a:b/3, []}}]}, {cluster'),
+  );
   const { scenario } = await init({ conf: [file], nodes: 'a,b,c' });
   expect(readYaml('', scenario)).toMatchObject({ cluster_partition_handling: PAUSE, net_ticktime: '11s' });
 });
