@@ -32,7 +32,7 @@ test.each([
 
 test.each([
   ['{{ getHostByName "mq" }}', 'the function getHostByName'],
-  ['{{ .missing.deep }}', 'a value that is not set'],
+  ['{{ .missing.deep }}', '.missing.deep, which is not set'],
   ['{{ if .name }}', 'an end is missing'],
   ['{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', 'too deeply'],
   ['{{ range until 999 }}{{ range until 999 }}{{ end }}{{ end }}', 'too large'],
