@@ -23,7 +23,7 @@ const KIND_MEANINGS: Readonly<Record<HeadlineKind, string>> = {
   parked: 'Messages ended in a queue that nobody consumes, such as a dead-letter queue.',
   refused:
     'Messages or calls did not get through. The publisher knows that, so they do not count as lost. A single run gets one of the labels below.',
-  undecided: 'The run hit one of its `limits`.',
+  undecided: 'The run hit one of its `limits`, or nearly filled the heap.',
   node_down:
     'A node that was started, or that paused itself, did not recover. A node that crashed for lack of memory or disk counts even if it recovered.',
   partitioned: 'Nodes still report a network partition, but no message is at risk.',

@@ -44,12 +44,12 @@ const broadcast = (consume: string, more = '') =>
     'feed.yaml',
     `name: feed\nrabbitmq: "4.2"\nnodes: [mq1]\n${more}\nworkloads:
   - { name: feed, publish: { exchange: amq.fanout, rate: 500/s, start: 2s, stop: 202s } }
-  - { name: screen, count: 200, consume: { queue: "s-{n}", bind: [{ exchange: amq.fanout }], ${consume} } }`,
+  - { name: screen, count: 600, consume: { queue: "s-{n}", bind: [{ exchange: amq.fanout }], ${consume} } }`,
   );
 
 test('each copy counts that waits in a queue whose consumer has left', () => {
   const [warning] = listHeapWarnings(broadcast('declare: { durable: true }, stop: 102s'));
-  expect(warning?.message).toContain('10,000,000 copies in 200 queues');
+  expect(warning?.message).toContain('30,000,000 copies in 600 queues');
 });
 
 test.each([

@@ -6,7 +6,7 @@ import { toScenarioData } from '../../fixes/edits/reread.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isPasswordPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';
 import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
-import { isSecretName } from '../../scenario/redaction/secret-mask.ts';
+import { isSecretName } from '../../scenario/text/secret-name.ts';
 import { WITHHELD } from '../../scenario/redaction/values.ts';
 import {
   type Data,

@@ -10,7 +10,7 @@ import { countWaitingCopies, NO_COPIES, type WaitingCopies } from './waiting-cop
 /** Measured in idle runs, and rounded down. docs/guides/simulate-large-clusters.md has the method. */
 const HEAP_BYTES = { client: 25_000, queue: 14_000, drain: 14_000, replica: 10_000 };
 /** For each waiting message: in a classic queue's backlog, in each of its mirrors, in a stream, and after a publish. */
-const MESSAGE_BYTES = { classic: 135, mirror: 25, stream: 500, published: 180 };
+const MESSAGE_BYTES = { classic: 135, mirror: 25, stream: 500, published: 60 };
 /** Fewer copies than this do not matter, so their routes are not followed. */
 const FEW_COPIES = 500_000;
 const REPLICAS_DEFAULT = 3;

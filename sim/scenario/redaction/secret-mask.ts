@@ -3,11 +3,9 @@
  * selectively, so this goes by the values that the application was given and by the usual notations.
  */
 
-const MASK = '***';
+import { isSecretName } from '../text/secret-name.ts';
 
-/** Names of variables, options and fields whose values are secret. */
-const SECRET_NAME =
-  /pass(?:word|wd|phrase)?(?![a-z])|pwd|secret|token|cookie|credential|(?:api|access|private)[-_]?key/i;
+const MASK = '***';
 
 /** From the user name to the last `@`, because passwords are often pasted into URLs without escaping. */
 const URL_PASSWORD = /(:\/\/[^\s:/"]*:)([^\s"]+)@/g;
@@ -18,10 +16,6 @@ const ASSIGNMENT = /(?<![\w.-])([\w.-]+)(["']?(?:=>?|: ?| => | = ))(?=("[^"\n]*"
 /** Shorter values, and these, occur in ordinary text too often to be masked wherever they appear. */
 const SECRET_LENGTH_MIN = 4;
 const COMMON_VALUE = /^(?:guest|true|false|none|null)$/i;
-
-export function isSecretName(name: string): boolean {
-  return SECRET_NAME.test(name);
-}
 
 /** Masks the password of each URL in a text, and keeps the user name. */
 export function maskUrlPasswords(text: string): string {
@@ -39,7 +33,7 @@ export function createSecretMask(
 ): (text: string) => string {
   const variables = Object.entries(environment).filter(([name]) => !/^(?:OLD)?PWD$/.test(name));
   const secrets = [
-    ...variables.flatMap(([name, value = '']) => (SECRET_NAME.test(name) ? [value] : findSecrets(value))),
+    ...variables.flatMap(([name, value = '']) => (isSecretName(name) ? [value] : findSecrets(value))),
     ...words.flatMap(findSecrets),
     ...findOptionSecrets(words),
     // A word may be a whole line for a shell.
@@ -56,7 +50,7 @@ export function createSecretMask(
 
 function findSecretAssignments(text: string): readonly { readonly at: number; readonly value: string }[] {
   return [...text.matchAll(ASSIGNMENT)]
-    .filter(([, name = '']) => SECRET_NAME.test(name) && !/(?:Error|Exception)$/.test(name))
+    .filter(([, name = '']) => isSecretName(name) && !/(?:Error|Exception)$/.test(name))
     .map((match) => ({ at: match.index + match[0].length, value: match[3]! }));
 }
 
@@ -81,7 +75,7 @@ function findOptionSecrets(words: readonly string[]): readonly string[] {
   return words.flatMap((word, at) => {
     const [, name = '', value = words[at + 1] ?? ''] = /^(-[\w.-]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (name === '-u' || name === '--user') return /:(.*)/s.exec(value)?.[1] ?? [];
-    const isSecret = SECRET_NAME.test(name) || (name === '-p' && !/^[\d:.]+$/.test(value));
+    const isSecret = isSecretName(name) || (name === '-p' && !/^[\d:.]+$/.test(value));
     return isSecret && !value.startsWith('--') ? [value] : [];
   });
 }

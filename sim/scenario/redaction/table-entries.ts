@@ -2,7 +2,7 @@
  * Finds the secrets in the tables whose keys users choose: message headers, and the arguments of queues, exchanges,
  * bindings and consumers. Unlike a password, such a value can affect the run.
  */
-import { isSecretName } from './secret-mask.ts';
+import { isSecretName } from '../text/secret-name.ts';
 
 /** The path may be one of the scenario language or of the model, where `call` is the method of an `amqp` step. */
 const HEADER = /(?:publish|settings|properties|[oO]ptions|call|workloads\..+)\.headers\.(?:\d+\.)?(.+)/s;

@@ -1,6 +1,6 @@
 /** Finds a number with a comma that YAML would misread: `{ x-delay: 15,000 }` is 15, and a key `000`. */
 import { isScalar, type Node, type Pair, type YAMLMap } from 'yaml';
-import { isSecretName } from '../redaction/secret-mask.ts';
+import { isSecretName } from './secret-name.ts';
 
 interface SplitNumber {
   /** The part before the first comma. */

@@ -6,7 +6,7 @@ import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 import { createOrigin, locateOffset } from '../../../scenario/text/document.ts';
 import { type Place, type Problem, ScenarioError } from '../../../scenario/problem.ts';
 import { WITHHELD } from '../../../scenario/redaction/values.ts';
-import type { ProjectGap } from '../project/project.ts';
+import type { ProjectGap } from './gap.ts';
 import type { DefinitionFields } from './definitions.ts';
 
 export interface ConfSetting {

@@ -1,8 +1,8 @@
 /** Reads `rabbitmq.conf` from a value of a Helm chart, which the chart renders as a template. */
 import type { Part } from '../../../inputs/manifests/part.ts';
 import type { DataMap } from '../../../scenario/text/document.ts';
-import { Renderer } from '../project/helm/template-renderer.ts';
-import { parseTemplate, TemplateError } from '../project/helm/template-syntax.ts';
+import { Renderer } from '../go-templates/template-renderer.ts';
+import { parseTemplate, TemplateError } from '../go-templates/template-syntax.ts';
 import { type ConfSetting, readConf } from './conf-file.ts';
 import { affectsRun, noteUnreadSource } from './unread-settings.ts';
 import { readEmbedded } from './yaml-settings.ts';

@@ -31,14 +31,13 @@ import { createOrigin } from '../../../scenario/text/document.ts';
 import { redactExcerpt } from '../../../scenario/redaction/values.ts';
 import type { Warning } from '../../../scenario/problem.ts';
 import { readEnvironment } from '../kubernetes/manifests/variables.ts';
-import { OLD_FORMAT_WINS } from '../project/container-files.ts';
 import { readPodZones } from '../kubernetes/manifests/placement.ts';
 import { readAdvancedConfig } from './advanced-config.ts';
 import { readConf, type ConfSetting } from './conf-file.ts';
 import { refuseAt } from './erlang-terms.ts';
 import { readChartSettings } from './chart-settings.ts';
 import { applyEnvFile, applyEnvironment, type ConfiguredSettings } from './node-environment.ts';
-import { noteIgnoredFile, noteMountedSettings, noteUnreadVariables } from './unread-settings.ts';
+import { noteIgnoredFile, noteMountedSettings, noteUnreadVariables, OLD_FORMAT_WINS } from './unread-settings.ts';
 import { readEmbedded, listReplicaNodes, type YamlSettings } from './yaml-settings.ts';
 
 export interface KubernetesCluster extends YamlSettings {

@@ -1,6 +1,6 @@
 /** Applies the variables of a node to its settings, in the order in which the node does. */
 import type { Part } from '../../../inputs/manifests/part.ts';
-import { isSecretName } from '../../../scenario/redaction/secret-mask.ts';
+import { isSecretName } from '../../../scenario/text/secret-name.ts';
 import { parseEnvFile } from '../environment.ts';
 import type { Variable } from '../kubernetes/manifests/variables.ts';
 import type { ConfSetting } from './conf-file.ts';

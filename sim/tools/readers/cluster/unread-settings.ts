@@ -2,7 +2,7 @@
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import type { Part } from '../../../inputs/manifests/part.ts';
 import { classifySetting } from '../../../scenario/queries/classify-setting.ts';
-import type { ProjectGap } from '../project/project.ts';
+import type { ProjectGap } from './gap.ts';
 import { isWithheld } from './allowed-settings.ts';
 import type { ConfSetting } from './conf-file.ts';
 
@@ -33,6 +33,9 @@ export function noteMountedSettings(mounts: readonly Part[]): readonly ConfSetti
 
 const SETTINGS_PATH =
   /\/rabbitmq(?:\/conf)?\/(?:conf\.d(?:\/[^/]*\.conf|\/)?|(?:rabbitmq(?:-env)?|custom)\.conf|(?:rabbitmq|advanced)\.config)$/;
+
+export const OLD_FORMAT_WINS =
+  'RabbitMQ ignores it beside a main file in the old format, such as rabbitmq.config';
 
 /** A file that is there, but that the node does not read. */
 export function noteIgnoredFile(name: string, reason: string): ConfSetting {

@@ -1,4 +1,5 @@
 /** Chooses the files in a broker's container that the node reads, in the order in which it reads them. */
+import { OLD_FORMAT_WINS } from '../cluster/unread-settings.ts';
 import path from 'node:path';
 import type { NodeVariables } from '../cluster/node-environment.ts';
 import type { BrokerImage } from './project.ts';
@@ -25,9 +26,6 @@ export const LOCATION_VARIABLES = [
   'RABBITMQ_CONFIG_FILES',
   'RABBITMQ_ADVANCED_CONFIG_FILE',
 ];
-
-export const OLD_FORMAT_WINS =
-  'RabbitMQ ignores it beside a main file in the old format, such as rabbitmq.config';
 
 function listConfFolders(flavour: BrokerImage['flavour']): readonly string[] {
   return flavour === 'official' ? [OFFICIAL_FOLDER] : [...BITNAMI_FOLDERS, OFFICIAL_FOLDER];

@@ -14,7 +14,8 @@ import { readEmbedded } from '../cluster/yaml-settings.ts';
 import { applyEnvFile, applyEnvironment, type NodeVariables } from '../cluster/node-environment.ts';
 import { noteIgnoredFile, noteUnreadValue } from '../cluster/unread-settings.ts';
 import { ContainerFiles, LOCATION_VARIABLES } from './container-files.ts';
-import type { BrokerImage, ProjectGap } from './project.ts';
+import type { BrokerImage } from './project.ts';
+import type { ProjectGap } from '../cluster/gap.ts';
 import { toLocation, type ProjectFiles } from './project-files.ts';
 
 export interface Mount {

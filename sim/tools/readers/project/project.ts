@@ -1,4 +1,5 @@
 /** What the files of a repository say about RabbitMQ. Types only. */
+import type { ProjectGap } from '../cluster/gap.ts';
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import type { ScenarioOfCluster, ScenarioAdditions } from '../cluster/scenario-of-cluster.ts';
 import type { VersionNumber } from '../cluster/broker-version.ts';
@@ -141,23 +142,6 @@ export type Literal = { readonly location: FindingLocation } & (
   | { readonly kind: 'replicas'; readonly count: number }
   | { readonly kind: 'no_persistence' | 'node_cleanup' }
 );
-
-export interface ProjectGap {
-  /** A noun phrase, such as `the source of /etc/rabbitmq/rabbitmq.conf`. */
-  readonly what: string;
-  readonly location: FindingLocation;
-  /**
-   * What it may hide: the broker's settings (the default), its definitions, settings of its pods, Kubernetes objects
-   * around them, only environment variables and credentials, or the value of one setting.
-   */
-  readonly hides?: 'settings' | 'variables' | 'definitions' | 'pods' | 'resources' | 'value';
-  /** The setting whose value it hides. */
-  readonly key?: string;
-  /** True if the node reads it as settings, so that it may override those that were read. */
-  readonly mayOverride?: true;
-  /** Set for definitions that are imported on boot, but are not JSON. */
-  readonly syntaxError?: FindingLocation;
-}
 
 /** For each step that a script or a README may take after the brokers start, a file that mentions it. */
 export type Mentions = Readonly<

@@ -19,8 +19,7 @@ import {
 } from '../cluster/broker-version.ts';
 import { isNodeSetting, type YamlSettings } from '../cluster/yaml-settings.ts';
 import { applyEnvFile, applyEnvironment } from '../cluster/node-environment.ts';
-import { noteIgnoredFile } from '../cluster/unread-settings.ts';
-import { OLD_FORMAT_WINS } from './container-files.ts';
+import { noteIgnoredFile, OLD_FORMAT_WINS } from '../cluster/unread-settings.ts';
 import { runQuotingKeysOnly } from './redacted-errors.ts';
 import { compareReleases } from '../../../catalog/versions/versions.ts';
 import { CONF_FILE, lacks } from '../../../catalog/versions/old-releases/additions.ts';

@@ -5,7 +5,8 @@ import { formatNounWithNames, list } from '../../../output/words/phrases.ts';
 import { isWithheld } from '../../readers/cluster/allowed-settings.ts';
 import { mayDecide } from '../../readers/cluster/unread-settings.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
-import type { ProjectGap, Literal, ProjectCluster } from '../../readers/project/project.ts';
+import type { Literal, ProjectCluster } from '../../readers/project/project.ts';
+import type { ProjectGap } from '../../readers/cluster/gap.ts';
 import { findValuesAnchor } from '../../readers/kubernetes/manifests/found-set.ts';
 import { toLocation } from '../../readers/project/project-files.ts';
 import {

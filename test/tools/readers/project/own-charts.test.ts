@@ -1,7 +1,7 @@
 /** Rendering a team's own Helm chart. */
 import { expect, test } from 'vitest';
-import { Renderer } from '../../../../sim/tools/readers/project/helm/template-renderer.ts';
-import { parseTemplate } from '../../../../sim/tools/readers/project/helm/template-syntax.ts';
+import { Renderer } from '../../../../sim/tools/readers/go-templates/template-renderer.ts';
+import { parseTemplate } from '../../../../sim/tools/readers/go-templates/template-syntax.ts';
 import { readProject } from '../../../../sim/tools/readers/project/read-project.ts';
 import { findingsIn, repository } from './repository.ts';
 

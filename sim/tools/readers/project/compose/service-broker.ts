@@ -7,7 +7,8 @@ import { type BuiltImage, isUsualStart, readDockerfile } from '../dockerfile.ts'
 import { describeUnsureBroker, parseBrokerImage, stripForeignTag } from '../image.ts';
 import { parseEnvFile, keepIfResolved } from '../../environment.ts';
 import { findDefaultDockerfile, findOwnImage } from '../own-images.ts';
-import type { Broker, BrokerImage, ProjectGap } from '../project.ts';
+import type { Broker, BrokerImage } from '../project.ts';
+import type { ProjectGap } from '../../cluster/gap.ts';
 import { toLocation, type ProjectFiles } from '../project-files.ts';
 import { findPublishedPort, publishesBrokerPort } from './service-ports.ts';
 import { detectRole } from './service-role.ts';

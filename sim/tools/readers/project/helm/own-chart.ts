@@ -6,8 +6,8 @@ import { readParts } from '../../../../inputs/manifests/documents.ts';
 import { type DataMap, type Origin, toMap } from '../../../../scenario/text/document.ts';
 import { ScenarioError } from '../../../../scenario/problem.ts';
 import type { ProjectFiles } from '../project-files.ts';
-import { type Rendered, Renderer } from './template-renderer.ts';
-import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from './template-syntax.ts';
+import { type Rendered, Renderer } from '../../go-templates/template-renderer.ts';
+import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from '../../go-templates/template-syntax.ts';
 
 export interface RenderedChart {
   readonly resources: readonly Part[];

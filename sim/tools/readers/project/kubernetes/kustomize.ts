@@ -6,7 +6,7 @@ import { createOrigin } from '../../../../scenario/text/document.ts';
 import { isolateBlock } from '../../kubernetes/manifests/chart-values.ts';
 import { buildWithKustomize } from '../installed-tools.ts';
 import { parseEnvFile } from '../../environment.ts';
-import type { ProjectGap } from '../project.ts';
+import type { ProjectGap } from '../../cluster/gap.ts';
 import { toLocation, type ProjectFiles } from '../project-files.ts';
 import { mergePatch, applyOperation, setValue } from './patches.ts';
 import { readRemoteOperator } from '../../kubernetes/manifests/operator-installs.ts';

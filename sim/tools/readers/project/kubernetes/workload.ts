@@ -20,7 +20,8 @@ import { readConfiguration } from '../container.ts';
 import { isUsualStart } from '../dockerfile.ts';
 import { parseBrokerImage } from '../image.ts';
 import { findOwnImage } from '../own-images.ts';
-import type { Broker, BrokerImage, ProjectGap, Literal, MentionFinder, Mentions } from '../project.ts';
+import type { Broker, BrokerImage, Literal, MentionFinder, Mentions } from '../project.ts';
+import type { ProjectGap } from '../../cluster/gap.ts';
 import { toLocation, type ProjectFiles } from '../project-files.ts';
 import { findMisspeltPlugins, findMissingPlugin } from './references.ts';
 

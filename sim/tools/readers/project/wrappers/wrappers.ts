@@ -6,7 +6,7 @@ import type { Part } from '../../../../inputs/manifests/part.ts';
 import type { TextFile } from '../../kubernetes/manifests/cluster-files.ts';
 import { listResources } from '../../kubernetes/manifests/resources.ts';
 import type { FoundCluster } from '../assemble.ts';
-import type { ProjectGap } from '../project.ts';
+import type { ProjectGap } from '../../cluster/gap.ts';
 import { type ProjectFiles, toLocation } from '../project-files.ts';
 import { selectProvisioningFiles } from '../provisioning/provisioning.ts';
 import { hasKubernetesTasks, readAnsible } from './ansible.ts';

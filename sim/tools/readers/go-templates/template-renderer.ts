@@ -1,5 +1,5 @@
 /** Renders the templates of a Helm chart, and remembers the template line behind each piece of the result. */
-import { type Data, isDataMap, toList } from '../../../../scenario/text/document.ts';
+import { type Data, isDataMap, toList } from '../../../scenario/text/document.ts';
 import { callFunction, readField, isTrue, printValue } from './template-functions.ts';
 import {
   type Nodes,

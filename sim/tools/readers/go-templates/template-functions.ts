@@ -1,6 +1,6 @@
 /** The functions of Helm templates that depend on nothing but their arguments. */
 import { stringify } from 'yaml';
-import { type Data, isDataMap, toList, toMap } from '../../../../scenario/text/document.ts';
+import { type Data, isDataMap, toList, toMap } from '../../../scenario/text/document.ts';
 import { TemplateError } from './template-syntax.ts';
 
 type TemplateFunction = (...args: Data[]) => Data;
