@@ -63,7 +63,11 @@ test.each([
 
 test('a run that is out of memory stops without a verdict, and names its longest queues', () => {
   const [scenario] = broadcast('declare: { durable: true }, stop: 1s', 'limits: { messages: 1000 }');
-  const { result } = simulate(scenario!, { isOutOfMemory: () => true });
+  let nowUs = 0;
+  const { result } = simulate(scenario!, {
+    onProgress: (timeUs) => (nowUs = timeUs),
+    isOutOfMemory: () => nowUs > 2_000_000,
+  });
   expect(result).toMatchObject({
     verdict: 'unknown',
     failures: [{ limit: 'memory', observed: expect.stringMatching(/\d in "s-\d+"/) }],

@@ -37,7 +37,12 @@ import { readConf, type ConfSetting } from './conf-file.ts';
 import { refuseAt } from './erlang-terms.ts';
 import { readChartSettings } from './chart-settings.ts';
 import { applyEnvFile, applyEnvironment, type ConfiguredSettings } from './node-environment.ts';
-import { noteIgnoredFile, noteMountedSettings, noteUnreadVariables, OLD_FORMAT_WINS } from './unread-settings.ts';
+import {
+  noteIgnoredFile,
+  noteMountedSettings,
+  noteUnreadVariables,
+  OLD_FORMAT_WINS,
+} from './unread-settings.ts';
 import { readEmbedded, listReplicaNodes, type YamlSettings } from './yaml-settings.ts';
 
 export interface KubernetesCluster extends YamlSettings {

@@ -8,7 +8,7 @@ import { readDocuments } from '../../../inputs/manifests/documents.ts';
 import { type Data, isDataMap } from '../../../scenario/text/document.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
 import { placeOutput, type RenderedChart } from './helm/own-chart.ts';
-import type { Rendered } from './helm/template-renderer.ts';
+import type { Rendered } from '../go-templates/template-renderer.ts';
 import type { ProjectFiles } from './project-files.ts';
 
 const TIMEOUT_MS = 60_000;

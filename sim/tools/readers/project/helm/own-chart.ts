@@ -7,7 +7,12 @@ import { type DataMap, type Origin, toMap } from '../../../../scenario/text/docu
 import { ScenarioError } from '../../../../scenario/problem.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { type Rendered, Renderer } from '../../go-templates/template-renderer.ts';
-import { type Nodes, parseTemplate, TemplateError, UnsetValueError } from '../../go-templates/template-syntax.ts';
+import {
+  type Nodes,
+  parseTemplate,
+  TemplateError,
+  UnsetValueError,
+} from '../../go-templates/template-syntax.ts';
 
 export interface RenderedChart {
   readonly resources: readonly Part[];
