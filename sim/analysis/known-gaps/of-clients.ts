@@ -153,6 +153,8 @@ function findDetachedConsumers({ scenario, history }: GapFacts): readonly KnownG
   };
   const consumers = scenario.workloads
     .filter(isSubscriber)
+    // With `reopen_channels`, the scenario says what the application does.
+    .filter(({ reopensChannels }) => reopensChannels === undefined)
     .filter(
       (each) => each.framework && findFramework(each.framework.name)?.mayStayDetached && wasTooEarly(each),
     );
