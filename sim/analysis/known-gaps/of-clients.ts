@@ -1,6 +1,4 @@
 /** Finds the known gaps in client libraries and their connections. */
-import { groupBy } from '../../kernel/get-or-insert.ts';
-import { findFramework } from '../../scenario/frameworks/frameworks.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { computeLongestWorkUs, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
@@ -8,7 +6,7 @@ import { SCRIPTED_LOSSES } from '../../world/records/scripted-losses.ts';
 import type { History } from '../facts/cluster/history.ts';
 import { CLIENT_HOST_PREFIX } from '../facts/cluster/recipients.ts';
 import type { Span } from '../facts/cluster/spans.ts';
-import { type KnownGap, makeKnownGapStatement as state } from '../notes/known-gap.ts';
+import type { KnownGap } from '../notes/known-gap.ts';
 import { SECOND_US } from '../../time.ts';
 import { type GapFacts, sumPublishingRates } from './gap-facts.ts';
 
@@ -22,7 +20,6 @@ export function findClientGaps(facts: GapFacts): readonly KnownGap[] {
     ...toGap('messages_in_flight', 'lasting', 'libraryBuffer', listKilledWithBuffer(facts)),
     ...toGap('messages_in_flight', 'lasting', 'qos0AtCrash', listQos0AtCrash(facts)),
     ...toGap('connection_retries', 'lasting', 'addressResolution', listRetryingDeadHost(facts)),
-    ...findDetachedConsumers(facts),
     ...toGap('framework_recovery', 'waits', 'prefetchReduction', listReducedWorkers(facts)),
     ...toGap('extra_duplicates', 'duplicates', 'readsAfterClose', listDepartedWhileBlocked(facts)),
   ];
@@ -138,33 +135,4 @@ function listReducedWorkers({ scenario, history, metrics }: GapFacts): readonly 
     .filter(({ name, prefetch }) => prefetch > 0 && history.client(name).disconnections.size > 0)
     .filter(mayFallBehind)
     .filter((each) => getWorkloadQueues(each).some((name) => history.queues.find(name)?.type === 'quorum'));
-}
-
-/** Finds the consumers that lost a channel while their queue was down, in a framework that may not open another. */
-function findDetachedConsumers({ scenario, history }: GapFacts): readonly KnownGap[] {
-  const wasTooEarly = (consumer: Workload): boolean => {
-    const outages = getWorkloadQueues(consumer).flatMap((queue) => history.queue(queue).outages);
-    return getWorkloadClients(consumer)
-      .flatMap(({ name }) => history.waits.list('client', name))
-      .filter(({ kind }) => kind === 'reopen')
-      .some((retry) =>
-        outages.some(({ fromUs, untilUs }) => fromUs <= retry.fromUs && retry.fromUs < untilUs),
-      );
-  };
-  const consumers = scenario.workloads
-    .filter(isSubscriber)
-    // With `reopen_channels`, the scenario says what the application does.
-    .filter(({ reopensChannels }) => reopensChannels === undefined)
-    .filter(
-      (each) => each.framework && findFramework(each.framework.name)?.mayStayDetached && wasTooEarly(each),
-    );
-  return [...groupBy(consumers, ({ framework }) => framework!.title)].map(([title, alike]) => ({
-    name: 'framework_recovery',
-    damage: 'lasting',
-    statement: state(
-      'detachedConsumer',
-      alike.map(({ name }) => name),
-      title,
-    ),
-  }));
 }

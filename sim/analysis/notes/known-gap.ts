@@ -10,7 +10,6 @@ export interface KnownGapSubjects {
   libraryBuffer: [publishers: readonly string[]];
   qos0AtCrash: [subscribers: readonly string[]];
   addressResolution: [clients: readonly string[]];
-  detachedConsumer: [consumers: readonly string[], framework: string];
   prefetchReduction: [workers: readonly string[]];
   readsAfterClose: [publishers: readonly string[]];
   lostAcknowledgements: [];

@@ -53,6 +53,7 @@ import { describeAssumed } from '../../output/document/assumed.ts';
 import { describeMoves, describeOpening, isAmongMoves, listFurtherFindings } from './failure-opening.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
 import { nameObsolete } from './obsolete-entries.ts';
+import { isKnownGap } from '../../scenario/results.ts';
 
 /** The rest are only counted. */
 const FINDINGS_MAX = 12;
@@ -262,6 +263,7 @@ export function describeFix({ answer }: RunSummary): Blocks {
 
 function nameFailure({ status, findings, runs, survival }: CaseReport): string {
   if (status === 'failed' && findings.every(isOfBaseline)) return 'baseline';
+  if (status === 'unknown' && findings.some(({ gap }) => isKnownGap(gap))) return 'inconclusive';
   if (status === 'unknown')
     return survival && runs.every(({ verdict }) => verdict === 'passed')
       ? 'survival unknown'

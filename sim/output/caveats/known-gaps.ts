@@ -11,7 +11,7 @@ import type { RunCaveat } from './run-caveat.ts';
 export const KNOWN_GAP_TOPICS: Readonly<Record<KnownGapName, string>> = {
   messages_in_flight: 'unconfirmed messages in flight',
   connection_retries: 'how soon retries run out',
-  framework_recovery: 'how the real framework recovers',
+  framework_recovery: "Celery's prefetch after a reconnect",
   extra_duplicates: 'duplicates after a crash or an alarm',
   saturated_link: 'resends on a saturated link',
   late_rejoin: 'how soon a former leader rejoins',
@@ -39,8 +39,6 @@ const describeStatement = createDescriber<KnownGapSubjects>({
     `With QoS 0, ${formatNounWithNames('subscriber', names)} can lose a few messages when a real node crashes.`,
   addressResolution: (names) =>
     `Not modelled: ARP. On one subnet, connecting to a host without power fails after 3 s, so ${formatNounWithNames('client', names)} can run out of retries sooner.`,
-  detachedConsumer: (names, framework) =>
-    `With the real ${framework}, ${formatNounWithNames('consumer', names)} can stop consuming after reconnecting while the queue is down.`,
   prefetchReduction: (names) =>
     `Not modelled: if tasks are still running at a reconnect, Celery lowers the prefetch of ${formatNounWithNames('worker', names)} (worker_enable_prefetch_count_reduction). On a quorum queue it stays that low, which can leave most of the pool idle.`,
   readsAfterClose: (names) =>

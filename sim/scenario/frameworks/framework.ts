@@ -122,8 +122,6 @@ export interface Framework<Table extends FrameworkKeys = FrameworkKeys> {
   /** False if the model follows the framework's source code, and was never compared with a run of it. */
   readonly wasRun: boolean;
   readonly library: LibraryName;
-  /** Real consumers sometimes stay detached if they reconnect while their queue is down. Simulated ones retry. */
-  readonly mayStayDetached?: true;
   readonly keys: Table;
   /** Replacements that reduce a pasted key to its form in `keys`. */
   readonly shortenings: readonly (readonly [pattern: RegExp, replacement: string])[];

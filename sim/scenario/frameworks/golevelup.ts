@@ -67,7 +67,6 @@ const keys = {
 export const golevelup = defineFramework({
   title: '@golevelup/nestjs-rabbitmq 9.3',
   wasRun: true,
-  mayStayDetached: true,
   library: 'default',
   findFile: () => 'app.module.ts',
   keys,

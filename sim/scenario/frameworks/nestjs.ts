@@ -82,7 +82,6 @@ const keys = {
 export const nestjs = defineFramework({
   title: 'NestJS 11 and 12',
   wasRun: true,
-  mayStayDetached: true,
   library: 'default',
   findFile: () => 'main.ts',
   keys,

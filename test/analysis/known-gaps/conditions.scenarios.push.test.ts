@@ -64,15 +64,6 @@ workloads: [{ name: worker, consume: { queue: jobs, client: celery, start: 2s } 
 chaos: [{ at: 1s, power_off: a, for: 40s }]`,
     miss: ['power_off', 'kill'],
   },
-  detachedConsumer: {
-    gap: 'framework_recovery',
-    scenario: `
-nodes: [a, b]
-queues: [{ name: jobs, declare_on: a }]
-workloads: [{ name: worker, consume: { queue: jobs, via: [a, b], client: nestjs } }]
-chaos: [{ at: 2s, kill: a, for: 20s }]`,
-    miss: ['declare_on: a', 'declare_on: b'],
-  },
   prefetchReduction: {
     gap: 'framework_recovery',
     scenario: consume('client: celery, processing_time: 5s, settings: { worker_concurrency: 8 }').replace(
