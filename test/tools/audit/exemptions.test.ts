@@ -245,7 +245,7 @@ test.each([
   [{ environment: { RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '+S 2:2' } }, 'memory'],
   [
     { environment: { RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '-rabbit vm_memory_high_watermark {absolute,9}' } },
-    '?memory',
+    'watermark_below_idle',
   ],
   [{ environment: { RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '${SPINDLE}' } }, '?memory'],
   [{ command: '/spin.sh' }, '?memory'],
