@@ -34,7 +34,7 @@ test.each([
   ['a TCP check', 'rabbitmq-upgrade: drain, on: c', 'c', []],
   ['a check of local alarms', 'fill_memory: c', 'c', get('local-alarms')],
   ['a check of all alarms', 'fill_memory: c', 'abc', get('alarms')],
-  ['a check with OPTIONS', 'fill_memory: c', '', ['option httpchk /api/health/checks/alarms']],
+  ['a check with OPTIONS', 'fill_memory: c', '', ['option httpchk /api/health/checks/alarms', LOGIN]],
   [
     'a check that accepts 503',
     'fill_memory: c',

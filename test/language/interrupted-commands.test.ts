@@ -8,15 +8,22 @@ nodes: [a, b]
 chaos: [{ at: 1s, rabbitmqctl: await_online_nodes 3, on: b }, { at: 5s, ${step} }]
 settle: 5s
 `);
-  return selectEvents(result, 'operator').map(({ exit, time }) => [exit, Math.floor(time)]);
+  return selectEvents(result, 'operator').map(({ exit }) => exit);
 }
 
 test.each(['kill: b', 'power_off: b'])('CLU-40: a command fails at the moment of "%s"', (step) => {
-  expect(listEndings(step)).toEqual([[69, 5]]);
+  // The listing waits for the queue on the frozen node.
+  const result = simulateResult(`rabbitmq: "4.2"
+nodes: [a, b, c]
+queues: [{ name: q, declare_on: c }]
+chaos: [{ at: 1s, freeze: c }, { at: 2s, rabbitmqctl: list_queues, on: b }, { at: 5s, ${step} }]
+settle: 5s
+`);
+  expect(selectEvents(result, 'operator')).toMatchObject([{ exit: 69, time: 5 }]);
 });
 
 test('CLU-40: a command that stops its own node succeeds, and ends the others', () => {
-  expect(listEndings('rabbitmqctl: stop, on: b').map(([exit]) => exit)).toEqual([0, 69]);
+  expect(listEndings('rabbitmqctl: stop, on: b')).toEqual([0, 69]);
 });
 
 test('the end of another node does not end a command', () => {
