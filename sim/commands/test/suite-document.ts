@@ -193,7 +193,9 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
     return {
       mark: markCase(report),
       // The cells of a file share its description.
-      ...(entries[nth + 1]?.file !== file && { remark: markCode(extractFirstSentence(report.description ?? '')) }),
+      ...(entries[nth + 1]?.file !== file && {
+        remark: markCode(extractFirstSentence(report.description ?? '')),
+      }),
       cells: [
         [{ text: formatCaseTitle(report), link: id }],
         countVerdicts(report, runs),
@@ -217,7 +219,9 @@ function tabulateCases(entries: readonly SuiteEntry[]): Blocks {
 
 /** Sets what stands between backticks in code type. */
 function markCode(text = ''): Inline {
-  return text === '' ? '' : text.split(/`([^`]*)`/).map((part, nth) => (nth % 2 === 0 ? part : literal(part)));
+  return text === ''
+    ? ''
+    : text.split(/`([^`]*)`/).map((part, nth) => (nth % 2 === 0 ? part : literal(part)));
 }
 
 /** Damage in runs that have passed is either required or accepted. */
@@ -437,7 +441,9 @@ function describeRuns({ report, rerun, page, id, hasOwnGuesses, opensRun }: Suit
     // An opened run has its command too.
     rerun !== '' &&
       section(
-        opensRun || report.survival?.cells.some(({ replay }) => replay === rerun) ? { id: `rerun-${id}` } : {},
+        opensRun || report.survival?.cells.some(({ replay }) => replay === rerun)
+          ? { id: `rerun-${id}` }
+          : {},
         command('Rerun', page === null ? `${rerun} --report run.html` : rerun),
       ),
     report.survival === undefined && isGood(report)
