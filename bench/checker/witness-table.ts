@@ -198,7 +198,7 @@ export const WITNESSES = {
   blocked_to_the_end: 'test/analysis/causes/messages/witnesses/blocked-to-the-end.yaml',
   held_up_by_old_leader: 'scenarios/partitions/should-i-migrate.yaml#1',
   connection_ended: 'scenarios/hazards/HAZ-87-wal-fills-the-volume.yaml',
-  no_mirror_after_shutdown: 'scenarios/ha-semantics/4-promotion/promote-on-shutdown.yaml#1',
+  no_mirror_after_shutdown: 'test/analysis/causes/messages/witnesses/no-mirror-after-shutdown.yaml',
   no_mirror_after_death: 'scenarios/hazards/HAZ-48-queue-waits-for-its-old-leader.yaml',
   home_refused: 'scenarios/clients/service-goes-deaf.yaml',
   home_out_of_reach: 'scenarios/partitions/exclusive-queue-survives-a-cut.yaml',
