@@ -14,12 +14,12 @@ queues:
 workloads:
   - { name: shop, publish: { routing_key: orders, via: rabbit1, rate: 2/s, stop: 30s, confirms: true } }
 chaos:
-  - { at: 4s, partition: [rabbit1] }    # after 8 or 9 messages
+  - { at: 4s, partition: [rabbit1], for: 40s }
 settle: 20s
 matrix:
   queues.orders.type: [quorum, classic]    # the policy only mirrors the classic queue
 expect:
   other_damage: any
   when:
-    quorum: { unconfirmed: "> 45", messages: { confirmed: "< 10" } }
-    classic: { messages: { confirmed: "> 50" } }
+    quorum: { availability: { longest_without_confirm: "> 39s" } }
+    classic: { availability: { longest_without_confirm: "< 15s" } }    # until it declares its mirrors down
