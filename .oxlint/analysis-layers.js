@@ -11,6 +11,8 @@ const LAYERS = [
   'facts/jobs', // whether each subscriber processed each message
   'facts/waits', // when consumers waited for overdue messages, and messages in outboxes
   'facts/services', // who feeds whom, and where damage began
+  'facts/routes', // whether messages still get from each publisher to its subscribers at the end
+  'facts/stage-watch.ts', // when a message is in which stage, so that a fault can be aimed at it
   'facts/ended-run.ts', // what the engine hands over besides the journal
   'facts/gather-facts.ts',
 

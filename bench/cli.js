@@ -69,6 +69,16 @@ const TASKS = {
     usage: 'SEED COUNT [--file SCENARIO] [--results FILE]',
     purpose: 'Check that variations find the losses that a dense sweep of fault lengths finds.',
   },
+  instants: {
+    entry: 'instants/main.ts',
+    usage: 'SEED COUNT [--keep FOLDER]',
+    purpose: 'Check that a test finds the setups that brute force breaks by moving their faults.',
+  },
+  endings: {
+    entry: 'endings/main.ts',
+    usage: 'SEED COUNT [--keep FOLDER]',
+    purpose: 'Compare the verdict on the end of a run with a run whose traffic goes on.',
+  },
   outages: {
     entry: 'outages/main.ts',
     usage: 'SECONDS [PATTERN]',

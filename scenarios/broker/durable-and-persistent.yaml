@@ -23,6 +23,7 @@ chaos:
 settle: 20s
 
 expect:
+  not_recovered: 2   # the transient queue is gone, so its two publishers reach no queue any more
   messages: { published: 80, confirmed: 80, drained: 20, confirmed_lost: 60 }
   workloads:
     durable-persistent: { confirmed: 20, drained: 20, confirmed_lost: 0 }

@@ -24,6 +24,7 @@ chaos:
 settle: 20s
 
 expect:
+  not_recovered: 1   # a consumer is left on the other side of the partition
   messages:
     published: 300
     confirmed: 300

@@ -27,6 +27,7 @@ chaos:
 settle: 20s
 
 expect:
+  not_recovered: 1   # queue "late" is gone, so its publisher reaches no queue any more
   messages:
     confirmed: 30
     confirmed_lost: 10

@@ -64,6 +64,7 @@ export function reachVerdict(
     faultWithoutTraffic: findFaultWithoutTraffic(facts, metrics, history),
     isUnusedQueue: (queue) => isUnusedQueue(queue, scenario, metrics),
     flows,
+    brokenRoutes: facts.routes.broken,
     resources: facts.resources,
     timeline: timeline.events,
     observations: facts.observations,

@@ -101,6 +101,14 @@ export abstract class ClientProcess {
     this.setBusy(false);
   }
 
+  /** Runs a script again that has finished. One that has given up stays as it is. */
+  protected runAgain(): void {
+    if (this.isLive || this.hasGivenUp || this.isDown) return;
+    this.isLive = true;
+    this.isTerminating = false;
+    this.processRestarted();
+  }
+
   /** True once the client has stopped for good. */
   get hasEnded(): boolean {
     return !this.isLive;

@@ -89,6 +89,15 @@ export abstract class PacedClient extends Client {
     return this.spec.ratePerSecond === null;
   }
 
+  override sendMore(messages: number): void {
+    this.runAgain();
+    if (!this.isLive) return;
+    this.stopped = false;
+    this.isParked = false;
+    this.turns.add(messages);
+    this.pumpLater();
+  }
+
   roomMade(): void {
     this.pumpLater();
   }

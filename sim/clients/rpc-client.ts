@@ -82,6 +82,12 @@ export class RpcClient extends Subscriber {
     return this.requests.ratePerSecond === null;
   }
 
+  override sendMore(messages: number): void {
+    if (!this.isLive) return;
+    this.turns.add(messages);
+    if (!this.isFrozen) this.pump();
+  }
+
   private pump(): void {
     const { ratePerSecond, messages } = this.requests;
     if (this.replyTo === null) {

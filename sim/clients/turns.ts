@@ -4,6 +4,7 @@
  */
 import { type EventHandle, Priority, type Simulation } from '../kernel/virtual-clock.ts';
 import { createTimetable, type Timetable } from '../kernel/timetable.ts';
+import { SECOND_US } from '../time.ts';
 
 interface TurnPlan {
   readonly ratePerSecond: number | null;
@@ -16,7 +17,7 @@ export class Turns {
   /** The number of turns that were due and have not been taken. */
   owed = 0;
   /** Null without a rate. */
-  private readonly timetable: Timetable | null = null;
+  private timetable: Timetable | null = null;
   private readonly startUs: number;
   private readonly operation: number = 0;
   private count: number;
@@ -109,6 +110,20 @@ export class Turns {
     const due = this.timetable?.countBefore(this.simulation.nowUs) ?? 0;
     this.past = Math.min(Math.max(before, due), this.count);
     return this.past - before;
+  }
+
+  /** From now on, only so many more turns come, within one second. */
+  add(turns: number): void {
+    if (this.timetable === null) {
+      this.owed = (this.owed === Infinity ? 0 : this.owed) + turns;
+      return;
+    }
+    this.hold();
+    const { nowUs, random } = this.simulation;
+    const startUs = nowUs - Math.round((this.past * SECOND_US) / turns);
+    this.timetable = createTimetable({ startUs, ratePerSecond: turns }, '', random);
+    this.count = this.past + turns;
+    this.resume();
   }
 
   /** No more turns come, and those that are owed are given up. */

@@ -19,6 +19,8 @@ import type { Scenario } from '../scenario/model.ts';
 import type { RunOptions } from './scenario-run.ts';
 import { renderRecord } from '../kernel/journal-text.ts';
 import { listExpectBlocks } from '../scenario/queries/expect-blocks.ts';
+import { RouteWatch } from '../analysis/facts/routes/route-watch.ts';
+import { StageWatch } from '../analysis/facts/stage-watch.ts';
 
 export class JournalListeners {
   readonly ledger: Ledger;
@@ -27,6 +29,8 @@ export class JournalListeners {
   readonly keyEvents: TimelineBuilder | null;
   readonly noteMoments: NoteMoments;
   readonly flows: FlowWatch;
+  readonly routes: RouteWatch;
+  readonly stages: StageWatch | null;
   readonly handlerLog: HandlerLogLine[] = [];
   private ofEvents: Timeline | null = null;
 
@@ -37,6 +41,9 @@ export class JournalListeners {
       scenario.stopsAt === undefined ? new TimelineBuilder(journal, this.ledger.history) : null;
     this.noteMoments = new NoteMoments(journal);
     this.flows = new FlowWatch(journal, scenario);
+    this.routes = new RouteWatch(journal, scenario.workloads);
+    const { timesStagesFromUs } = scenario;
+    this.stages = timesStagesFromUs === undefined ? null : new StageWatch(journal, timesStagesFromUs);
     this.reportBuilder =
       forReport === true ? new RunReportBuilder(journal, this.ledger.history, scenario) : null;
     this.stepLog = forReport === true ? (isSketch === true ? logBeginnings : logSteps)(journal) : null;

@@ -20,6 +20,7 @@ import { settleFacts } from '../analysis/causes/settle-facts.ts';
 import { reachVerdict } from '../analysis/reach-verdict.ts';
 import { answerRun } from '../output/answer-run.ts';
 import { describeVerdict } from '../output/checks/describe-verdict.ts';
+import { tryRoutes } from './try-routes.ts';
 
 /** Runs a scenario like `simulate`. `version` is the version of the package, which reports show. */
 export function runToVerdict(version: string, scenario: Scenario, options: RunOptions = {}): RunWithHistory {
@@ -178,10 +179,12 @@ export class OpenRun {
 
   /** The same, with pauses between the parts of the analysis that are slow for a large cluster. */
   *closeInSteps(again = createRerun(this.scenario, this.seed, this.plan)): Generator<void, RunWithHistory> {
-    const { listeners } = this;
+    const { listeners, plan } = this;
     const recorded = gatherFacts(this.end(), listeners);
     yield;
-    const facts = settleFacts(recorded, listeners);
+    const canContinue = this.options.hasOutsideInputs !== true;
+    const routes = yield* tryRoutes(recorded, listeners.routes, canContinue ? { fastForward: plan } : null);
+    const facts = settleFacts(recorded, routes, listeners);
     yield;
     const verdict = describeVerdict(reachVerdict(facts, listeners));
     const answer = yield* answerRun(facts, verdict, listeners, {
@@ -204,6 +207,7 @@ export class OpenRun {
       },
       judgement,
       ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
+      ...(listeners.stages && { stages: listeners.stages.close() }),
       ...(coverage && { coverage }),
       ...(resourceSeries && { resourceSeries }),
     };

@@ -13,6 +13,7 @@ import type { SubscriberWait } from '../analysis/causes/waits/subscriber-waits.t
 import type { FixedRunReport, RunReport, TimelineStep } from '../output/report-data/format/run-report.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
 import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
+import type { PilotStages } from '../analysis/result/message-stage.ts';
 
 export interface SimulateOptions {
   /** Seed, a safe integer; the scenario's own seed if absent. */
@@ -55,6 +56,8 @@ export interface RunOptions extends SimulateOptions {
   readonly takesInventory?: boolean;
   /** Asked now and then. True ends the run as a limit does. */
   readonly isOutOfMemory?: () => boolean;
+  /** The caller adds clients or steps, so that the seed alone does not repeat the run. */
+  readonly hasOutsideInputs?: boolean;
   /** The caller forms the cluster, with `formOn`. */
   readonly formsInSlices?: boolean;
   /** Does each step of a run in slices, from forming the cluster to the analysis. It may abandon one and throw. */
@@ -83,6 +86,8 @@ export interface ScenarioRun {
   readonly coverage?: SetupCoverage;
   /** Only of Watership's own rehearsals of a recovery, and with `takesInventory`. */
   readonly rehearsal?: RehearsalOutcome;
+  /** Only of the pilot runs of a check. */
+  readonly stages?: PilotStages;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
   /** The key events of the run in at most fifteen lines. Each line names the line that caused it. */

@@ -2,7 +2,6 @@
  * One run is one sample, so a fault is tried again with other seeds and other lengths. Each variation is a seed and a
  * list of `--set` overrides, so anybody can repeat it.
  */
-import type { ChaosAction } from '../scenario/chaos/actions.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import { findEndings } from '../scenario/chaos/endings.ts';
 import { listOccurrences, listWrittenRows } from '../scenario/chaos/repeats.ts';
@@ -11,6 +10,8 @@ import type { ChaosRow, Scenario } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
 import type { WrittenFault } from '../analysis/sweep/sweep.ts';
 import { isSilentFault } from '../scenario/chaos/traits.ts';
+import { shutsDown } from '../scenario/chaos/hit-nodes.ts';
+import type { FaultAim } from '../analysis/result/message-stage.ts';
 
 /** A new time for a key of the scenario: `--set path=value`. */
 export interface TimeChange {
@@ -24,8 +25,8 @@ export interface FaultVariation {
   readonly fault: string;
   /** Its length in this variation; null if no fault has a length. */
   readonly faultSeconds: number | null;
-  /** Present if the fault keeps its length, and comes so much later. */
-  readonly delaySeconds?: number;
+  /** Present if the fault keeps its length, and is moved to meet a message. */
+  readonly aim?: FaultAim;
   /** Empty if only the seed differs. `reread(scenario, changes)` of `fixes/edits/reread.ts` applies them. */
   readonly changes: readonly TimeChange[];
 }
@@ -36,8 +37,8 @@ export function describeOwnRun(scenario: Scenario, seed = scenario.seed): FaultV
   return { seed, fault: fault?.noun ?? '', faultSeconds: fault && fault.lastsUs / 1_000_000, changes: [] };
 }
 
-export function isResized({ changes, delaySeconds }: FaultVariation): boolean {
-  return changes.length > 0 && delaySeconds === undefined;
+export function isResized({ changes, aim }: FaultVariation): boolean {
+  return changes.length > 0 && aim === undefined;
 }
 
 /** The field of a tried variation, which is absent unless its clients stop later than the scenario says. */
@@ -167,19 +168,27 @@ function shortenFault({ chaos }: Scenario, fault: FaultWithLength, lengthUs: num
   return changes.length === 0 ? null : { changes, addedUs: 0 };
 }
 
+/** Moves the steps from `fromUs` on, so that they keep their distances. A nemesis draws its own times. */
+export function moveSteps(
+  chaos: readonly ChaosRow[],
+  fromUs: number,
+  shiftUs: number,
+): readonly TimeChange[] {
+  return listWrittenRows(chaos).flatMap(({ when, action, index }) =>
+    when.kind === 'at' && when.atUs >= fromUs && action.verb !== 'nemesis'
+      ? changeTime(`chaos.${index}.at`, when.atUs, when.atUs + shiftUs)
+      : [],
+  );
+}
+
 export function changeTime(path: string, us: number, newUs: number): readonly TimeChange[] {
-  const value = newUs % 1_000_000 === 0 ? `${newUs / 1_000_000}s` : formatTime(newUs);
+  const value = newUs >= 1_000_000 ? `${newUs / 1_000_000}s` : formatTime(newUs);
   return newUs === us ? [] : [{ path, value }];
 }
 
 /** Negative for a step that waits for an event. */
 function getTimeUs({ when }: ChaosRow): number {
   return when.kind === 'at' ? when.atUs : -1;
-}
-
-/** True for a command that ends the node, which a later `start` brings back. */
-export function shutsDown(action: ChaosAction): action is ChaosAction<'rabbitmqctl'> {
-  return action.verb === 'rabbitmqctl' && ['stop', 'shutdown'].includes(action.words[0]!);
 }
 
 function findRestartRows(row: ChaosRow, node: string, chaos: readonly ChaosRow[]): readonly ChaosRow[] {

@@ -29,6 +29,8 @@ export interface Expectations extends ExpectBlock {
   /** Further blocks that some seed must satisfy, each possibly by a different seed. Absent if there are none. */
   readonly otherSometimes?: readonly ExpectBlock[];
   readonly hazard?: HazardExpectation;
+  /** Only in the runs that a check adds: blocks that name damage, and are not checked. */
+  readonly namingBlocks?: readonly ExpectBlock[];
   /** The whole of `expect` as data, from which an accepting line is made. */
   readonly written: FieldTable;
   /** Present if `expect` has a `when`. `written` is then that of this cell alone. */

@@ -105,6 +105,8 @@ export interface Scenario {
    * run has no problems, headline, notes or answer. Up to `causes`, it has no caveats, lanes, key events or report.
    */
   readonly stopsAt?: 'scorecard' | 'causes';
+  /** Only in the pilot runs of a check: from this time on, the run notes the stages of its messages. */
+  readonly timesStagesFromUs?: number;
   /** How the jobs of queues may end without counting as a loss; absent if the file does not say. */
   readonly intendedLoss?: readonly { readonly queue: string; readonly endings: readonly IntendedLoss[] }[];
   /** The time for which the run continues after its last step. With `settlesUntilQuiet`, the least such time. */

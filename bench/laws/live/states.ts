@@ -112,6 +112,7 @@ const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   bindingRemoved: null,
   deliveriesLost: null,
   unbound: null,
+  routeGone: null,
   deletedUnderConsumer: null,
   full: null,
   deletedWriter: null,

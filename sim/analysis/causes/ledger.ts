@@ -25,9 +25,8 @@ import { watchDelays } from '../facts/messages/delays.ts';
 import { watchDeliveries } from '../facts/messages/deliveries.ts';
 import { measureEndToEnd, type LatencyHistogram } from '../facts/messages/latency-histogram.ts';
 import { Disorder } from './messages/disorder.ts';
-import type { DistinctCounts } from '../result/counts.ts';
+import { type DistinctCounts, addCounts, type Counts, createZeroCounts } from '../result/counts.ts';
 import { Outcomes } from './messages/outcomes.ts';
-import { addCounts, type Counts, createZeroCounts } from '../result/counts.ts';
 import { History } from '../facts/cluster/history.ts';
 import { watchBulk } from '../facts/messages/bulk.ts';
 import { watchKeptLetters } from '../facts/messages/kept-dead-letters.ts';
@@ -65,6 +64,7 @@ import { type LedgerScenario, WaitLedger, type SettledWaits } from './wait-ledge
 import type { OutcomeBreakdown } from '../result/outcome-breakdown.ts';
 import { createTimetables } from '../facts/messages/timetables.ts';
 import { RandomStreams } from '../../kernel/random.ts';
+import { NO_ROUTE_FINDINGS, type RouteFindings } from '../facts/routes/judge-routes.ts';
 
 /** Metrics of a workload; null if a metric was not measured. */
 type WorkloadMetrics = MessageMetrics &
@@ -133,6 +133,8 @@ export interface Closing {
   /** A limit ended the run early. Messages that were under way then are neither lost nor stuck. */
   readonly brokenOff?: boolean;
   readonly pendingWork?: PendingWork | undefined;
+  /** Absent: no route is known to be broken. */
+  readonly routes?: RouteFindings;
   /** The version of RabbitMQ whose rules the causes cite; the oldest one if absent. */
   readonly version?: BrokerVersion;
 }
@@ -258,6 +260,7 @@ export class Ledger {
     saturations = [],
     brokenOff = false,
     pendingWork,
+    routes = NO_ROUTE_FINDINGS,
     version,
   }: Closing): LedgerMetrics {
     this.history.saturations = saturations;
@@ -304,6 +307,7 @@ export class Ledger {
       groups,
       unroutable: outcomes.unroutableSummaries,
       onOneSide: this.onOneSide,
+      routes,
     });
     const graph = closeServiceGraph(settled, (jobs) => outcomes.index.listKinds(jobs, work.workSources));
     const messages = accounts.totals();

@@ -4,17 +4,23 @@ import { type TracedCause, traceCauses } from './chain/cause-list.ts';
 import { Explainer } from './chain/explainer.ts';
 import type { RunFacts } from '../facts/gather-facts.ts';
 import { weighLatenessByCause } from './chain/late-services.ts';
+import type { RouteFindings } from '../facts/routes/judge-routes.ts';
 
 export interface SettledFacts extends RunFacts {
   /** The settled accounts: each message with its outcome, and each wait with its reason. */
   readonly metrics: LedgerMetrics;
+  readonly routes: RouteFindings;
   /** The causes that the records name, the worst first. */
   readonly causes: readonly TracedCause[];
   /** Builds causal chains on demand, because an answer shows only a few. */
   readonly explainer: Explainer;
 }
 
-export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledger }): SettledFacts {
+export function settleFacts(
+  facts: RunFacts,
+  routes: RouteFindings,
+  { ledger }: { readonly ledger: Ledger },
+): SettledFacts {
   const { scenario, history, resources } = facts;
   const metrics = ledger.close({
     version: facts.model,
@@ -23,6 +29,7 @@ export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledg
     saturations: facts.saturations,
     brokenOff: facts.brokenOff !== null,
     pendingWork: facts.pendingWork,
+    routes,
   });
   const explainer = new Explainer(
     history,
@@ -35,6 +42,7 @@ export function settleFacts(facts: RunFacts, { ledger }: { readonly ledger: Ledg
   );
   return {
     ...facts,
+    routes,
     metrics: { ...metrics, services: weighLatenessByCause(metrics, explainer) },
     causes: traceCauses(metrics.groups, metrics.waitCauses, metrics.work.groups),
     explainer,

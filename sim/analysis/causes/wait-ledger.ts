@@ -63,7 +63,7 @@ export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'wa
 }
 
 /** What the rest of the ledger has settled by the end of the run. */
-interface SettledMessages extends Pick<WaitFacts, 'endUs' | 'observation' | 'unroutable'> {
+interface SettledMessages extends Pick<WaitFacts, 'endUs' | 'observation' | 'unroutable' | 'routes'> {
   readonly work: WorkMetrics;
   readonly groups: readonly CauseGroup[];
   readonly onOneSide: readonly OneSidedMessages[];
@@ -148,7 +148,7 @@ export class WaitLedger {
       busy,
       outboxWaits,
       waitCauses,
-      clients: this.accountForClients(endUs, waitCauses, availability.byClient),
+      clients: this.accountForClients(settled, waitCauses, availability.byClient),
     };
   }
 
@@ -242,7 +242,7 @@ export class WaitLedger {
 
   /** Clusters, queues and clients that stalled. */
   private findWaitCauses(
-    { endUs, observation, unroutable, work, groups, onOneSide }: SettledMessages,
+    { endUs, observation, unroutable, routes, work, groups, onOneSide }: SettledMessages,
     waits: Pick<WaitFacts, 'longWaits' | 'deliveryWaits' | 'replyWaits' | 'deliveryPauses'>,
     subscribers: readonly MeasuredSubscriber[],
   ): readonly CauseDraft[] {
@@ -269,6 +269,7 @@ export class WaitLedger {
         countStuck,
       ),
       unroutable,
+      routes,
       ...waits,
       hasRouted: queues.some(({ counts }) => counts.published > 0),
       unansweredCalls: (workload) => this.findUnansweredCalls(workload),
@@ -284,7 +285,7 @@ export class WaitLedger {
   }
 
   private accountForClients(
-    endUs: number,
+    { endUs, routes }: SettledMessages,
     waitCauses: readonly FoundWaitCause[],
     byClient: ReadonlyMap<string, AvailabilityMetrics>,
   ): RunResult['clients'] {
@@ -293,7 +294,7 @@ export class WaitLedger {
     const hasWaited = (client: string): boolean =>
       getConfirmWaitSeconds(byClient.get(client)) * SECOND_US >= LONG_WAIT_US;
     const workloads = new Set(waitCauses.filter(outlastsClients).flatMap(listWaitingWorkloads));
-    return accountForClients({ scenario, reasons, endUs }, workloads, hasWaited);
+    return accountForClients({ scenario, reasons, endUs, routes }, workloads, hasWaited);
   }
 
   private listAbsences(endUs: number): readonly ClientWait[] {

@@ -16,6 +16,7 @@ import { listWindowSeries, type WindowSeries } from './expect-series.ts';
 import type { WordedResult } from '../result/dialects.ts';
 import { UnfinishedLatencies } from './unfinished-latencies.ts';
 import type { KeptEvent } from './timeline.ts';
+import type { BrokenRoute } from '../facts/routes/judge-routes.ts';
 
 /** The input of all checks. A `MetricSet` maps the name of a metric, such as `published`, to its value. */
 export interface RunEvidence {
@@ -52,6 +53,8 @@ export interface RunEvidence {
   readonly isUnusedQueue?: (queue: string) => boolean;
   /** Which consumers received which routing keys. */
   readonly flows?: RunFlows;
+  /** The routes that are out of service at the end. */
+  readonly brokenRoutes?: readonly BrokenRoute[];
   readonly resources?: RunResult['resources'];
   /** The virtual time until the drain, in which the remaining messages are collected from the queues. */
   readonly durationUs: number;
@@ -72,6 +75,7 @@ export function collectEvidence(
     | 'faultWithoutTraffic'
     | 'isUnusedQueue'
     | 'flows'
+    | 'brokenRoutes'
   >,
 ): RunEvidence {
   let series: WindowSeries | undefined;

@@ -57,6 +57,7 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
     ...expect.anyOf.filter((_, nth) => anyOf[nth]),
     ...ofSeeds.filter((_, nth) => sometimes[nth]),
     ...(hazard?.shown ? [toHazardBlock(expect.hazard!)] : []),
+    ...(expect.namingBlocks ?? []),
   ];
   const ofFlows = checkFlows(expect, evidence);
   const checked = checkWithDoubts(evidence, (seen) => {
@@ -75,7 +76,7 @@ export function judge(expect: Expectations | null, evidence: RunEvidence): Judge
 }
 
 /** What a hazard that shows has named. */
-function toHazardBlock({ shows, cause }: HazardExpectation): ExpectBlock {
+export function toHazardBlock({ shows, cause }: HazardExpectation): ExpectBlock {
   const block = shows ?? NOTHING_NAMED;
   return { ...block, causes: [...(block.causes ?? []), ...(cause === null ? [] : [cause])] };
 }

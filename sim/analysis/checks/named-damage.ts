@@ -54,6 +54,8 @@ const COUNTED: Readonly<Record<string, GroupTest | undefined>> = {
   rejected: hasReason('rejected'),
   purged: hasReason('purged'),
   missed: hasReason('skipped'),
+  returned: hasReason('returned'),
+  nacked: hasReason('nacked'),
 };
 
 const OF_CAUSES: Readonly<Partial<Record<MessageOutcome, GroupTest>>> = {
@@ -134,14 +136,14 @@ export function listCountedMessages(block: ExpectBlock, evidence: RunEvidence): 
 }
 
 /**
- * The messages of a column that are not named, and that `counts` selects. With fan-out, a message is only named if it
+ * The messages of a column that are not named, and that `isDamage` selects. With fan-out, a message is only named if it
  * is for each subscriber that missed it.
  */
 export function findUnnamed(
   column: CountColumn,
   allowances: readonly NamedMessages[],
   evidence: RunEvidence,
-  counts: (group: JobGroup) => boolean = () => true,
+  isDamage: (group: JobGroup, evidence: RunEvidence) => boolean = () => true,
 ): UnnamedMessages {
   const routing = { unroutable: evidence.messages['unroutable'] ?? 0 };
   const groups = evidence.work.groups.filter((group) => findGroupColumn(group, routing) === column);
@@ -149,8 +151,8 @@ export function findUnnamed(
   const unnamed: JobGroup[] = [];
   let [named, ofOtherSubscribers] = [0, 0];
   for (const group of groups) {
-    let rest = counts(group) ? group.messages : 0;
-    let isNamed = !counts(group);
+    let rest = isDamage(group, evidence) ? group.messages : 0;
+    let isNamed = !isDamage(group, evidence);
     const covering = allowances.filter(({ covers, most }) => most > 0 && covers(group, column));
     for (const allowance of covering.filter(({ subject }) => isOwn(group, subject, covering, evidence))) {
       const taken = Math.min(rest, left.get(allowance)!);

@@ -3,13 +3,14 @@
  *
  * - messages that were lost, dropped, stuck, unconfirmed, unroutable, or left blocked by an alarm
  * - parked messages, except poison messages, which belong in a dead-letter queue
+ * - a route that is out of service at the end (`../facts/routes/judge-routes.ts`), and its refusals
  * - a client that has not recovered, or that waits forever
  * - a cluster that ends with a lasting failure, such as a partition or an unavailable queue
  * - a node that reaches its memory limit
  * - a gap: something that the run did not test, such as a fault that met no traffic (except `STRICT_ONLY_GAPS`)
  *
- * Duplicates, waits that end, and refusals that the publisher knows of pass by default, and fail under `strict`. Damage
- * that an expectation names is judged by that expectation instead. `other_damage: any` turns this rule off, unless the
+ * Duplicates, waits that end, and other refusals, of which the publisher knows, pass by default, and fail under
+ * `strict`. Damage that an expectation names is judged by that expectation instead. `other_damage: any` turns this rule off, unless the
  * check would then test nothing.
  *
  * This file only adds checks to the written ones. `../reach-verdict.ts` adds the faults that never happened, and
@@ -39,14 +40,29 @@ import {
   isMeantToBeParked,
 } from './named-damage.ts';
 
+type DamageTest = (group: JobGroup, evidence: RunEvidence) => boolean;
+
 /**
  * Selects the messages of a column that fail a run by default. In the columns that are not listed, all messages count.
  */
-const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, (group: JobGroup) => boolean>>> = {
+const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, DamageTest>>> = {
   parked: (group) => !isMeantToBeParked(group),
   // An alarm holds messages without refusing them, so their publisher may take them for sent.
-  refused: ({ reason }) => reason === 'blocked',
+  refused: (group, evidence) => group.reason === 'blocked' || hasNoRoute(group, evidence),
 };
+
+/**
+ * True if these refusals would go on for ever, because the route never worked. One that stopped working fails as a
+ * client that has not recovered, or as a bad ending.
+ */
+function hasNoRoute({ publishers, reason }: JobGroup, { brokenRoutes = [] }: RunEvidence): boolean {
+  return brokenRoutes.some(
+    ({ sender, stop, hasWorked }) =>
+      !hasWorked &&
+      publishers.includes(sender.workload.name) &&
+      (stop !== 'binding' || reason === 'returned'),
+  );
+}
 
 /** The gaps that a sound setup can have. They fail `strict` and `survives`, and the first two also a `guarantee`. */
 const STRICT_ONLY_GAPS: ReadonlySet<ProofGapKind> = new Set([

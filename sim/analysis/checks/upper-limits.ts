@@ -44,6 +44,29 @@ export function openExactLimits(block: ExpectBlock): UpperLimits {
   };
 }
 
+/** Keeps the bounds that allow some damage, and so name it. */
+export function omitBans(block: ExpectBlock): ExpectBlock {
+  const keep = <Limit extends { readonly bounds: readonly Bound[] }>(limits: readonly Limit[] = []) =>
+    limits.filter(({ bounds }) => !allowsNone(bounds));
+  return {
+    ...block,
+    scorecard: (block.scorecard ?? []).filter((each) => !('bounds' in each && allowsNone(each.bounds))),
+    services: keep(block.services),
+    messages: keep(block.messages),
+    workloads: block.workloads.map((scope) => ({ ...scope, figures: keep(scope.figures) })),
+    queues: block.queues.map((scope) => ({ ...scope, figures: keep(scope.figures) })),
+    outcomes: keep(block.outcomes),
+    causes: (block.causes ?? []).filter(({ messages }) => !allowsNone(messages ?? [])),
+  };
+}
+
+/** True for a limit of 0. */
+export function allowsNone(bounds: readonly Bound[]): boolean {
+  return bounds.some(({ comparison, than }) =>
+    comparison === '<' ? than === 1 : than === 0 && (comparison === '=' || comparison === '<='),
+  );
+}
+
 function selectInScopes<Scope extends { readonly figures: readonly MetricExpectation[] }>(
   scopes: readonly Scope[],
 ): readonly Scope[] {

@@ -1,5 +1,6 @@
 /** Types for the scorecard, and for the runs that answers quote. `../scorecard/` measures and compares them. */
 import type { CountColumn } from './scorecard-columns.ts';
+import type { FaultAim } from './message-stage.ts';
 
 /** The longest time in which a client could not work. */
 export interface LongestOutage {
@@ -53,8 +54,8 @@ export interface TriedVariation {
   readonly hasMoreTraffic?: true;
   /** True if it has less traffic than the scenario, so that its counts are lower too. */
   readonly isLight?: true;
-  /** How much later than written the fault begins, so that it coincides with a publish. */
-  readonly delaySeconds?: number;
+  /** Present if the fault was moved to meet a message. */
+  readonly aim?: FaultAim;
   readonly seed: number;
   readonly scorecard: Scorecard;
   /** The command that repeats this run. */

@@ -131,7 +131,7 @@ export function isEndlessOutage({ waits }: WithWaits): boolean {
   return waits.some(({ awaited, end }) => awaited === 'recovery' && end === 'never');
 }
 
-/** True if the publishers stopped while they waited, and nothing would hold them up at the end of the run. */
+/** True if the publishers stopped while they waited, and a further message of theirs got through. */
 export function isOutlived(waitCause: WithWaits & { readonly kind: WaitCauseKind }): boolean {
   return waitCause.kind === 'not_published' && hasLastingWait(waitCause) && !isEndlessOutage(waitCause);
 }

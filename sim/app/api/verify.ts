@@ -124,14 +124,20 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const ofGrid = isOfGrid ? (survival?.shown ?? null) : null;
   const first = ofGrid?.run.result ?? set.shown!;
   const fault = ofGrid === null ? undefined : formatFaultId(ofGrid.cell.added);
-  const plan = { ...set.seeds.plan, ...(fault && planCell(set.seeds.plan.scenario, fault)) };
+  const aimed = ofGrid === null ? set.shownAim : null;
+  const plan = {
+    ...set.seeds.plan,
+    ...(aimed && { scenario: aimed.scenario }),
+    ...(fault && planCell(set.seeds.plan.scenario, fault)),
+  };
   const remedies = fix && ofGrid === null && first.verdict === 'failed';
   const run =
     remedies || report !== null
       ? await repeatForReport(plan, first, { ...rulesHook, ...running, remedies, effort: fixEffort })
       : null;
-  const isOfAllSeeds = status === 'failed' && counts.failed === 0 && survival?.verdict !== 'failed';
-  const rerun = `${subject.pipe}${set.rerun(first.seed, fault)}${isOfAllSeeds ? ` --seeds ${plan.seeds}` : ''}`;
+  const isOfAllSeeds =
+    status === 'failed' && counts.failed + set.failedAims === 0 && survival?.verdict !== 'failed';
+  const rerun = `${subject.pipe}${aimed?.replay ?? set.rerun(first.seed, fault)}${isOfAllSeeds ? ` --seeds ${plan.seeds}` : ''}`;
   if (run !== null && report !== null)
     writeWhole(report, 'result', await renderHtmlReport(run, rerun), inputs);
   let { answer } = run?.result ?? first;
@@ -151,7 +157,10 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
     refuted: sets.some((each) => each.isRefuted(named)),
     message: renderTerminal(describeVerification(set, sets, { answer, rerun, report })).trimEnd(),
     warnings: [...ignored, ...listWarnings(sets)],
-    runs: sets.reduce((sum, each) => sum + each.seeds.ended + (each.seeds.survival?.runCount ?? 0), 0),
+    runs: sets.reduce(
+      (sum, each) => sum + each.seeds.ended + each.aimed.length + (each.seeds.survival?.runCount ?? 0),
+      0,
+    ),
     seed: first.seed,
     failures: listFailures(set, writeResult(set.shown!).failures),
     headline: shown.headline,

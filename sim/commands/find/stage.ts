@@ -56,7 +56,7 @@ export class Stage {
     this.read(faults);
   }
 
-  /** The scenario with these faults, each at its time. Without faults, it lasts until `untilUs`. */
+  /** The scenario with these faults, each at its time. Its traffic lasts at least until `untilUs`. */
   with(placed: readonly TimedFault[], untilUs = 0): Scenario {
     const { scenario } = this;
     this.read(placed.map(({ fault }) => fault).filter((fault) => !this.rows.has(fault)));
@@ -98,8 +98,8 @@ export class Stage {
   }
 
   /** The same as overrides of the user's scenario. */
-  changesFor(placed: readonly TimedFault[]): readonly Change[] {
-    const { workloads, settleUs } = this.with(placed);
+  changesFor(placed: readonly TimedFault[], untilUs = 0): readonly Change[] {
+    const { workloads, settleUs } = this.with(placed, untilUs);
     return [
       ...placed.flatMap(({ fault, atUs }) =>
         fault.steps.map((step) => ({ path: 'chaos.+', value: writeStep(step, atUs) })),

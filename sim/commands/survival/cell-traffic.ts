@@ -20,6 +20,7 @@ import {
   isSubscriber,
   listOwnHeaders,
 } from '../../scenario/workload-roles.ts';
+import { MISSED_HEARTBEATS_MAX, RETRANSMISSION_US_MAX } from '../../scenario/queries/planned-size.ts';
 
 /** Consumers hang for this long before a fault. Much longer, and the hang would trip heartbeats and TTLs by itself. */
 const HANG_US = { min: 2 * SECOND_US, max: 5 * SECOND_US };
@@ -74,6 +75,22 @@ export function prolongTraffic(
         : []),
     ];
   });
+}
+
+/**
+ * The time within which each publisher notices that its node has lost power, and reconnects. A missed heartbeat shows
+ * that, or else the reset with which the node answers a retransmission once it is back after `downUs`.
+ */
+export function computeNoticeUs(workloads: readonly Workload[], downUs: number): number {
+  const noticesUs = workloads
+    .filter(isOriginator)
+    .map(({ heartbeatUs, reconnectUs }) =>
+      reconnectUs === null
+        ? 0
+        : reconnectUs +
+          Math.min(MISSED_HEARTBEATS_MAX * (heartbeatUs || Infinity), downUs + RETRANSMISSION_US_MAX),
+    );
+  return Math.max(0, ...noticesUs);
 }
 
 /** The workloads that ask a delayed exchange for more than `maxUs`. */

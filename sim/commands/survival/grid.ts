@@ -21,6 +21,7 @@ import {
 import { writeCellExpect, listServiceLimits } from './cell-limits.ts';
 import {
   chooseHangUs,
+  computeNoticeUs,
   connectAllTo,
   connectConsumersTo,
   type DeadLetterProbes,
@@ -138,7 +139,9 @@ export class SurvivalGrid {
     const { stage } = this;
     const probes = this.getProbes(added);
     const placed = this.placeFault(added);
-    const messages = countPlannedMessages(stage.with(placed));
+    const untilUs =
+      added.kind === 'power_off' ? this.faultAtUs + computeNoticeUs(this.running, added.fault.lastsUs) : 0;
+    const messages = countPlannedMessages(stage.with(placed, untilUs));
     const growth = Math.max(1, messages / Math.max(1, this.writtenMessages));
     const expect = writeCellExpect(this.scenario, added.kind, {
       growth,
@@ -146,7 +149,7 @@ export class SurvivalGrid {
       hangUs: placed[0]!.fault === added.fault ? 0 : placed[0]!.fault.lastsUs,
     });
     const changes = [
-      ...stage.changesFor(placed),
+      ...stage.changesFor(placed, untilUs),
       ...probes.changes,
       // In the other cells, a publisher may fail together with its consumers, so that no backlog builds up.
       ...(added.kind === 'freeze' ? connectConsumersTo(stage.scenario, added.node!) : []),

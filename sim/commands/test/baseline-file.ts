@@ -15,6 +15,7 @@ import { findTypedPath, resolveStoredPath } from '../../scenario/files/user-path
 import { addedFaultKinds } from '../../scenario/results.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
 import { inferSafeguards } from './migrate-safeguards.ts';
+import { messageStages } from '../../analysis/result/message-stage.ts';
 
 const run = z.strictObject({
   seed: z.int(),
@@ -45,6 +46,18 @@ const entry = z.strictObject({
     .optional(),
   fingerprint: fingerprint.optional(),
   runs: z.array(run),
+  /** The runs in which a fault was aimed at a stage of a message. */
+  stages: z
+    .array(
+      z.strictObject({
+        step: z.int(),
+        at: z.number(),
+        stage: z.enum(messageStages),
+        client: z.string(),
+        scorecard: storedScorecard,
+      }),
+    )
+    .optional(),
   flows: storedFlows.optional(),
   services: z.array(storedService).optional(),
   /** Only under `survives`. */
@@ -148,6 +161,7 @@ function formatEntry(stored: BaselineEntry, versionOfFile: string): string {
     version: version === versionOfFile ? undefined : JSON.stringify(version),
     unknown: hasUnknown ? JSON.stringify(unknown) : undefined,
     runs: formatRows(stored.runs),
+    stages: stored.stages && formatRows(stored.stages),
     flows: flows && formatFlowLines(flows),
     services: services && formatRows(services),
     resilience: JSON.stringify(stored.resilience),

@@ -158,6 +158,13 @@ export class Baseline {
       ...this.identify(file, report),
       version: this.version,
       unknown: { figures: [], columns: [] },
+      stages: report.aimed_runs?.map(({ step, at, stage, client, scorecard }) => ({
+        step,
+        at,
+        stage,
+        client,
+        scorecard,
+      })),
       flows,
       services,
       resilience: survival?.resilience,

@@ -46,7 +46,8 @@ export class CaseFindings {
     run: FindingRun,
   ): void {
     const { line, expected, gap } = failure;
-    const message = formatFailureMessage(failure);
+    const isVaried = typeof run === 'object' && run !== null && 'variation' in run;
+    const message = formatFailureMessage(failure, isVaried ? ` ${describeVariation(run.variation)}` : '');
     const column = this.getPlaces().findColumn(line, check?.path ?? []);
     // Unless a gap points at a step or a client, no line of the file shows what is checked by default.
     const isUnwritten = check?.impliedBy === 'default' && (gap === undefined || gap === 'no_version');
@@ -80,20 +81,16 @@ export class CaseFindings {
     else if ('fault' in run)
       addFinding(this.findings, id, { ...finding, replay: this.replay(run.seed, run.fault) });
     // A variation adds nothing to what an earlier run has shown.
-    else if (!this.findings.has(id))
-      this.findings.set(id, {
-        ...finding,
-        message: `${message} ${describeVariation(run.variation)}`,
-        replay: run.replay,
-      });
+    else if (!this.findings.has(id)) this.findings.set(id, { ...finding, replay: run.replay });
   }
 }
 
-function formatFailureMessage({ expected, observed, limit, cause, gap }: Failure): string {
+/** `condition` says how an added run differs from the scenario. */
+function formatFailureMessage({ expected, observed, limit, cause, gap }: Failure, condition = ''): string {
   if (gap !== undefined && cause !== undefined) return cause.replace(/\.$/, '');
   const saw = observed === null ? 'nothing' : String(observed);
   return limit === undefined
-    ? `expected ${expected}, observed ${saw}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
+    ? `expected ${expected}, observed ${saw}${condition}${cause === undefined ? '' : `. ${cause.replace(/\.$/, '')}`}`
     : `expected that ${expected}, but the limit was ${saw}`;
 }
 

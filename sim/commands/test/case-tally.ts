@@ -23,6 +23,7 @@ import {
   type RunSummary,
   type SurvivalReport,
   type ReportedAnswer,
+  type AimedRunReport,
   type VariedRunReport,
 } from './report.ts';
 import { addAdviceRemark, addGridAdvice } from './advice-text.ts';
@@ -34,7 +35,7 @@ import { ProblemCauses } from './problem-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
 import { planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
-import { waiveAcceptedHazards } from './varied-expectations.ts';
+import { listBrokenChecks, waiveAcceptedHazards } from './varied-expectations.ts';
 import {
   assessCoverage,
   type CheckCoverage,
@@ -71,6 +72,7 @@ import { listUnmodelledNames } from '../../output/caveats/ignored-settings.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
+import { planAimedRuns } from './aimed-runs.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 
@@ -92,6 +94,7 @@ export class CaseTally {
   private readonly judgements: Judgement[] = [];
   private readonly runs: RunMetrics[] = [];
   private readonly variedRuns: VariedRunReport[] = [];
+  private readonly aimedRuns: AimedRunReport[] = [];
   private readonly findings: CaseFindings;
   private readonly checks = new CaseChecks();
   private readonly causes = new ColumnCauses();
@@ -109,6 +112,7 @@ export class CaseTally {
   private worst: CaseStatus = 'passed';
   /** Undefined without `--vary-faults`. */
   private varied: VariedPlan | undefined;
+  private aimed: readonly VariedRun[] = [];
   private readonly mappedRuns: MappedRun[] = [];
   /** Null without `survives`. */
   private readonly survival: SurvivalCheck | null = null;
@@ -145,18 +149,23 @@ export class CaseTally {
   }
 
   get runCount(): number {
-    return this.planned.plan.seeds + (this.varied?.runs.length ?? 0) + (this.survival?.runCount ?? 0);
+    return this.planned.plan.seeds + this.addedRuns.length + (this.survival?.runCount ?? 0);
   }
 
-  /** Makes the pilot runs of `--vary-faults`, which decide the further jobs. */
+  private get addedRuns(): readonly VariedRun[] {
+    return [...this.aimed, ...(this.varied?.runs ?? [])];
+  }
+
+  /** Makes the pilot runs, which decide the further jobs. */
   *aim(): Rounds<void> {
+    this.aimed = yield* planAimedRuns(this.planned.plan);
     if (this.planned.variesFaults === true) this.varied = yield* planVariedRuns(this.planned.plan);
   }
 
   *jobs(): Iterable<TestJob> {
     const { scenario, firstSeed, seeds } = this.planned.plan;
     for (let nth = 0; nth < seeds; nth++) yield { scenario, seed: firstSeed + nth, tally: this };
-    for (const varied of this.varied?.runs ?? [])
+    for (const varied of this.addedRuns)
       yield { scenario: varied.scenario, seed: varied.variation.seed, tally: this, varied };
     for (const job of this.survival?.jobs() ?? []) yield { ...job, tally: this };
   }
@@ -223,6 +232,7 @@ export class CaseTally {
       ...collectAssumed([this.planned.plan.scenario]),
       runs: this.runs,
       checks: this.checks.list(ofTheSet),
+      ...(this.aimedRuns.length > 0 && { aimed_runs: this.aimedRuns }),
       ...(this.variedRuns.length > 0 && { varied_runs: this.variedRuns }),
       ...(this.flows && { flows: this.flows }),
       ...(this.coverage && { coverage: reportCoverage(this.coverage) }),
@@ -423,19 +433,26 @@ export class CaseTally {
   private addVariedRun(ended: ScenarioRun, varied: VariedRun): void {
     const { run, accepted } = waiveAcceptedHazards(this.planned.plan.scenario, ended);
     const { result, judgement } = run;
-    const { seed, fault, faultSeconds, changes } = varied.variation;
-    const broken = result.verdict === 'unknown' ? [] : judgement.checked.filter(({ held }) => !held);
+    const { seed, fault, faultSeconds, aim, changes } = varied.variation;
+    const broken = listBrokenChecks(run);
     const scorecard = measureScorecard(result);
-    this.mappedRuns.push({ configuration: '', fault, faultSeconds, scorecard });
-    this.variedRuns.push({
+    const reported = {
       seed,
-      fault: changes.length === 0 ? null : { name: fault, seconds: faultSeconds! },
       verdict: result.verdict === 'failed' && broken.length === 0 ? 'unknown' : getCheckVerdict(result),
       trace_hash: result.trace_hash,
       scorecard: storeScorecard(scorecard),
       ...(accepted.length > 0 && { accepted }),
       replay: varied.replay,
-    });
+    } as const;
+    if (aim === undefined) {
+      this.mappedRuns.push({ configuration: '', fault, faultSeconds, scorecard });
+      const length = changes.length === 0 ? null : { name: fault, seconds: faultSeconds! };
+      this.variedRuns.push({ ...reported, fault: length });
+    } else {
+      const { step, atSeconds: at, stage, client } = aim;
+      const set = Object.fromEntries(changes.map(({ path, value }) => [path, value]));
+      this.aimedRuns.push({ ...reported, step, at, stage, client, set });
+    }
     // A step that did not happen fails no variation.
     if (result.verdict !== 'unknown')
       this.ofFile.checkedRuns.push(summariseChecks({ ...result, failures: judgement.failures }, judgement));

@@ -32,6 +32,7 @@ import { baselineMetrics, BURSTS, computeAllowedRange, type Tolerances } from '.
 import { listUnrecordedParts } from './uncompared.ts';
 import { listLostSafeguards } from './lost-safeguards.ts';
 import { listExperimentShortfalls } from './weakened-experiment.ts';
+import { listStageShortfalls } from './stage-changes.ts';
 
 export interface ComparisonRules {
   /** The release that made the runs. */
@@ -146,6 +147,7 @@ function compareScorecards(
     shortfalls: [
       ...(entry.settings && report.settings ? listExperimentShortfalls(entry.settings, report.settings) : []),
       ...compareSetups(entry, report, rename, services),
+      ...listStageShortfalls(entry, report),
       ...(entry.safeguards && report.safeguards
         ? listLostSafeguards(entry.safeguards, report.safeguards)
         : []),

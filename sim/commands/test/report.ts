@@ -14,6 +14,7 @@ import type { Problem } from '../../scenario/problem.ts';
 import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
 import type { JsonProblem } from '../../analysis/result/json-result.ts';
+import { messageStages } from '../../analysis/result/message-stage.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
@@ -64,6 +65,19 @@ const variedRun = z.strictObject({
   /** The names of `accept` that the run needed. Absent if there are none. */
   accepted: z.array(z.string()).optional(),
   replay: z.string(),
+});
+
+/** A run in which a fault was moved to meet a message at one of its stages. */
+const aimedRun = variedRun.omit({ fault: true }).extend({
+  /** The number of the step in `chaos`, from 0. */
+  step: z.int(),
+  /** When it takes effect as written, in seconds. */
+  at: z.number(),
+  stage: z.enum(messageStages),
+  /** The client that publishes or receives the message. */
+  client: z.string(),
+  /** The new times of the steps, as for `--set`. */
+  set: z.record(z.string(), z.string()),
 });
 
 /** Something wrong, listed once for all seeds that show it. */
@@ -127,7 +141,7 @@ export const fingerprint = z.strictObject({
 
 /** Less work was done, fewer faults met traffic, a consumer lost a flow, or the setup survives faults less well. */
 const shortfall = z.strictObject({
-  kind: z.enum(['work', 'faults', 'intended_loss', 'flow', 'resilience']),
+  kind: z.enum(['work', 'faults', 'intended_loss', 'flow', 'resilience', 'stage']),
   was: z.number(),
   is: z.number(),
   text: z.string(),
@@ -345,6 +359,8 @@ const caseReport = z.strictObject({
   leading_guesses: z.array(z.string()).optional(),
   /** The further runs of `--vary-faults`. A baseline leaves them out. Absent if there are none. */
   varied_runs: z.array(variedRun).optional(),
+  /** Absent if no fault could be aimed at a message. */
+  aimed_runs: z.array(aimedRun).optional(),
   /** Who got what with the first seed. Absent if no run ended, and in reports of earlier versions. */
   flows: storedFlows.optional(),
   /** The services of the first run. Absent if no run ended, and in reports of 2.8.0 and earlier. */
@@ -428,6 +444,7 @@ export const statusesWorstFirst: readonly CaseStatus[] = [
   'passed',
 ];
 export type RunMetrics = ReadonlyDeep<z.infer<typeof run>>;
+export type AimedRunReport = ReadonlyDeep<z.infer<typeof aimedRun>>;
 export type VariedRunReport = ReadonlyDeep<z.infer<typeof variedRun>>;
 export type SurvivalReport = ReadonlyDeep<z.infer<typeof storedSurvival>>;
 export type StoredSafeguards = ReadonlyDeep<z.infer<typeof storedSafeguards>>;
@@ -468,4 +485,9 @@ export class Durations {
   of(file: string, { nth }: CaseReport): number | null {
     return this.ms.get(`${nth} ${file}`) ?? null;
   }
+}
+
+/** The runs of a case in which its faults were moved, or lasted for another time. */
+export function listAddedRuns(report: CaseReport): readonly (AimedRunReport | VariedRunReport)[] {
+  return [...(report.aimed_runs ?? []), ...(report.varied_runs ?? [])];
 }

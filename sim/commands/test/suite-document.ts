@@ -7,6 +7,7 @@ import {
   formatInSeconds,
   formatNumber,
   formatSeconds,
+  formatMoment,
 } from '../../output/words/phrases.ts';
 import {
   type Blocks,
@@ -57,6 +58,7 @@ import { formatGridMove } from './grid-moves.ts';
 import { describeObsolete, nameObsolete } from './obsolete-entries.ts';
 import { formatScorecardCell, listShownColumns, nameColumn } from '../../output/scorecard/scorecard-table.ts';
 import { listDamageColumns } from '../../output/checks/describe-pass.ts';
+import { describeStage } from '../../output/words/fault-aim.ts';
 
 export interface SuiteCase {
   readonly file: string;
@@ -164,7 +166,12 @@ interface SuiteRun {
   readonly required: readonly ScorecardColumn[];
 }
 
-function listRuns({ runs, varied_runs: varied = [], survival, required }: CaseReport): readonly SuiteRun[] {
+function listRuns(report: CaseReport): readonly SuiteRun[] {
+  const { runs, varied_runs: varied = [], aimed_runs: aimed = [], survival, required } = report;
+  const ofInstants = aimed.map((run) => ({
+    ...run,
+    name: `fault at ${formatMoment(run.at)} ${describeStage(run)}`,
+  }));
   const ofSeeds = [...runs.map((run) => ({ ...run, fault: null })), ...varied].map((run) => {
     const { seed, fault } = run;
     return {
@@ -176,7 +183,7 @@ function listRuns({ runs, varied_runs: varied = [], survival, required }: CaseRe
     ...cell,
     name: formatFaultId({ kind: cell.fault, node: cell.node }),
   }));
-  return [...ofSeeds, ...ofCells].map(({ name, verdict, scorecard }) => ({
+  return [...ofSeeds, ...ofInstants, ...ofCells].map(({ name, verdict, scorecard }) => ({
     name,
     verdict,
     scorecard: readScorecard({ scorecard }),

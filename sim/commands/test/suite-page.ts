@@ -8,7 +8,7 @@ import { repeatForReport } from '../run/index.ts';
 import { formatFaultId, planCell } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';
 import type { LoadWords } from './case-tally.ts';
-import type { CaseReport, RunMetrics, TestReport } from './report.ts';
+import { type CaseReport, type RunMetrics, type TestReport, listAddedRuns } from './report.ts';
 import { describeSuite } from './suite-document.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { rebuildVariation } from './varied-faults.ts';
@@ -90,7 +90,7 @@ function findFirstLoss<Run extends ScoredRun>(runs: readonly Run[]): Run | undef
 
 /** The explained cell, a run that did not pass, the worst against the baseline, or else any. A loss comes first. */
 function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWords): TellingRun | null {
-  const { runs, varied_runs: variedRuns = [] } = report;
+  const { runs } = report;
   const fault = report.story === null ? describeVerdict(report)?.cell?.fault : report.story.fault;
   const cell = report.survival?.cells.find(
     ({ fault: kind, node }) => formatFaultId({ kind, node }) === fault,
@@ -103,12 +103,12 @@ function findTellingRun(report: CaseReport, { plan }: PlannedCase, load: LoadWor
       fault,
     };
   const bad = findFirstLoss(runs.filter(({ verdict }) => verdict !== 'passed'));
-  const badVariation = findFirstLoss(variedRuns.filter(({ verdict }) => verdict === 'failed'));
+  const badVariation = findFirstLoss(listAddedRuns(report).filter(({ verdict }) => verdict === 'failed'));
   if (
     badVariation !== undefined &&
     (bad === undefined || (countLost(bad) === 0 && countLost(badVariation) > 0))
   ) {
-    const scenario = rebuildVariation(plan.scenario, badVariation.fault?.seconds);
+    const scenario = rebuildVariation(plan.scenario, badVariation);
     return { plan: { ...plan, scenario }, run: badVariation, rerun: badVariation.replay };
   }
   const worstSeed = describeVerdict(report)?.seed;

@@ -52,6 +52,7 @@ export function listUnrecordedParts(entry: BaselineEntry, report: CaseReport): r
   const [was, is] = [entry.resilience, report.survival?.resilience];
   const isLacking = {
     'the expectations': report.settings && !entry.settings,
+    'the runs at other instants': report.aimed_runs && !entry.stages,
     'who gets what': report.flows && !entry.flows,
     'the problems of each service': report.services && !entry.services,
     'the faults of "survives"': is && !was,

@@ -1,10 +1,11 @@
 /** What a scenario still expects when its faults are varied. */
 import { findHazardsOfColumns } from '../../analysis/problems/unavoidable-hazards.ts';
 import { keepRule } from '../../analysis/checks/passing-rule.ts';
-import { selectUpperLimits, openExactLimits } from '../../analysis/checks/upper-limits.ts';
-import type { Expectations, Scenario } from '../../scenario/model.ts';
+import { omitBans, openExactLimits, selectUpperLimits } from '../../analysis/checks/upper-limits.ts';
+import type { ExpectBlock, Expectations, Scenario } from '../../scenario/model.ts';
 import type { ScenarioRun } from '../../runs/engine-types.ts';
-import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
+import { type CheckedExpectation, listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
+import { toHazardBlock } from '../../analysis/checks/expectations.ts';
 
 /** Null if no expectation holds for other faults. */
 export function keepUpperLimits(expect: Expectations): Expectations | null {
@@ -18,10 +19,29 @@ export function keepUpperLimits(expect: Expectations): Expectations | null {
     ...keepRule(expect),
     at: [],
     timeline: [],
-    anyOf: [],
+    anyOf: expect.anyOf.map(keepLimitsOfAlternative),
+    namingBlocks: listNamingBlocks(expect).map(omitBans),
     allReached: false,
     sometimes: null,
   };
+}
+
+/** An alternative still limits its damage from above. Its other conditions describe the run as written. */
+function keepLimitsOfAlternative(block: ExpectBlock): ExpectBlock {
+  const { line, guarantee } = block;
+  return { ...selectUpperLimits(block), line, ...(guarantee && { guarantee }), at: [], timeline: [] };
+}
+
+/** Damage that the scenario names stays named, however much of it there is, and whichever block a run matches. */
+function listNamingBlocks(expect: Expectations): readonly ExpectBlock[] {
+  const { anyOf, sometimes, otherSometimes = [], hazard } = expect;
+  return [
+    expect,
+    ...anyOf,
+    ...(sometimes === null ? [] : [sometimes]),
+    ...otherSometimes,
+    ...(hazard?.here === true ? [toHazardBlock(hazard)] : []),
+  ];
 }
 
 /** The run without the failures that the scenario's `accept` covers, and the names that it needed. */
@@ -52,4 +72,9 @@ export function waiveAcceptedHazards(
     },
     accepted: [...new Set(waived.flatMap(({ hazards }) => hazards))],
   };
+}
+
+/** An added run fails only by these. One that hit a limit, or in which a step did not happen, proves nothing. */
+export function listBrokenChecks({ result, judgement }: ScenarioRun): readonly CheckedExpectation[] {
+  return result.verdict === 'unknown' ? [] : judgement.checked.filter(({ held }) => !held);
 }

@@ -1,5 +1,11 @@
 /** `--vary-faults`: plans runs with other seeds and fault lengths, as `run` does, but with a larger budget. */
-import { type FaultVariation, findMainFault, listFaults, resizeFault } from '../../runs/fault-lengths.ts';
+import {
+  type FaultVariation,
+  findMainFault,
+  listFaults,
+  resizeFault,
+  type TimeChange,
+} from '../../runs/fault-lengths.ts';
 import type { PlannedSet } from '../../runs/plan.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import type { Rounds } from '../../runs/rounds.ts';
@@ -7,9 +13,11 @@ import type { VariationBudget } from '../../runs/aim-variations.ts';
 import { toRereadOptions } from '../../fixes/edits/change.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { applyVariation, planVariations } from '../../fixes/trials/try-variations.ts';
-import type { Scenario } from '../../scenario/model.ts';
+import type { Expectations, Scenario } from '../../scenario/model.ts';
 import { keepUpperLimits } from './varied-expectations.ts';
 import { describeFaultLengths } from '../../output/scorecard/scorecard-words.ts';
+import { describeAim } from '../../output/words/fault-aim.ts';
+import type { AimedRunReport, VariedRunReport } from './report.ts';
 
 export interface VariedRun {
   readonly variation: FaultVariation;
@@ -30,45 +38,52 @@ const BUDGET: VariationBudget = { aimed: 55, endsPerSeed: 2, asWritten: 4, messa
 const BUDGETED_SEEDS_MAX = 20;
 
 export function* planVariedRuns(plan: PlannedSet): Rounds<VariedPlan> {
-  const { file, scenario, firstSeed, seeds, baseSeeds = seeds } = plan;
+  const { scenario, firstSeed, seeds, baseSeeds = seeds } = plan;
   if (scenario.expect === null || listFaults(scenario).length === 0) return { runs: [], obstacle: null };
   const expect = keepUpperLimits(scenario.expect);
   if (expect === null) return { runs: [], obstacle: 'it expects no upper limit, such as "lost: 0"' };
-  const { allowUnmodelled = false } = scenario.source;
   const shares = Math.min(baseSeeds, BUDGETED_SEEDS_MAX);
   const budget = { ...BUDGET, aimed: BUDGET.aimed * shares, messages: BUDGET.messages * shares };
   const variations = yield* planVariations(scenario, firstSeed, budget);
   // The case itself runs the written fault with its own seeds.
   const isNew = ({ seed, changes }: FaultVariation): boolean =>
     changes.length > 0 || seed >= firstSeed + seeds;
-  const runs = variations.filter(isNew).flatMap((variation) => {
-    const varied = applyVariation(scenario, variation);
-    const { seed, changes } = variation;
-    const replay = formatReplayCommand({
-      file,
-      seed,
-      ...toRereadOptions(scenario, changes),
-      allowUnmodelled,
-    });
-    return varied === null ? [] : { variation, scenario: { ...varied, expect }, replay };
-  });
+  const runs = variations.filter(isNew).flatMap((variation) => planVariedRun(plan, variation, expect) ?? []);
   if (runs.some(({ variation }) => variation.changes.length > 0)) return { runs, obstacle: null };
   if (variations.length === 0) return { runs, obstacle: 'the scenario is too large to repeat' };
   return { runs, obstacle: 'no fault has a fixed time and a length that could vary' };
 }
 
-/** The scenario of a variation that has run. `seconds` is undefined for the fault as written. */
-export function rebuildVariation(scenario: Scenario, seconds: number | undefined): Scenario {
-  const resized =
-    seconds === undefined
-      ? null
-      : resizeFault(scenario, findMainFault(scenario)!, Math.round(seconds * 1_000_000));
-  const varied = resized === null ? scenario : reread(scenario, resized.changes);
+/** Null if the scenario is not valid with these changes. */
+export function planVariedRun(
+  { file, scenario }: PlannedSet,
+  variation: FaultVariation,
+  expect: Expectations,
+): VariedRun | null {
+  const { seed, changes } = variation;
+  const { allowUnmodelled = false } = scenario.source;
+  const varied = applyVariation(scenario, variation);
+  const replay = formatReplayCommand({ file, seed, ...toRereadOptions(scenario, changes), allowUnmodelled });
+  return varied && { variation, scenario: { ...varied, expect }, replay };
+}
+
+/** The scenario of a variation or an aimed run that has been made. */
+export function rebuildVariation(scenario: Scenario, run: VariedRunReport | AimedRunReport): Scenario {
+  const changes = listChanges(scenario, run);
+  const varied = changes.length === 0 ? scenario : reread(scenario, changes);
   return { ...varied, expect: keepUpperLimits(scenario.expect!) };
 }
 
+function listChanges(scenario: Scenario, run: VariedRunReport | AimedRunReport): readonly TimeChange[] {
+  if ('set' in run) return Object.entries(run.set).map(([path, value]) => ({ path, value }));
+  if (run.fault === null) return [];
+  const lengthUs = Math.round(run.fault.seconds * 1_000_000);
+  return resizeFault(scenario, findMainFault(scenario)!, lengthUs)?.changes ?? [];
+}
+
 /** `with seed 4 and a partition of 75 s`. */
-export function describeVariation({ seed, fault, faultSeconds, changes }: FaultVariation): string {
+export function describeVariation({ seed, fault, faultSeconds, aim, changes }: FaultVariation): string {
+  if (aim !== undefined) return `if ${describeAim(aim)}`;
   if (changes.length === 0) return `with seed ${seed}`;
   return `with seed ${seed} and ${describeFaultLengths(fault, [faultSeconds!])}`;
 }

@@ -11,18 +11,19 @@ import { formatSurvived } from '../survival/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';
 import { describeVerdict } from './baseline-verdict.ts';
-import type {
-  CaseReport,
-  FileReport,
-  TestFinding,
-  RunMetrics,
-  CaseStatus,
-  RunSummary,
-  TestReport,
-  VariedRunReport,
-  ReportedAnswer,
+import {
+  type CaseReport,
+  type FileReport,
+  type TestFinding,
+  type RunMetrics,
+  type CaseStatus,
+  type RunSummary,
+  type TestReport,
+  type VariedRunReport,
+  type ReportedAnswer,
+  isOfBaseline,
+  listAddedRuns,
 } from './report.ts';
-import { isOfBaseline } from './report.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
 import { isKnownGap } from '../../scenario/results.ts';
 
@@ -159,14 +160,17 @@ export function summariseCase(report: CaseReport): string {
 }
 
 /** Those of the seeds, the variations and the cells of `survives`. */
-function listScorecards({ runs, varied_runs: varied = [], survival }: CaseReport): readonly Scorecard[] {
-  return [...runs, ...varied, ...(survival?.cells ?? [])].filter((each) => each.scorecard).map(readScorecard);
+function listScorecards(report: CaseReport): readonly Scorecard[] {
+  const { runs, survival } = report;
+  return [...runs, ...listAddedRuns(report), ...(survival?.cells ?? [])]
+    .filter((each) => each.scorecard)
+    .map(readScorecard);
 }
 
 function listAllowedParts(report: CaseReport): readonly string[] {
-  const { varied_runs: varied = [], survival: { cells = [] } = {} } = report;
+  const { survival: { cells = [] } = {} } = report;
   const hazards = [
-    ...varied.flatMap((run) => run.accepted ?? []),
+    ...listAddedRuns(report).flatMap((run) => run.accepted ?? []),
     ...cells.flatMap((cell) => cell.accepted?.hazards ?? []),
   ];
   const { required, unmodelled: ignored } = report;
@@ -196,7 +200,10 @@ function remarkOnSeeds(report: CaseReport): string {
   const isOpen = status === 'unknown' && report.findings.some(({ gap }) => isKnownGap(gap));
   if (isOpen) return 'inconclusive: it depends on a limit of the model';
   const verb = badSeedVerbs[status] ?? 'failed';
-  const varied = report.varied_runs ?? [];
+  const { varied_runs: varied = [], aimed_runs: aimed = [] } = report;
+  const missed = aimed.filter(({ verdict }) => verdict === 'failed').length;
+  if (bad === 0 && missed > 0)
+    return `passes as written, but fails at ${missed} of ${formatCounted(aimed.length, 'other instant')}`;
   const failed = varied.filter(({ verdict }) => verdict === 'failed').length;
   if (bad === 0 && failed > 0)
     return `passes as written, but ${failed} of ${formatCounted(varied.length, 'variation')} failed`;
@@ -218,7 +225,12 @@ function remarkOnSeeds(report: CaseReport): string {
   // The seeds of the scenario as it is written must not be taken for those of the added faults.
   const scope = cellSeeds === seeds.count ? '' : ' as written';
   const perCell = cellSeeds === seeds.count ? '' : ` (${formatCounted(cellSeeds, 'seed')} each)`;
-  const parts = seeds.count > 1 ? [`${seeds.count} seeds${scope}`] : [];
+  const ofSeeds = `${formatCounted(seeds.count, 'seed')}${scope}`;
+  const ofInstants = `${seeds.count + aimed.length} runs (${ofSeeds}, ${formatCounted(aimed.length, 'other instant')})`;
+  const parts = [
+    ...(aimed.length > 0 ? [ofInstants] : []),
+    ...(aimed.length === 0 && seeds.count > 1 ? [ofSeeds] : []),
+  ];
   if (varied.length > 0) parts.push(describeVariedRuns(varied));
   if (cells.length > 0 && status === 'passed') parts.push(survived + perCell);
   if (expects === false) parts.push('no expectations');
@@ -256,7 +268,7 @@ export function sumReport({ files, obsolete = [] }: TestReport) {
     if (report.status === 'skipped') continue;
     runs.total += report.seeds.count;
     runs.passed += report.seeds.count - countSeedsNotPassed(report);
-    const varied = (report.varied_runs ?? []).filter(({ verdict }) => verdict !== 'unknown');
+    const varied = listAddedRuns(report).filter(({ verdict }) => verdict !== 'unknown');
     runs.total += varied.length;
     runs.passed += varied.filter(({ verdict }) => verdict === 'passed').length;
     for (const { passed } of report.survival?.cells ?? []) {

@@ -29,6 +29,7 @@ import { announceRisks, describeGrid, formatSurvived } from '../survival/index.t
 import type { VerifiedSet } from './verify-runs.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
+import { describeVariation } from '../test/varied-faults.ts';
 
 const LINES_MAX = 12;
 
@@ -110,9 +111,13 @@ function summarize(set: VerifiedSet): string {
     const cellSeeds = set.seeds.survival?.plan.seeds ?? plan.seeds;
     const perCell = cellSeeds === plan.seeds ? '' : ` (${formatCounted(cellSeeds, 'seed')} each)`;
     const survived = states.length === 0 ? '' : `, and ${formatSurvived(states)}${perCell}`;
-    return `${[`${name} held with ${seeds}${survived}`, ...listAllowed(set.seeds)].join('; ')}.`;
+    const instants =
+      set.aimed.length === 0 ? '' : ` and at ${formatCounted(set.aimed.length, 'other instant')}`;
+    return `${[`${name} held with ${seeds}${instants}${survived}`, ...listAllowed(set.seeds)].join('; ')}.`;
   }
   if (set.status === 'incomplete') return `${name} could not be checked: ${set.obstacle}.`;
+  if (set.shownAim !== null)
+    return `${name} passes as written, but fails ${describeVariation(set.shownAim.variation)}.`;
   if (counts.failed === 0 && set.seeds.survival?.verdict === 'failed')
     return `${name} passes as written, but fails "survives".`;
   if (plan.seeds === 1) return `${name} failed with seed ${plan.firstSeed}.`;

@@ -13,6 +13,11 @@ import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
+import type { RunJob } from '../../runs/job.ts';
+import { summariseChecks } from '../../output/checks/accepting-line.ts';
+import { planAimedRuns } from '../test/aimed-runs.ts';
+import { listBrokenChecks, waiveAcceptedHazards } from '../test/varied-expectations.ts';
+import type { VariedRun } from '../test/varied-faults.ts';
 import { claimsNoLoss } from './kept-expectations.ts';
 import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
 import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';
@@ -27,8 +32,16 @@ export class VerifiedSet {
   /** The run that explains the status: the first that failed, or else the first incomplete one, or else the first. */
   shown: RunResult | null = null;
 
+  /** The runs in which a fault is aimed at a message, and how many of them have failed. */
+  aimed: readonly VariedRun[] = [];
+  failedAims = 0;
+  /** The aimed run that `shown` is; null if that is one of the seeds. */
+  shownAim: VariedRun | null = null;
+
   readonly stepRemarks = new StepRemarks();
 
+  /** True if an aimed run has met a limit of the model. */
+  private hasOpenAim = false;
   /** The keys of `expect` that have failed in a run which proves something. */
   private readonly refutedKeys = new Set<unknown>();
 
@@ -57,10 +70,30 @@ export class VerifiedSet {
     this.stepRemarks.add(result);
   }
 
+  /** Call this after all seeds. */
+  addAimed(ended: ScenarioRun, aimed: VariedRun): void {
+    const { run } = waiveAcceptedHazards(this.seeds.plan.scenario, ended);
+    const { result, judgement } = run;
+    if (result.verdict === 'unknown') return;
+    const judged = { ...result, failures: judgement.failures };
+    this.seeds.checkedRuns.push(summariseChecks(judged, judgement));
+    const broken = listBrokenChecks(run);
+    if (broken.length === 0) return;
+    if (isLeftOpen(broken)) {
+      this.hasOpenAim = true;
+      return;
+    }
+    this.failedAims += 1;
+    for (const { path } of listRefutations({ ...run, result: judged })) this.refutedKeys.add(path[1]);
+    if (getCheckVerdict(this.shown!) === 'failed') return;
+    this.shown = judged;
+    this.shownAim = aimed;
+  }
+
   get status(): VerificationStatus {
     const { counts } = this.seeds;
     // A run that was cut short might have satisfied an expectation across seeds.
-    if (this.seeds.survival?.verdict === 'failed') return 'failed';
+    if (this.seeds.survival?.verdict === 'failed' || this.failedAims > 0) return 'failed';
     if (counts.failed > 0 || (counts.unknown === 0 && this.seeds.setFailures().length > 0)) return 'failed';
     return this.obstacle === null ? 'passed' : 'incomplete';
   }
@@ -95,6 +128,7 @@ export class VerifiedSet {
       return isLeftOpen(this.shown!.failures)
         ? 'a run met a limit of the model'
         : 'a run hit a limit before it ended';
+    if (this.hasOpenAim) return 'a run met a limit of the model';
     if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
     return this.seeds.notJudged().length > 0 ? 'an expectation across seeds needs more than one seed' : null;
   }
@@ -119,23 +153,25 @@ function listRefutations({ result, judgement }: ScenarioRun): readonly CheckedEx
 /** Throws the error of a scenario that is too large or whose cluster cannot form, and internal errors. */
 export async function* runSets(sets: readonly VerifiedSet[], session: Session): AsyncFeature<void> {
   refuseOversized(sets.map(({ subject }) => subject.scenario));
+  for (const set of sets) set.aimed = yield* planAimedRuns(set.seeds.plan);
   yield* runEach(listJobs(sets), {
     getRerun:
-      ({ set, seed }) =>
+      ({ set, seed, aimed }) =>
       () =>
-        set.rerun(seed),
-    onOutcome: (outcome, { set }) => {
+        aimed?.replay ?? set.rerun(seed),
+    onOutcome: (outcome, { set, aimed }) => {
       if (outcome.kind !== 'ended') throw outcome.error;
-      set.add(outcome.run);
+      if (aimed === undefined) set.add(outcome.run);
+      else set.addAimed(outcome.run, aimed);
     },
   });
   const owners = new Map(
     sets.filter((set) => set.subject.scenario.expect?.survival).map((set) => [set.seeds, set]),
   );
-  if (owners.size === 0) return;
-  yield* checkSurvival([...owners.keys()], session, (own, seed, _, fault) =>
-    owners.get(own)!.rerun(seed, fault),
-  );
+  if (owners.size > 0)
+    yield* checkSurvival([...owners.keys()], session, (own, seed, _, fault) =>
+      owners.get(own)!.rerun(seed, fault),
+    );
   if (session.brokenRuns[0] !== undefined) throw session.brokenRuns[0].error;
 }
 
@@ -151,9 +187,15 @@ export async function* adviseOnGrid(
   return { ...advice, caveats: [coverage, ...caveats] };
 }
 
-function* listJobs(sets: readonly VerifiedSet[]) {
+interface VerifyJob extends RunJob {
+  readonly set: VerifiedSet;
+  readonly aimed?: VariedRun;
+}
+
+function* listJobs(sets: readonly VerifiedSet[]): Iterable<VerifyJob> {
   for (const set of sets) {
     const { scenario, firstSeed, seeds } = set.seeds.plan;
     for (let nth = 0; nth < seeds; nth++) yield { set, scenario, seed: firstSeed + nth };
+    for (const aimed of set.aimed) yield { set, scenario: aimed.scenario, seed: aimed.variation.seed, aimed };
   }
 }

@@ -13,7 +13,7 @@ import { Network } from '../../world/network/network.ts';
 import { phase, type ExperimentPhase } from '../../world/records/cluster.ts';
 import { published } from '../../world/records/messages.ts';
 import type { Observation } from '../../world/records/observation.ts';
-import type { NodePair, Scenario } from '../../scenario/model.ts';
+import type { NodePair, Scenario, ScenarioLimits } from '../../scenario/model.ts';
 import type { Kubernetes } from '../../kubernetes/kubernetes.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import type { LimitName } from '../../scenario/results.ts';
@@ -36,7 +36,7 @@ import { AlarmLog } from './resources/alarm-log.ts';
 import { ResourceWatch } from './resources/resource-watch.ts';
 import { looksBeforeDrain, listObservationTimes, Schedule, AFTER_CLOSING_US } from './schedule.ts';
 import { NodeEndpoints } from './server-endpoints.ts';
-import { QuietWatch } from './settling/quiet-watch.ts';
+import { LOOK_INTERVAL_US, QuietWatch } from './settling/quiet-watch.ts';
 import { Settling } from './settling/settling.ts';
 import { SimulatedTarget } from './simulated-target.ts';
 import { TimingDraws } from './timings.ts';
@@ -45,6 +45,7 @@ import { makeClients, makeProxies } from './workloads.ts';
 import type { CreateCluster, World } from './world.ts';
 import { nodesRejoined, nodesSeparated, teardownBegan } from '../../world/records/announcements.ts';
 import { listZones } from '../../scenario/zones.ts';
+import { SETTLE_CAP_US } from '../../scenario/queries/planned-size.ts';
 
 /** Time within which the cluster must form before the scenario begins. */
 const FORMING_LIMIT_US = 600_000_000;
@@ -127,7 +128,9 @@ export class OpenExperiment {
   private readonly network: Network;
   private readonly schedule: Schedule;
   private readonly timings: TimingDraws;
+  private quiet!: QuietWatch;
   private settling!: Settling;
+  private limits: ScenarioLimits;
   private requeueLoops!: RequeueLoops;
   private clients!: readonly Client[];
   private readonly observations: Observation[] = [];
@@ -151,6 +154,7 @@ export class OpenExperiment {
   ) {
     const simulation = new Simulation({ seed: String(options.seed) });
     this.simulation = simulation;
+    this.limits = scenario.limits;
     const findLink = createLinkLookup(scenario);
     // Packet loss begins at time 0, so that a scenario starts with a whole cluster.
     const network = new Network(simulation, (from, to) => ({ ...findLink(from, to), loss: 0 }));
@@ -175,7 +179,7 @@ export class OpenExperiment {
     simulation.journal.on(published, ({ attempt }) => {
       if (attempt > 1) return;
       this.messages += 1;
-      if (this.messages === this.scenario.limits.messages) simulation.stop();
+      if (this.messages === this.limits.messages) simulation.stop();
     });
     const hasBacklog = scenario.topology.queues.some(({ backlog }) => backlog !== undefined);
     const backlogs =
@@ -255,6 +259,11 @@ export class OpenExperiment {
       simulation.after(timeUs, Priority.process, () => {
         this.observations.push(observe(world, this.clientStates(), timeUs));
       });
+    const { timesStagesFromUs } = scenario;
+    if (timesStagesFromUs !== undefined) {
+      this.schedule.stepAt(timesStagesFromUs);
+      simulation.after(timesStagesFromUs, Priority.world, () => this.fastForward?.end());
+    }
     if (options.changed !== undefined)
       this.changeWatch = new ChangeWatch(simulation, () => {
         const timeUs = this.nowUs;
@@ -264,8 +273,8 @@ export class OpenExperiment {
       });
     this.enter('workload');
     const { schedule, chaos } = this;
-    const quiet = new QuietWatch(scenario, world, clients, network, this.originUs);
-    this.settling = new Settling(scenario, schedule, quiet);
+    this.quiet = new QuietWatch(scenario, world, clients, network, this.originUs);
+    this.settling = new Settling(scenario, schedule, this.quiet);
     this.fastForward =
       options.fastForward === undefined || backlogs === null
         ? null
@@ -379,9 +388,31 @@ export class OpenExperiment {
     return this.limitReached === null;
   }
 
+  /**
+   * Goes on after `settle` instead of finishing, for at most so many events. No further step happens. If a fixed
+   * `settle` has ended the run early, it first waits until the cluster is quiet.
+   */
+  *continue(events: number): Generator<void, void> {
+    this.chaos.end();
+    this.fastForward?.end();
+    this.limits = { events: this.events + events, messages: Infinity, virtualTimeUs: Infinity };
+    if (this.scenario.settlesUntilQuiet === true) return;
+    this.sendMore(() => 1);
+    const capUs = this.nowUs + SETTLE_CAP_US;
+    while (this.nowUs < capUs && !this.quiet.isClusterQuiet(this.nowUs, this.schedule.settlingFromUs)) {
+      if (!this.advance(this.nowUs + LOOK_INTERVAL_US)) return;
+      yield;
+    }
+  }
+
+  /** Lets each client of each publishing workload send so many messages within a second, and no others. */
+  sendMore(countMessages: (workload: string) => number): void {
+    for (const client of this.clients) client.sendMore(countMessages(client.workload));
+  }
+
   /** Waiting for quiet must not run into a limit, which would leave the run without a verdict. */
   private get isFarFromLimits(): boolean {
-    const { events, messages, virtualTimeUs } = this.scenario.limits;
+    const { events, messages, virtualTimeUs } = this.limits;
     return Math.max(this.events / events, this.messages / messages, this.nowUs / virtualTimeUs) < LIMIT_SHARE;
   }
 
@@ -554,8 +585,7 @@ export class OpenExperiment {
   }
 
   private slice(untilUs: number): void {
-    const { simulation, scenario } = this;
-    const { limits } = scenario;
+    const { simulation, limits } = this;
     const eventsLeft = () => limits.events - this.events;
     const lastUs = this.originUs + limits.virtualTimeUs;
     simulation.run({

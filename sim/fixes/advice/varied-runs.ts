@@ -43,13 +43,13 @@ function* recordVariations(
   const variations: TriedVariation[] = [];
   for (const each of cases) {
     const [trial, variation] = [(yield* each.run([]))!, each.variation!];
-    const { fault, faultSeconds, delaySeconds } = variation;
+    const { fault, faultSeconds, aim } = variation;
     variations.push({
       configuration: '',
       fault,
       faultSeconds,
       isResized: isResized(variation),
-      ...(delaySeconds !== undefined && { delaySeconds }),
+      ...(aim && { aim }),
       ...markMoreTraffic(variation),
       ...((each.traffic === 'light' || context.reduced) && { isLight: true }),
       ...(!isQuotable(trial.run.result) && { isUnsettled: true }),

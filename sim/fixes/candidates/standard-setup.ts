@@ -1,6 +1,6 @@
 /** Lists the edits that a scenario needs for each recommended practice of the standard setup, such as quorum queues. */
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
-import { listFaults, measureFault, shutsDown } from '../../runs/fault-lengths.ts';
+import { listFaults, measureFault } from '../../runs/fault-lengths.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { listClusters } from '../../scenario/clusters.ts';
@@ -17,6 +17,7 @@ import { createSettingEdit, listEdits } from './setting-edits.ts';
 import { toQueueId } from '../edits/declarations.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
+import { shutsDown } from '../../scenario/chaos/hit-nodes.ts';
 
 /** The edits that each standard practice needs. Empty for a practice that the scenario has, or cannot have. */
 export type MissingParts = Readonly<Record<StandardPractice, Edits>>;

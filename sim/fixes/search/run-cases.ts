@@ -19,10 +19,13 @@ import {
   type TrialCase,
   type Trials,
   joinSteps,
+  type TriedRun,
 } from '../trials/trials.ts';
-import { alignWithPublish, findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
+import { findBlamedLine, listVariations, moveToOtherNodes } from '../trials/variations.ts';
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
+import { aimInstants } from '../../runs/aim-instants.ts';
+import type { Round } from '../../runs/rounds.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -71,11 +74,11 @@ export function* prepareRunCases(
   const others: FixCase[] = [];
   let failsElsewhere = false;
   for (const [nth, variation] of aimed.entries()) {
-    const meetsPublish = variation.delaySeconds !== undefined;
-    const isCompared = nth < VARIATIONS.compared || meetsPublish;
+    const meetsMessage = variation.aim !== undefined;
+    const isCompared = nth < VARIATIONS.compared || meetsMessage;
     // After a loss, variations that are not compared are skipped: they only look for something worse.
     if (hasLoss && !isCompared) continue;
-    const each = createVariedCase(trials, variation, isLight && !meetsPublish && (hasLoss || !seeksLoss));
+    const each = createVariedCase(trials, variation, isLight && !meetsMessage && (hasLoss || !seeksLoss));
     const run = (yield* each.run([]))?.run;
     if (run === undefined || run === baseline.run || (isQuotable(result) && !isQuotable(run.result)))
       continue;
@@ -118,18 +121,22 @@ function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
   if (count === 0) return [];
   const { scenario, baseline } = trials;
   const aimed = Math.ceil((RUN_BUDGET.aimed * count) / VARIATIONS.most);
-  const rounds = aimVariations(scenario, CASE_SEED, { ...RUN_BUDGET, aimed }, (changes) =>
-    trials.apply(changes),
+  const variations = yield* runPilots(
+    trials,
+    aimVariations(scenario, CASE_SEED, { ...RUN_BUDGET, aimed }, (changes) => trials.apply(changes)),
   );
+  if (variations.length === 0) return [];
+  const instants = yield* runPilots(trials, aimInstants(scenario, baseline.scenario.seed));
+  return [...variations.slice(0, count), ...instants.slice(0, count)];
+}
+
+function* runPilots<Result>(trials: Trials, rounds: Generator<Round<TriedRun>, Result, void>): Steps<Result> {
   let round = rounds.next();
   for (; round.done !== true; round = rounds.next()) {
     const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, '', null)));
     for (const [nth, pilot] of pilots.entries()) round.value.onRun(nth, pilot);
   }
-  const variations = round.value.slice(0, count);
-  if (variations.length === 0) return [];
-  const freeSeed = Math.max(...variations.map(({ seed }) => seed)) + 1;
-  return variations.concat(alignWithPublish(scenario, findBlamedLine(baseline.run), freeSeed) ?? []);
+  return round.value;
 }
 
 function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {

@@ -3,11 +3,12 @@ import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { describeOwnRun, type FaultVariation } from '../../runs/fault-lengths.ts';
 import { describeFaultLengths, formatLength } from '../../output/scorecard/scorecard-words.ts';
+import { describeStage } from '../../output/words/fault-aim.ts';
 
 export function nameVariedFault(variation: FaultVariation, scenario: Scenario): string {
-  const { delaySeconds, changes, seed } = variation;
+  const { aim, changes, seed } = variation;
   const fault = nameLength(variation) ?? nameOwnFault(scenario);
-  if (delaySeconds !== undefined) return `${fault} during a publish`;
+  if (aim !== undefined) return `${fault} ${describeStage(aim)}`;
   return fault + (changes.length === 0 ? ` (seed ${seed})` : '');
 }
 

@@ -1,11 +1,10 @@
 /** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../clients/library.ts';
 import { quoteFew } from '../../output/words/phrases.ts';
-import { shutsDown } from '../../runs/fault-lengths.ts';
+import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
-import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { listSides } from '../../scenario/checks/link-ends.ts';
 import type { FieldValue, Scenario, Workload } from '../../scenario/model.ts';
 import { isOriginator, isReceiver } from '../../scenario/workload-roles.ts';
@@ -174,22 +173,6 @@ function swapNodes({ chaos }: Scenario, from: string, to: string): readonly Chan
       .filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(written[key]))
       .map(([key, value]) => ({ path: `chaos.${row.index}.${key}`, value }));
   });
-}
-
-/** The nodes that a step hits. For a partition, these are the nodes of its smallest side. */
-export function listHitNodes(action: ChaosAction): readonly string[] {
-  if (action.verb === 'partition') return action.groups.toSorted((a, b) => a.length - b.length)[0] ?? [];
-  if ('sides' in action && action.sides)
-    return action.sides.clients ? [] : listHitNodes({ verb: 'partition', ...action.sides });
-  if (action.verb === 'cut_one_way') return [action.from, action.to];
-  if (action.verb === 'kubectl') return action.command.match(WORDS) ?? [];
-  if ('node' in action) return [action.node];
-  if ('between' in action) return action.between;
-  if ('nodes' in action) return action.verb === 'upgrade' ? [] : action.nodes;
-  // Of the commands, only those that take a node down are faults of that node.
-  return 'words' in action && (getVerb(action).breaks(action).length > 0 || shutsDown(action))
-    ? [action.on]
-    : [];
 }
 
 const WORDS = /[\w.-]+/g;

@@ -25,6 +25,7 @@ import {
 import { type Edits, formatLabel, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
 import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { PilotStages } from '../../analysis/result/message-stage.ts';
 
 /** The parts of a run that the search uses. */
 export interface TriedRun {
@@ -33,6 +34,7 @@ export interface TriedRun {
   readonly problems: readonly RecordedProblem[];
   readonly events: number;
   readonly rehearsal?: RehearsalOutcome;
+  readonly stages?: PilotStages;
 }
 
 /** Keeps only those parts, so that the rest of the run, such as its history, can be freed. */
@@ -44,6 +46,7 @@ export function toTriedRun(run: TriedRun | null): TriedRun | null {
       problems: run.problems,
       events: run.events,
       ...(run.rehearsal && { rehearsal: run.rehearsal }),
+      ...(run.stages && { stages: run.stages }),
     }
   );
 }

@@ -5,23 +5,20 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { listWaitCauses } from '../../analysis/result/wait-cause.ts';
 import {
-  describeOwnRun,
-  type FaultVariation,
   type FaultWithLength,
   lengthenFault,
   listFaults,
   measureFault,
-  type TimeChange,
+  moveSteps,
 } from '../../runs/fault-lengths.ts';
-import { listWrittenRows } from '../../scenario/chaos/repeats.ts';
 import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { formatTime } from '../../scenario/units.ts';
-import { hasRandomArrivals, isOriginator, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';
+import { isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
 import { nameOneFault } from '../../output/words/fault-nouns.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
 import type { TriedRun } from './trials.ts';
-import { listHitNodes, listPlacements, type FaultPlacement } from './placements.ts';
+import { listPlacements, type FaultPlacement } from './placements.ts';
 
 export type VariationKind = 'longer_fault' | 'other_node' | 'other_moment' | 'longer_run';
 
@@ -56,49 +53,6 @@ export function findBlamedLine({ result, causes }: TriedRun): number | undefined
 
 function sortBlamedFirst(faults: readonly ChaosRow[], blamedLine: number | undefined): readonly ChaosRow[] {
   return faults.toSorted((a, b) => Number(b.line === blamedLine) - Number(a.line === blamedLine));
-}
-
-/**
- * Delays the steps until a fault falls on a publish. Seeds do not move a fault against a publisher's fixed rhythm, so
- * one that falls between two messages would do so in every run. Null if there is nothing to move.
- */
-export function alignWithPublish(
-  scenario: Scenario,
-  blamedLine: number | undefined,
-  seed: number,
-): FaultVariation | null {
-  const [fault] = sortBlamedFirst(listFaults(scenario), blamedLine);
-  if (fault?.when.kind !== 'at') return null;
-  const { atUs } = fault.when;
-  const hit = 'workloads' in fault.action ? fault.action.workloads : listHitNodes(fault.action);
-  const turns = scenario.workloads.filter(isOriginator).flatMap((client) => {
-    const { name, startUs, ratePerSecond: rate, via } = client;
-    // Random arrivals meet the fault at another instant with each seed.
-    if (rate === null || startUs > atUs || hasRandomArrivals(client)) return [];
-    const turnUs =
-      startUs + Math.round((Math.ceil(((atUs - startUs) * rate) / 1_000_000) * 1_000_000) / rate);
-    if (turnUs >= (findTrafficEndUs(client) || Infinity)) return [];
-    return {
-      delayUs: turnUs - atUs,
-      isProtected: isPublisher(client) && client.republishUnconfirmed,
-      isHit: hit.some((each) => each === name || each === via[0]?.name),
-    };
-  });
-  const [turn] = turns.toSorted(
-    (a, b) => Number(a.isProtected) - Number(b.isProtected) || Number(b.isHit) - Number(a.isHit),
-  );
-  const delayUs = turn?.delayUs ?? 0;
-  if (delayUs === 0) return null;
-  const changes = moveSteps(scenario.chaos, atUs, delayUs);
-  return { ...describeOwnRun(scenario, seed), delaySeconds: delayUs / 1_000_000, changes };
-}
-
-function moveSteps(chaos: readonly ChaosRow[], fromUs: number, shiftUs: number): readonly TimeChange[] {
-  return listWrittenRows(chaos).flatMap(({ when, index }) =>
-    when.kind === 'at' && when.atUs >= fromUs
-      ? { path: `chaos.${index}.at`, value: formatTime(when.atUs + shiftUs) }
-      : [],
-  );
 }
 
 /** No multiple of a usual period, so that the fault meets timers and messages in another phase. */

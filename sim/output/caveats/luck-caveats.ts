@@ -1,18 +1,13 @@
 /** Caveats for a run that lost nothing: what only its timing, or chance, protected. */
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
-import { getWorkloadClients } from '../../scenario/workload-clients.ts';
-import { isFinalConsumer, isPublisher } from '../../scenario/workload-roles.ts';
 import type { MessagesAtStake } from '../../analysis/result/measured-run.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
-import { list, formatCounted, formatNounWithNames, formatSubject, chooseVerb } from '../words/phrases.ts';
-import { findVocabulary } from '../words/vocabulary.ts';
-import { groupBy } from '../../kernel/get-or-insert.ts';
+import { list, formatCounted, formatSubject, chooseVerb } from '../words/phrases.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 
 export interface LuckFacts {
-  readonly scenario: Pick<Scenario, 'workloads' | 'chaos'>;
-  readonly byWorkload: ReadonlyMap<string, MessageMetrics>;
+  readonly scenario: Pick<Scenario, 'chaos'>;
   readonly atStake?: readonly MessagesAtStake[] | undefined;
   /** True if a classic queue dead-lettered messages, which it does without confirms. */
   readonly hasUnconfirmedDeadLetters: boolean;
@@ -23,7 +18,7 @@ export function listLuckCaveats(facts: LuckFacts): readonly RunCaveat[] {
   return hasFault
     ? [
         ...describeStakes(facts.atStake ?? []),
-        ...markAsLimits('a fault while unprotected messages are in flight', listUnprotected(facts)),
+        ...markAsLimits('a fault while a dead letter is on its way', listUnconfirmedDeadLetters(facts)),
       ]
     : [];
 }
@@ -45,7 +40,7 @@ export function describeStakes(stakes: readonly MessagesAtStake[]): readonly str
 /** `fail` is drawn for each delivery, so a failed message that is delivered again usually succeeds. */
 export function describeHealedFailures(
   workloads: readonly Workload[],
-  byWorkload: LuckFacts['byWorkload'],
+  byWorkload: ReadonlyMap<string, MessageMetrics>,
 ): readonly string[] {
   const names = workloads.flatMap((workload) => {
     const isRandom =
@@ -59,40 +54,12 @@ export function describeHealedFailures(
   ];
 }
 
-function listUnprotected({ scenario, byWorkload, hasUnconfirmedDeadLetters }: LuckFacts): readonly string[] {
-  const faults = scenario.chaos
-    .map(({ action }) => action)
-    .filter((action) => getVerb(action).kind !== 'harmless');
-  const isOfCluster = faults.some((action) => !('workloads' in action));
-  // A fault of one client endangers only that client's messages.
-  const isExposed = (workload: Workload): boolean =>
-    isOfCluster ||
-    faults.some(
-      (action) =>
-        'workloads' in action &&
-        [workload, ...getWorkloadClients(workload)].some(({ name }) => action.workloads.includes(name)),
-    );
-  const select = (holds: (workload: Workload) => boolean): readonly Workload[] =>
-    scenario.workloads.filter((each) => holds(each) && isExposed(each));
-  const unconfirmed = select(
-    (each) =>
-      isPublisher(each) &&
-      !each.confirms &&
-      each.transaction === undefined &&
-      (byWorkload.get(each.name)?.published ?? 0) > 0,
+/** No run aims a fault at a dead letter on its way. A fault of a client cannot touch one. */
+function listUnconfirmedDeadLetters({ scenario, hasUnconfirmedDeadLetters }: LuckFacts): readonly string[] {
+  const isOfCluster = scenario.chaos.some(
+    ({ action }) => getVerb(action).kind !== 'harmless' && !('workloads' in action),
   );
-  const autoAcking = select((each) => isFinalConsumer(each) && each.ack === 'auto');
-  const describe = (kind: string, workloads: readonly Workload[], gap: 'lacksConfirms' | 'autoAcks') =>
-    [...groupBy(workloads, (each) => findVocabulary([each]))].map(([words, own]) => {
-      const names = own.map(({ name }) => name);
-      const [one, many] = words[gap];
-      return `${formatNounWithNames(kind, names)} ${chooseVerb(names, one, many)}`;
-    });
-  const gaps = list([
-    ...describe('publisher', unconfirmed, 'lacksConfirms'),
-    ...describe('consumer', autoAcking, 'autoAcks'),
-    isOfCluster && hasUnconfirmedDeadLetters ? 'classic queues dead-letter without confirms' : '',
-  ]);
-  // The caveat claims no loss, because only a run can show one. `Worse` names that run.
-  return gaps === '' ? [] : [`Messages in flight are not protected: ${gaps}.`];
+  return isOfCluster && hasUnconfirmedDeadLetters
+    ? ['Classic queues dead-letter without confirms, so a fault can lose a dead letter on its way.']
+    : [];
 }

@@ -182,6 +182,7 @@ const TEXTS: StatementTexts<ReasonSubjects> = {
   noLeader: (queue, type) => unavailable(nameQueue(queue, type), 'had no leader'),
   unbound: (exchange, queue) =>
     `No binding of queue "${queue}" matched the messages published to exchange "${exchange}"`,
+  routeGone: (route) => formatMissingRoute(route),
   deletedUnderConsumer: (queue, node) =>
     `${node} deleted queue "${queue}", and its consumer was never cancelled`,
   homeDown: (queue) =>

@@ -3,7 +3,7 @@ import { getOrInsert, groupBy } from '../../kernel/get-or-insert.ts';
 import type { WaitCause } from '../../analysis/result/wait-cause.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';
-import { describeRole, isPublisher } from '../../scenario/workload-roles.ts';
+import { describeRole, isCaller, isPublisher } from '../../scenario/workload-roles.ts';
 import { compareByLength, type GapSpan } from '../../analysis/facts/messages/gap-meter.ts';
 import type { StatedWait } from '../../analysis/causes/waits/long-waits.ts';
 import {
@@ -31,6 +31,7 @@ import {
   type WaitSubjects,
   type UnsentMessages,
 } from '../../analysis/causes/waits/wait-statement.ts';
+import type { BrokenRoute } from '../../analysis/facts/routes/judge-routes.ts';
 
 const CRASH_HAZARDS: ReadonlySet<string> = new Set(['HAZ-83', 'HAZ-86', 'HAZ-87', 'KB-HAZ-23']);
 
@@ -131,6 +132,7 @@ const TEXTS: {
       moments[0] === moments.at(-1) ? `at ${moments[0]}` : `between ${moments[0]} and ${moments.at(-1)}`;
     return `${who} stopped working ${when} and did not recover.`;
   },
+  outOfService: describeBrokenRoute,
   exited: (consumer, span) =>
     `Consumer "${consumer}" exited when the broker closed its channel, and was down for ${formatLength(span)}.`,
   lockedOut: (consumer, queues, span) =>
@@ -249,6 +251,16 @@ function formatUnsent({ unsent, planned }: UnsentMessages): string {
 function areAlike(waits: readonly StatedWait[]): boolean {
   const lengthsUs = waits.map(({ fromUs, untilUs }) => untilUs - fromUs);
   return Math.min(...lengthsUs) >= Math.max(...lengthsUs) * ALIKE_SHARE;
+}
+
+function describeBrokenRoute({ sender, stop, queue, readers }: BrokenRoute): string {
+  const who = formatSubject(chooseClientNoun(sender.workload), [sender.client]);
+  if (stop === 'sender')
+    return `${who} could no longer ${isCaller(sender.workload) ? 'get a reply' : 'publish'} at the end of the run.`;
+  const message = `A further message from "${sender.client}" would`;
+  if (stop === 'readers')
+    return `${message} stay in queue "${queue}", and not reach ${list(readers.map((name) => `"${name}"`))}.`;
+  return `${message} not reach ${queue === '' ? 'any queue' : `queue "${queue}"`}.`;
 }
 
 function describeStarved(consumers: readonly string[], queue: string, sinceUs: number): string {

@@ -1,11 +1,12 @@
 /** Words the claim that another run of the same scenario is worse. */
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import { capitalise, formatNumber, formatSeconds } from '../words/phrases.ts';
+import { capitalise, formatNumber } from '../words/phrases.ts';
 import { nameAmount } from './scorecard-table.ts';
 import { describeFaultLengths, findWorstVariation, formatColumn } from './scorecard-words.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { findWorseKind, createClaim, readMeasure } from '../../analysis/scorecard/claims.ts';
+import { describeAim } from '../words/fault-aim.ts';
 
 /** The worst variation with a worse kind of outcome than the first; null if there is none. */
 export function findWorseClaim([own, ...others]: readonly TriedVariation[]): Claim | null {
@@ -38,10 +39,10 @@ function formatMeasure(run: Scorecard, measure: ClaimedMeasure): string {
     : nameAmount(amount, measure, [run]);
 }
 
-type VariedFault = Pick<TriedVariation, 'fault' | 'faultSeconds' | 'delaySeconds' | 'seed'>;
+type VariedFault = Pick<TriedVariation, 'fault' | 'faultSeconds' | 'aim' | 'seed'>;
 
 /** `a partition of 70 s, seed 4`. */
-function nameVariation({ fault, faultSeconds, delaySeconds, seed }: VariedFault): string {
-  if (delaySeconds !== undefined) return `the fault ${formatSeconds(delaySeconds)} later, during a publish`;
+function nameVariation({ fault, faultSeconds, aim, seed }: VariedFault): string {
+  if (aim !== undefined) return `if ${describeAim(aim)}`;
   return `${faultSeconds === null ? '' : `${describeFaultLengths(fault, [faultSeconds])}, `}seed ${seed}`;
 }

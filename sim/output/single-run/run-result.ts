@@ -364,7 +364,6 @@ function listTimingCaveats(
   );
   return listLuckCaveats({
     scenario,
-    byWorkload: metrics.byWorkload,
     // While a split-brain lasts, no side has been kept.
     atStake: metrics.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split')
       ? []

@@ -74,3 +74,7 @@ export function mayRaiseAlarm({ nodes, chaos }: Scenario): boolean {
     chaos.some(({ action }) => action.verb === 'fill_disk' || action.verb === 'fill_memory')
   );
 }
+/** TCP retransmits at least every two minutes. */
+export const RETRANSMISSION_US_MAX = 125_000_000;
+/** Every client library gives up a silent connection within so many of its heartbeat timeouts. */
+export const MISSED_HEARTBEATS_MAX = 3;

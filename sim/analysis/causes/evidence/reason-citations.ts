@@ -85,6 +85,7 @@ const CITATIONS: {
   targetUnavailable: ['HAZ-79', 'CLI-22'],
   bindingRemoved: ['HAZ-1', 'BRK-10'],
   unbound: ['HAZ-1', 'BRK-10'],
+  routeGone: ['HAZ-1', 'BRK-10'],
   deletedUnderConsumer: NONE,
   deliveriesLost: ['HAZ-50', 'QQ-17'],
   heldDeliveries: ['HAZ-45', 'NET-3'],

@@ -95,6 +95,7 @@ export interface ReasonSubjects {
   targetUnavailable: [client: string, queue: string, closedBy: string | null];
   bindingRemoved: [queue: string, exchange: string];
   unbound: [exchange: string, queue: string];
+  routeGone: [route: RouteFailure];
   deletedUnderConsumer: [queue: string, node: string];
   deliveriesLost: [queue: string, node: string, leader: string];
   heldDeliveries: [queue: QueueWithType, host: string];

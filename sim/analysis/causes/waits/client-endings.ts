@@ -3,12 +3,10 @@ import { SECOND_US } from '../../../time.ts';
 import { consumerDied } from '../../../world/records/applications.ts';
 import type { RecordedWaitKind } from '../../../world/records/reasons.ts';
 import type { Workload } from '../../../scenario/model.ts';
-import { getWorkloadClients, isLazyPublisher } from '../../../scenario/workload-clients.ts';
-import { isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
+import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
+import { isOriginator, isPublisher, isSubscriber } from '../../../scenario/workload-roles.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
-import type { History } from '../../facts/cluster/history.ts';
 import type { RecordedWait } from '../../facts/cluster/wait-history.ts';
-import { CLIENT_HOST_PREFIX } from '../../facts/cluster/recipients.ts';
 import { listWaitingWorkloads, hasLastingWait, isOutlived } from '../../result/wait-cause.ts';
 import { listAncestors } from '../evidence/trace.ts';
 import type { ClientEnding } from '../../result/result.ts';
@@ -32,7 +30,7 @@ const RETRYING_WAITS: ReadonlySet<string> = new Set<RecordedWaitKind>([
   'silence',
 ]);
 
-type EndingFacts = Pick<WaitFacts, 'scenario' | 'reasons' | 'endUs'>;
+type EndingFacts = Pick<WaitFacts, 'scenario' | 'reasons' | 'endUs' | 'routes'>;
 
 /** A client that has permanently lost its connection, channel or subscription. */
 interface DetachedClient {
@@ -41,15 +39,8 @@ interface DetachedClient {
 }
 
 /** True if the wait cause leaves its clients unable to work when the run ends. */
-export function outlastsClients(
-  waitCause: Pick<CauseDraft, 'kind' | 'waits'> & { readonly isAfterStop?: boolean },
-): boolean {
-  return (
-    hasLastingWait(waitCause) &&
-    listWaitingWorkloads(waitCause).length > 0 &&
-    !isOutlived(waitCause) &&
-    !waitCause.isAfterStop
-  );
+export function outlastsClients(waitCause: Pick<CauseDraft, 'kind' | 'waits'>): boolean {
+  return hasLastingWait(waitCause) && listWaitingWorkloads(waitCause).length > 0 && !isOutlived(waitCause);
 }
 
 /** The time at which the scenario has no more work for the clients of a workload. */
@@ -60,13 +51,10 @@ function computeDueEndUs(workload: Workload): number {
   return Math.min(stopUs, startUs + (ratePerSecond === null ? 0 : (messages / ratePerSecond) * SECOND_US));
 }
 
-function listWaits({ waits }: History, client: string): readonly RecordedWait[] {
-  return [...waits.list('client', client), ...waits.list('host', CLIENT_HOST_PREFIX + client)];
-}
-
-function isFrozenAtEnd(client: string, { reasons, endUs }: EndingFacts): boolean {
-  return listWaits(reasons.history, client).some(
-    ({ kind, untilUs }) => kind === 'frozen' && untilUs >= endUs,
+/** Lists the clients of a workload that could not send a further message. */
+function listBrokenSenders({ name }: Workload, { routes }: EndingFacts): readonly string[] {
+  return routes.broken.flatMap(({ sender, stop }) =>
+    sender.workload.name === name && stop === 'sender' ? sender.client : [],
   );
 }
 
@@ -89,21 +77,18 @@ function findLostSubscriptionUs(
 
 /** Each client has waits of its own, so this also finds one whose work the others of its workload have taken over. */
 export function listDetachedClients(workload: Workload, facts: EndingFacts): readonly DetachedClient[] {
-  const { reasons, endUs } = facts;
+  const { reasons, endUs, routes } = facts;
   const closedUs = Math.min(workload.stopUs ?? endUs, endUs);
+  const broken = listBrokenSenders(workload, facts);
   return getWorkloadClients(workload).flatMap(({ name }) => {
-    const waits = listWaits(reasons.history, name)
+    const isWorking = isOriginator(workload) ? !broken.includes(name) : routes.returningClients.has(name);
+    if (isWorking || reasons.history.waits.isClientFrozen(name, endUs)) return [];
+    const waits = reasons.history.waits
+      .listOfClient(name)
       .filter(({ kind }) => FINAL_WAITS.has(kind) || RETRYING_WAITS.has(kind))
       .toSorted((a, b) => b.untilUs - a.untilUs);
     const [last] = waits;
-    if (last === undefined || isFrozenAtEnd(name, facts)) return [];
-    // A lazy publisher that has finished is not detached, because it only reconnects to send.
-    if (
-      isLazyPublisher(workload) &&
-      ['reconnect', 'reopen'].includes(last.kind) &&
-      computeDueEndUs(workload) < endUs
-    )
-      return [];
+    if (last === undefined) return [];
     const isFinal = FINAL_WAITS.has(last.kind);
     if (last.untilUs < (isFinal ? closedUs : endUs)) {
       const lostUs = findLostSubscriptionUs(workload, waits, facts);
@@ -115,6 +100,7 @@ export function listDetachedClients(workload: Workload, facts: EndingFacts): rea
       (since, wait) => (since - wait.untilUs < SECOND_US ? Math.min(since, wait.fromUs) : since),
       last.fromUs,
     );
+    if (isOriginator(workload)) return { name, sinceUs };
     const isLong = isFinal || endUs - sinceUs >= LONG_WAIT_US;
     return isLong && sinceUs < computeDueEndUs(workload) ? { name, sinceUs } : [];
   });
@@ -147,8 +133,8 @@ export function findDetachedClients(
 
 /**
  * Decides how each client ended the run. `stalled` names the workloads whose wait outlasts their clients, but not which
- * clients were affected. The detached clients then count as not recovered, or else the ones for which `hasWaited` is
- * true, or else all.
+ * clients were affected. Those that cannot send or are detached then count as not recovered, or else the ones for which
+ * `hasWaited` is true, or else all.
  */
 export function accountForClients(
   facts: EndingFacts,
@@ -158,12 +144,17 @@ export function accountForClients(
   const entries = facts.scenario.workloads.flatMap((workload) => {
     const names = getWorkloadClients(workload).map(({ name }) => name);
     const suspects = stalled.has(workload.name)
-      ? [listDetachedClients(workload, facts).map(({ name }) => name), names.filter(hasWaited), names]
+      ? [
+          listBrokenSenders(workload, facts),
+          listDetachedClients(workload, facts).map(({ name }) => name),
+          names.filter(hasWaited),
+          names,
+        ]
       : [];
     const unrecovered = new Set(suspects.find(({ length }) => length > 0));
     const isDue = workload.startUs < facts.endUs && computeDueEndUs(workload) >= facts.endUs;
     const chooseEnding = (name: string): ClientEnding => {
-      if (isFrozenAtEnd(name, facts)) return 'stopped';
+      if (facts.reasons.history.waits.isClientFrozen(name, facts.endUs)) return 'stopped';
       if (unrecovered.has(name)) return 'not_recovered';
       return isDue ? 'working' : 'stopped';
     };

@@ -13,6 +13,7 @@ import type { IdleLink, QueueLeftBehind, SpinningQueue, UnservedQueue } from './
 import type { DeliveryWait } from '../../facts/waits/settle-waits.ts';
 import type { ClientWait } from '../../result/wait.ts';
 import type { WaitStatement, UnsentMessages } from './wait-statement.ts';
+import type { RouteFindings } from '../../facts/routes/judge-routes.ts';
 
 export type ReasonIdentity = Pick<Reason, 'key' | 'ofAnyQueue' | 'hazard'>;
 
@@ -20,6 +21,7 @@ export interface WaitFacts {
   readonly scenario: TracedScenario;
   /** The state at the end; null if a limit ended the run early. */
   readonly observation: Observation | null;
+  readonly routes: RouteFindings;
   readonly reasons: Reasons;
   /** What tells a reason from others. */
   readonly identify: (reason: WaitReason) => ReasonIdentity;

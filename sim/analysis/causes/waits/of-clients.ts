@@ -1,6 +1,4 @@
 /** Traces the reasons of long waits, and groups the waits that share one. */
-import type { Workload } from '../../../scenario/model.ts';
-import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { LONG_WAIT_US } from '../../facts/messages/accounts.ts';
@@ -12,16 +10,13 @@ import { listRecords } from '../evidence/explanation.ts';
 import { findStep } from '../evidence/trace.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import { type StatedWait, isAfterStop } from './long-waits.ts';
-import { SECOND_US } from '../../../time.ts';
 import { isDownFor } from './of-queues.ts';
-import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
 import { buildRecoveryWaits } from './recovery-waits.ts';
 import { countUnsentMessages, type HeldUp, listWorkloadNames, makeWaitStatement } from './wait-statement.ts';
-
-const FULL_QUEUE = 'HAZ-66';
+import { isHeldUpForGood } from './broken-routes.ts';
 
 export function findClientWaits(
-  { longWaits: waits, reasons, identify, scenario, endUs }: WaitFacts,
+  { longWaits: waits, reasons, identify, routes, endUs }: WaitFacts,
   atEnd: readonly DisruptionDraft[],
 ): readonly WaitCauseDraft[] {
   const isUnsent = ({ unsent, isLasting, awaited }: StatedWait): boolean =>
@@ -74,40 +69,16 @@ export function findClientWaits(
     const isNacked = (wait: StatedWait): boolean => reasons.clients.wasNacked(wait.workload, wait);
     return publishers.length > 0 && publishers.every(isNacked) ? 'nacked' : 'stalled';
   };
-  const isConsuming = (workload: Workload, queue: string): boolean =>
-    getWorkloadQueues(workload).includes(queue) && reasons.history.client(workload.name).consumes;
-  // A queue records that it is full only while somebody publishes.
-  const isStillFull = (wait: StatedWait): boolean => {
-    const reason = findReason(wait);
-    const isFull = reason !== null && identify(reason).hazard === FULL_QUEUE;
-    return isFull && !scenario.workloads.some((each) => isConsuming(each, wait.queue ?? ''));
-  };
-  // Once the broker has refused its last message, a publisher has nothing left to wait for.
-  const hasFinished = (wait: StatedWait): boolean => {
-    const { workload } = wait;
-    const isCounted = isPublisher(workload) && workload.messages !== null;
-    const wasRefused =
-      isCounted &&
-      reasons.history
-        .client(workload.name)
-        .troubles.all.some(({ kind, lastUs }) => kind === 'channel_closed' && lastUs >= wait.fromUs);
-    return (
-      isAfterStop(wait) ||
-      (wasRefused && isAfterStop({ ...wait, workload: { ...workload, stopUs: findLastTurnUs(workload) } }))
-    );
-  };
-  // True if the publisher has stopped, and nothing would hold it up in the last second of the run.
-  const isOutlived = (wait: StatedWait): boolean =>
-    (wait.untilUs < endUs || hasFinished(wait)) &&
-    !isStillFull(wait) &&
-    explainWait({ ...wait, awaited: 'publish', unsent: 0, fromUs: endUs - SECOND_US, untilUs: endUs }) ===
-      null;
-  // Publishers that something would still hold up at the end of the run never recover.
+  // Only a further message shows whether a publisher that still waited when it stopped would have gone on.
+  const isEndless = ({ isLasting, workload }: StatedWait): boolean =>
+    isLasting === true && isHeldUpForGood(workload, routes);
+  const hasFinished = (wait: StatedWait): boolean => isAfterStop(wait) && !isEndless(wait);
   const listPublisherWaits = (together: readonly StatedWait[]): readonly ClientWait[] => {
     const measured = listMeasured(together);
-    if (together.filter(({ isLasting }) => isLasting).every(isOutlived)) return measured;
+    const endless = together.filter(isEndless);
+    if (endless.length === 0) return measured;
     const span = { fromUs: spanWaits({ waits: measured }).fromUs, untilUs: endUs };
-    return [...measured, ...buildRecoveryWaits(listWorkloadNames(together), span, 'never')];
+    return [...measured, ...buildRecoveryWaits(listWorkloadNames(endless), span, 'never')];
   };
   return [
     ...groupByReason(unsent, findReason, identify).map(({ reason, together }) => ({
@@ -148,19 +119,23 @@ function holdsUp(publisher: StatedWait, consumer: StatedWait): boolean {
 const MOST = 0.8;
 
 /** Publishers without confirms that an alarm blocked. They wait for no answer, so they do not notice the alarm. */
-export function findBlockedPublishers({ scenario, reasons, endUs }: WaitFacts): readonly WaitCauseDraft[] {
+export function findBlockedPublishers(facts: WaitFacts): readonly WaitCauseDraft[] {
+  const { scenario, reasons, routes, endUs } = facts;
   return scenario.workloads.flatMap((workload): readonly WaitCauseDraft[] => {
     if (!isPublisher(workload) || workload.confirms) return [];
     const { name } = workload;
     const span = reasons.clients.blockedFor(name, endUs);
     if (span === null || span.untilUs - span.fromUs < LONG_WAIT_US) return [];
     const isLasting = span.untilUs === endUs;
+    const lastingEnd = isHeldUpForGood(workload, routes) ? 'never' : 'cut_short';
+    const waits = buildRecoveryWaits([name], span, isLasting ? lastingEnd : 'recovered');
     return [
       {
         kind: isLasting ? 'not_published' : 'long_wait',
         statement: makeWaitStatement('blocked', name, span.fromUs, isLasting ? null : span.untilUs),
         reason: reasons.obstacles.explainOwn(workload, span),
-        waits: buildRecoveryWaits([name], span, isLasting ? 'never' : 'recovered'),
+        // No other client does its work meanwhile.
+        waits: waits.map(({ isIdle: _isIdle, ...wait }) => wait),
       },
     ];
   });

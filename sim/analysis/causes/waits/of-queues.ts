@@ -17,7 +17,7 @@ export function findQueueDisruptions(
   facts: WaitFacts,
   { queues, seenBy, running }: Observation,
 ): readonly DisruptionDraft[] {
-  const { scenario, reasons, identify, getCounts, endUs } = facts;
+  const { scenario, reasons, identify, getCounts, endUs, routes } = facts;
   const byReason = new Map<
     string,
     { readonly reason: WaitReason; readonly names: string[]; readonly nodes: readonly string[] }
@@ -37,7 +37,8 @@ export function findQueueDisruptions(
     const isMissed = (usesOf.get(name) ?? []).some(({ client }) =>
       client.via.some((host) => blind.includes(host.name)),
     );
-    if (isUsed && (queue.type !== 'classic' || !isMissed)) continue;
+    // A queue that has taken a message works, whatever its nodes report about its members.
+    if (isUsed ? queue.type !== 'classic' || !isMissed : routes.workingQueues.has(name)) continue;
     const nodes = isUsed ? blind : [];
     const reason = isUsed
       ? reasons.clients.explainLostSight(name, blind, running, endUs)

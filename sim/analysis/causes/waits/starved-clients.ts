@@ -19,6 +19,7 @@ import type { CauseDraft, WaitFacts, WaitCauseDraft } from './facts.ts';
 import type { WaitReason } from '../evidence/wait-reason.ts';
 import { buildRecoveryWaits } from './recovery-waits.ts';
 import { makeWaitStatement } from './wait-statement.ts';
+import { listClientNames } from '../../facts/messages/availability.ts';
 
 /** A consumer that has never consumed, or whose queue was deleted, is reported after waiting this long. */
 const FIRST_WAIT_US = 3_000_000;
@@ -82,6 +83,7 @@ export function findAbsentConsumers(
       consumed.has(formatQueue(workload)) && history.queue(formatQueue(workload)).type !== 'stream';
     if (reported.has(workload.name) || isConsuming(workload) || (isCovered && clients.isStandby(name)))
       return [];
+    if (listClientNames(workload).some((client) => facts.routes.returningClients.has(client))) return [];
     const absence = clients.findAbsence(workload, endUs);
     const { hasConsumed } = history.client(name);
     const leastUs = hasConsumed ? LONG_WAIT_US : FIRST_WAIT_US;

@@ -27,6 +27,7 @@ import {
 } from './of-queues.ts';
 import { addDeliveryWaits } from './overdue.ts';
 import type { WaitStatement } from './wait-statement.ts';
+import { findBrokenRoutes } from './broken-routes.ts';
 
 export type FoundWaitCause = MeasuredWaitCause & WaitCauseFindings;
 
@@ -103,6 +104,8 @@ function addClientWaits(
     ...findUnboundConsumers(facts, found),
     ...findUnansweredCallers(facts),
   ];
-  // A run that a limit has ended reports no detached client, because the client may have been about to recover.
-  return [...all, ...(facts.observation === null ? [] : findDetachedClients(facts, all))];
+  // A run that a limit has ended reports no client as not recovered, because it may have been about to recover.
+  if (facts.observation === null) return all;
+  const withDetached = [...all, ...findDetachedClients(facts, all)];
+  return [...withDetached, ...findBrokenRoutes(facts, withDetached)];
 }

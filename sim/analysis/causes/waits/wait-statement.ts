@@ -5,6 +5,7 @@ import type { Workload } from '../../../scenario/model.ts';
 import type { GapSpan } from '../../facts/messages/gap-meter.ts';
 import type { StatedWait } from './long-waits.ts';
 import { type Statement, defineStatements } from '../../result/statement.ts';
+import type { BrokenRoute } from '../../facts/routes/judge-routes.ts';
 
 /** What kept publishers from making progress: an alarm, nacks, or anything else. */
 export type HeldUp = 'blocked' | 'nacked' | 'stalled';
@@ -51,6 +52,7 @@ export interface WaitSubjects {
   absentConsumer: [consumer: string, queues: readonly string[], sinceUs: number, hasConsumed: boolean];
   /** `sinceUs` has the time at which each client that has not recovered stopped working. */
   detached: [workload: Workload, sinceUs: readonly number[], hasConnected: boolean];
+  outOfService: [route: BrokenRoute];
   exited: [consumer: string, span: GapSpan];
   lockedOut: [consumer: string, queues: readonly string[], span: GapSpan];
   unbound: [consumer: string, queue: string];

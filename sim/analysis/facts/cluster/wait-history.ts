@@ -11,6 +11,7 @@ import {
 } from '../../../world/records/reasons.ts';
 import type { LoggedRecord, RecordLog } from './record-log.ts';
 import { type Span, Spans } from './spans.ts';
+import { CLIENT_HOST_PREFIX } from './recipients.ts';
 
 /** Beyond this many waits of one subject, neighbours of the same kind are merged. */
 const WAITS_MAX = 200;
@@ -83,6 +84,15 @@ export class WaitHistory {
   list(scope: SubjectKind, subject: string): readonly RecordedWait[] {
     const all = [...(this.bySubject.get(`${scope} ${subject}`)?.values() ?? [])].flat();
     return all.toSorted((a, b) => a.record.number - b.record.number);
+  }
+
+  /** The waits of a client's application, and then those of its host. */
+  listOfClient(client: string): readonly RecordedWait[] {
+    return [...this.list('client', client), ...this.list('host', CLIENT_HOST_PREFIX + client)];
+  }
+
+  isClientFrozen(client: string, timeUs: number): boolean {
+    return this.listOfClient(client).some(({ kind, untilUs }) => kind === 'frozen' && untilUs >= timeUs);
   }
 
   hasWatchdogFired(client: string, timeUs: number): boolean {

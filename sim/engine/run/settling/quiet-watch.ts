@@ -3,9 +3,13 @@
  * such as a node that nobody starts or a partition that nothing heals, is quiet. Looking does not change the run.
  */
 import type { Network } from '../../../world/network/network.ts';
-import type { RecordType } from '../../../kernel/record-type.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
-import { findLastTurnUs, SETTLE_CAP_US } from '../../../scenario/queries/planned-size.ts';
+import {
+  findLastTurnUs,
+  SETTLE_CAP_US,
+  MISSED_HEARTBEATS_MAX,
+  RETRANSMISSION_US_MAX,
+} from '../../../scenario/queries/planned-size.ts';
 import type { Client } from '../../../clients/client.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { Observation } from '../../../world/records/observation.ts';
@@ -22,6 +26,7 @@ import { SyncWatch } from './sync-watch.ts';
 import { SECOND_US } from '../../../time.ts';
 import { findLongTaskUs } from './timeouts.ts';
 import { PacedClient } from '../../../clients/paced-client.ts';
+import { clusterChanges } from '../../../world/records/cluster-changes.ts';
 
 /** The time between two looks. It is also how long the cluster must go without a change. */
 export const LOOK_INTERVAL_US = 5 * SECOND_US;
@@ -29,27 +34,19 @@ export const LOOK_INTERVAL_US = 5 * SECOND_US;
 const RESUME_US = 20 * SECOND_US;
 /** The winner and the losers of autoheal each wait a minute for the other (PAR-23, PAR-24). */
 const AUTOHEAL_US = 65 * SECOND_US;
-/** TCP retransmits at least every two minutes. */
-const RETRANSMISSION_US = 125 * SECOND_US;
 /** A Raft leader repeats an ignored snapshot at its first tick after two minutes. A failed transfer ends sooner. */
 const MEMBER_WAIT_US = 130 * SECOND_US;
 /** A rolling update that has waited this long for one pod is stuck. Kubernetes gives a Deployment as long. */
 const ROLLOUT_PROGRESS_US = 600 * SECOND_US;
 
-const CHANGES: readonly RecordType[] = [
-  records.faultBegan,
-  records.faultEnded,
-  records.nodedown,
-  records.nodeup,
-  records.nodeState,
-  records.partitionDetected,
-  records.autohealWinner,
-  records.queuePromoted,
-  records.queueDown,
-  records.queueUp,
-  records.mirrorAdded,
-  records.syncFinished,
-];
+const CLUSTER_CHANGES: ReadonlySet<AwaitedChange['kind']> = new Set([
+  'cluster',
+  'silence',
+  'boot',
+  'pause',
+  'autoheal',
+  'rollout',
+]);
 
 export class QuietWatch {
   /** When a synchronisation was last seen to make progress. */
@@ -83,10 +80,10 @@ export class QuietWatch {
     this.backlogs = new BacklogWatch(scenario, world, clients, journal);
     this.retries = new RetryWatch(scenario.workloads, world, journal);
     this.detectionUs = scenario.workloads.reduce(
-      (most, { heartbeatUs }) => Math.max(most, 3 * heartbeatUs),
-      Math.max(RETRANSMISSION_US, 2 * scenario.netTicktimeUs),
+      (most, { heartbeatUs }) => Math.max(most, MISSED_HEARTBEATS_MAX * heartbeatUs),
+      Math.max(RETRANSMISSION_US_MAX, 2 * scenario.netTicktimeUs),
     );
-    for (const type of CHANGES) journal.on(type, ({ timeUs }) => void (this.changedUs = timeUs));
+    for (const type of clusterChanges) journal.on(type, ({ timeUs }) => void (this.changedUs = timeUs));
     journal.on(records.autohealWinner, ({ timeUs }) => void (this.autohealedUs = timeUs));
     journal.on(records.nodeRestarting, ({ node }) => void this.losers.add(journal.text(node)));
     journal.on(records.nodeState, ({ node, state }) => {
@@ -154,6 +151,11 @@ export class QuietWatch {
       { kind: 'cluster', subject: '', untilUs: changedUs + LOOK_INTERVAL_US },
     ];
     return awaited.filter(({ untilUs }) => untilUs > nowUs);
+  }
+
+  /** True if no node is starting, or about to notice something. Messages may still be under way. */
+  isClusterQuiet(nowUs: number, busyUntilUs: number): boolean {
+    return !this.look(nowUs, busyUntilUs).some(({ kind }) => CLUSTER_CHANGES.has(kind));
   }
 
   /** `awaited` is the result of the last look. */

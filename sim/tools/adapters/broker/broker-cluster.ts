@@ -43,7 +43,7 @@ export type Replayer = (start: ClusterStarter) => BrokerCluster;
 /** Forms a cluster, with the scenario's workloads and faults on its clock. Throws ScenarioError if it cannot form. */
 export function startCluster(scenario: Scenario, { version, ...options }: StartOptions): BrokerCluster {
   requireHeap(scenario);
-  return new BrokerCluster(scenario, new OpenRun(version, scenario, options));
+  return new BrokerCluster(scenario, new OpenRun(version, scenario, { ...options, hasOutsideInputs: true }));
 }
 
 /** The messages of all clients since the start. */

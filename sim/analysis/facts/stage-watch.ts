@@ -1,0 +1,153 @@
+/**
+ * Times the stages of messages in a pilot run. For example, a message is published at 10.0000 s, routed at 10.0001 s
+ * and committed at 10.0023 s. So a kill at 10.0005 s would meet it as `accepted`, before it is safe.
+ */
+import type { Journal } from '../../kernel/journal.ts';
+import { faultBegan, connectionLost, outageBegan, queueDown } from '../../world/records/cluster.ts';
+import * as records from '../../world/records/messages.ts';
+import type { HeardRecord } from '../../world/records/record.ts';
+import type { MessageStage, PilotStages, StageSpan, StepImpact } from '../result/message-stage.ts';
+
+/** A message on one part of its way, which is in `stage` since `sinceUs`. */
+interface Passage {
+  client: string;
+  queue: number;
+  readonly hosts: string[];
+  stage: MessageStage;
+  sinceUs: number;
+  routedUs?: number;
+}
+
+/** No record ends the passage of a message without a confirm, so all are forgotten now and then. */
+const OPEN_MAX = 50_000;
+
+function begin(open: Map<string, Passage>, key: string, passage: Passage): void {
+  if (open.set(key, passage).size > OPEN_MAX) open.clear();
+}
+
+export class StageWatch {
+  /** By stage, client and queue. */
+  private readonly first = new Map<string, StageSpan>();
+  private readonly latest = new Map<string, StageSpan>();
+  private readonly impacts: StepImpact[] = [];
+
+  /** Only follows the messages that begin a part of their way from `fromUs` on. */
+  constructor(
+    private readonly journal: Journal,
+    private readonly fromUs: number,
+  ) {
+    this.watchPublishes();
+    this.watchDeliveries();
+    this.watchImpacts();
+  }
+
+  close(): PilotStages {
+    return { first: [...this.first.values()], impacts: this.impacts };
+  }
+
+  /** Ends the stage of a passage, and begins the next. */
+  private advance(passage: Passage, timeUs: number, next: MessageStage): void {
+    this.note(passage, passage.stage, passage.sinceUs, timeUs);
+    passage.stage = next;
+    passage.sinceUs = timeUs;
+  }
+
+  /** A span replaces a shorter one with the same beginning. */
+  private note(
+    { client, queue, hosts }: Passage,
+    stage: MessageStage,
+    fromUs: number,
+    untilUs: number,
+  ): void {
+    if (untilUs === fromUs) return;
+    const key = `${stage} ${client} ${queue}`;
+    const span = { stage, client, hosts, fromUs, untilUs };
+    if ((this.first.get(key)?.fromUs ?? fromUs) === fromUs) this.first.set(key, span);
+    this.latest.set(key, span);
+  }
+
+  private watchPublishes(): void {
+    const { journal } = this;
+    const open = new Map<string, Passage>();
+    journal.on(records.published, ({ timeUs, publisher, sequence, workload, node }) => {
+      if (timeUs < this.fromUs) return;
+      const hosts = [journal.text(node)];
+      const passage = { client: journal.text(workload), queue: 0, hosts, sinceUs: timeUs };
+      begin(open, `${publisher} ${sequence}`, { ...passage, stage: 'sent' });
+    });
+    journal.on(records.routed, ({ timeUs, publisher, sequence, queue, node }) => {
+      const passage = open.get(`${publisher} ${sequence}`);
+      if (passage?.stage !== 'sent') return;
+      passage.queue = queue;
+      passage.routedUs = timeUs;
+      passage.hosts.push(journal.text(node));
+      this.advance(passage, timeUs, 'accepted');
+    });
+    // A quorum queue stores a message when it is committed. A classic queue stores it at once, and syncs it later.
+    for (const type of [records.copyStored, records.copyConfirmed])
+      journal.on<HeardRecord<'message node'>>(type, ({ timeUs, publisher, sequence, node }) => {
+        const passage = open.get(`${publisher} ${sequence}`);
+        if (passage === undefined || passage.stage === 'sent') return;
+        passage.hosts.push(journal.text(node));
+        if (passage.stage === 'safe' && type === records.copyStored) return;
+        this.note(passage, 'accepted', passage.routedUs!, timeUs);
+        passage.stage = 'safe';
+        passage.sinceUs = timeUs;
+      });
+    journal.on(records.confirmed, ({ timeUs, publisher, sequence }) => {
+      const passage = open.get(`${publisher} ${sequence}`);
+      if (passage?.stage === 'safe') this.advance(passage, timeUs, 'safe');
+      open.delete(`${publisher} ${sequence}`);
+    });
+  }
+
+  private watchDeliveries(): void {
+    const { journal } = this;
+    const open = new Map<string, Passage>();
+    journal.on(records.copyTaken, ({ timeUs, publisher, sequence, queue, node }) => {
+      if (timeUs < this.fromUs) return;
+      const passage = { client: '', queue, hosts: [journal.text(node)], sinceUs: timeUs };
+      begin(open, `${publisher} ${sequence} ${queue}`, { ...passage, stage: 'delivering' });
+    });
+    journal.on(records.delivered, ({ timeUs, publisher, sequence, queue, workload, node }) => {
+      if (timeUs < this.fromUs) return;
+      const key = `${publisher} ${sequence} ${queue}`;
+      // A stream hands out messages without taking them.
+      const taken = open.get(key) ?? { queue, hosts: [], sinceUs: timeUs };
+      const passage: Passage = { ...taken, client: journal.text(workload), stage: 'delivering' };
+      passage.hosts.push(journal.text(node));
+      begin(open, key, passage);
+      this.advance(passage, timeUs, 'handling');
+    });
+    for (const type of [records.worked, records.acked, records.rejectSent])
+      journal.on<HeardRecord<'message queue'>>(type, ({ timeUs, publisher, sequence, queue }) => {
+        const passage = open.get(`${publisher} ${sequence} ${queue}`);
+        if (passage?.stage === 'handling') this.advance(passage, timeUs, 'acknowledging');
+      });
+    journal.on(records.copyFinished, ({ timeUs, publisher, sequence, queue }) => {
+      const key = `${publisher} ${sequence} ${queue}`;
+      const passage = open.get(key);
+      if (passage?.stage !== 'acknowledging') return;
+      this.advance(passage, timeUs, 'acknowledging');
+      open.delete(key);
+    });
+  }
+
+  /** A command or a graceful stop takes effect when it first ends a connection or a queue, on each node anew. */
+  private watchImpacts(): void {
+    const { journal } = this;
+    const stepsUs = new Map<number, number>();
+    let awaitedStepUs: number | undefined;
+    journal.on(faultBegan, ({ fault, timeUs }) => {
+      stepsUs.set(fault, timeUs);
+      awaitedStepUs = timeUs;
+    });
+    journal.on(outageBegan, ({ because }) => void (awaitedStepUs = stepsUs.get(because) ?? awaitedStepUs));
+    for (const type of [connectionLost, queueDown])
+      journal.on<HeardRecord<'node'>>(type, ({ timeUs }) => {
+        if (awaitedStepUs === undefined) return;
+        this.impacts.push({ stepUs: awaitedStepUs, timeUs, latest: [...this.latest.values()] });
+        awaitedStepUs = undefined;
+      });
+  }
+}

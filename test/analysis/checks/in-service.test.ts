@@ -1,0 +1,113 @@
+// Promise: a run passes only if a further message would get from each publisher to each of its subscribers.
+import { describe, expect, test } from 'vitest';
+import { simulate } from '../../../sim/engine/simulate.ts';
+import { parseScenario } from '../../../sim/inputs/load.ts';
+
+const runText = (text: string) => simulate(parseScenario(text));
+
+interface Setup {
+  readonly publish?: string;
+  readonly consume?: string | null;
+  readonly chaos?: string;
+  readonly queue?: string;
+  readonly more?: string;
+}
+
+/** The traffic ends at 5 s, before any fault, so only a further message can show what became of the route. */
+function run({ publish = '', consume = '', chaos = '', queue = '', more = '' }: Setup) {
+  const { result } = runText(`name: route
+rabbitmq: "4.2"
+nodes: [mq1]
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: jobs${queue} }]
+bindings: [{ source: events, destination: jobs }]
+workloads:
+  - { name: shop, publish: { exchange: events, rate: 1/s, stop: 5s${publish} } }
+${consume === null ? '' : `  - { name: worker, consume: { queue: jobs, prefetch: 5${consume} } }`}
+${more}
+chaos: [${chaos}]
+expect: { accept: idle_fault }`);
+  const unrecovered = Object.entries(result.clients!).flatMap(([name, ending]) =>
+    ending === 'not_recovered' ? name : [],
+  );
+  return { result, verdict: result.verdict, unrecovered };
+}
+
+const RESTART = '{ at: 10s, kill: mq1, for: 2s }';
+
+describe('after its traffic, a route', () => {
+  test.each<[string, Setup, readonly string[]]>([
+    [
+      'has lost its binding',
+      { queue: ', durable: false', consume: ', declare: { durable: false }', chaos: RESTART },
+      ['worker'],
+    ],
+    ['has a publisher that never reconnects', { publish: ', reconnect: never', chaos: RESTART }, ['shop']],
+    ['is blocked by an alarm that lasts', { chaos: '{ at: 10s, fill_disk: mq1 }' }, ['shop']],
+  ])('fails if it %s', (_, setup, clients) => {
+    const { result, verdict, unrecovered } = run(setup);
+    expect([verdict, unrecovered]).toEqual(['failed', clients]);
+    expect(result.wait_causes.at(-1)!.fault?.time).toBe(10);
+  });
+
+  test.each<[string, Setup]>([
+    ['has come back', { chaos: RESTART }],
+    ['has a publisher that needs five minutes to reconnect', { publish: ', reconnect: 5m', chaos: RESTART }],
+    ['has no consumer', { publish: ', confirms: true', consume: null, chaos: RESTART }],
+    ['has a consumer that the scenario has stopped', { consume: ', stop: 8s', chaos: RESTART }],
+    [
+      'is unbound by a step',
+      { chaos: '{ at: 10s, amqp: { queue.unbind: { queue: jobs, exchange: events } } }' },
+    ],
+    [
+      'has a publisher that a step kills for good',
+      { publish: ', reconnect: never', chaos: '{ at: 10s, kill_client: shop }' },
+    ],
+    [
+      'has one of two competing consumers left',
+      { more: '  - { name: helper, consume: { queue: jobs, prefetch: 5, stop: 8s } }', chaos: RESTART },
+    ],
+  ])('passes if it %s', (_, setup) => {
+    expect(run(setup)).toMatchObject({ verdict: 'passed', unrecovered: [] });
+  });
+});
+
+test('the further messages are in no figure', () => {
+  const { result } = run({ chaos: RESTART });
+  expect([result.messages.published, result.work.processed_once]).toEqual([4, 4]);
+});
+
+test('a publisher that would reconnect after its traffic has stopped has recovered', () => {
+  const { result, unrecovered } = run({
+    publish: ', confirms: true, reconnect: 2m',
+    chaos: '{ at: 2.5s, kill: mq1, for: 1s }',
+  });
+  expect([result.scorecard.refused > 0, result.verdict, unrecovered]).toEqual([true, 'passed', []]);
+});
+
+test.each([
+  ['invoices', 'failed'],
+  ['jobs', 'passed'],
+])('returns of key "%s" while its queue does not exist: %s', (key, verdict) => {
+  const { result } = runText(`name: returns
+rabbitmq: "4.2"
+nodes: [mq1]
+workloads:
+  - { name: shop, publish: { routing_key: ${key}, rate: 1/s, stop: 10s, confirms: true, mandatory: true } }
+  - { name: worker, consume: { queue: jobs, start: 4s, declare: { durable: true } } }
+expect: {}`);
+  expect([result.scorecard.refused > 0, result.verdict]).toEqual([true, verdict]);
+});
+
+test('a queue that takes messages is available, whatever its nodes report of its members', () => {
+  const { result } = runText(`name: half-added
+rabbitmq: "3.11"
+nodes: [oak, elm, fir]
+links: [{ between: all, bandwidth: 20Mbit }]
+queues: [{ name: ledger, type: quorum, members: [oak, elm], backlog: { messages: 1000, body: 50kB } }]
+workloads: [{ name: till, publish: { routing_key: ledger, via: elm, rate: 1/s, stop: 1m, confirms: true } }]
+chaos:
+  - { at: 5s, rabbitmq-queues: add_member ledger rabbit@fir }
+  - { at: 10s, rabbitmqctl: stop, on: oak }`);
+  expect(result.scorecard).toMatchObject({ ends: [], outage: { end: 'recovered' } });
+});
