@@ -6,7 +6,7 @@ import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import type { Journal } from '../../sim/kernel/journal.ts';
 import { type RenderedRecord, renderRecord } from '../../sim/kernel/journal-text.ts';
 import * as bulk from '../../sim/world/records/bulk.ts';
-import { queueDepth } from '../../sim/world/records/cluster.ts';
+import { queueDepth, faultBegan, stepLocated } from '../../sim/world/records/cluster.ts';
 import { delayBegan, delayPending, delayStranded } from '../../sim/world/records/delays.ts';
 import { forwarded, linkRouted } from '../../sim/world/records/links.ts';
 import * as records from '../../sim/world/records/messages.ts';
@@ -190,10 +190,13 @@ export class RunRecording {
     frequent.delete(records.bufferDropped);
     frequent.delete(records.streamJumped);
     frequent.delete(records.streamResumed);
+    // The line of a step is only announced, just before its record.
+    let line = 0;
+    journal.on(stepLocated, (located) => void (line = located.line));
     journal.onAny((type, record) => {
       if (frequent.has(type)) return;
       const { timeUs, slots } = record;
-      const fields = renderRecord(type, timeUs, slots, journal);
+      const fields = { ...renderRecord(type, timeUs, slots, journal), ...(type === faultBegan && { line }) };
       getOrInsert(this.eventsByType, type.name, () => []).push({
         number: journal.recordsWritten,
         timeUs,

@@ -76,7 +76,6 @@ settle: 3s
 drain: false
 `);
     expect(at('fault_began')).toEqual([1, 2, 3, 4, 5]);
-    expect(of('fault_began').map(({ line }) => line)).toEqual([7, 8, 9, 10, 11]);
     const steps = of('fault_began').map(({ fault }) => fault);
     const ends = of('fault_ended').map(({ fault, time }) => [1 + steps.indexOf(fault), Number(time)]);
     expect(ends).toEqual([

@@ -37,5 +37,5 @@ test('a recording of 2.2.0 replays with the faults that its nemesis drew', () =>
   const file = inFolder('nemesis.run');
   writeFileSync(file, gzipSync(readFileSync('test/app/cli/released/2.2.0/recording.jsonl')));
   const { result } = replayRecording(file, { version: '0', forReport: false });
-  expect(result.trace_hash).toBe('e1c93152f6dcd7b4ad917d15ce71426a');
+  expect(result.trace_hash).toBe('a3795226e177fe0311e9520fac7542a2');
 });
