@@ -45,7 +45,7 @@ const SPECIFIC_MEANINGS: Readonly<Record<SpecificLabel, string>> = {
   backlog:
     'Consumers fell behind, and need longer to catch up than the scenario lasts. The kind is `long_wait`.',
   unconfirmed: 'Messages were neither confirmed nor processed.',
-  neverSent: 'A publisher could not send messages, or its buffer dropped them.',
+  neverSent: 'A publisher could not send messages, or its buffer was full.',
   returned: 'The broker returned mandatory messages.',
   timedOut: 'Calls got no reply in time.',
   callsFailed: 'Calls lost their connection.',

@@ -10,10 +10,12 @@ import { CHANGED_RUN } from '../risk/other-runs.ts';
 export function nameChangedRun(changed: RunReport, written: RunReport): string {
   const { result } = changed;
   const { scorecard } = result;
-  const isStillFailing = written.expectations.some(
-    ({ held, expected }) =>
-      !held && !changed.expectations.some((each) => each.held && each.expected === expected),
-  );
+  // A run only lists the default checks that it fails.
+  const isStillFailing = written.expectations.some(({ held, expected, impliedBy }) => {
+    const again = changed.expectations.filter((each) => each.expected === expected);
+    const holdsNow = again.some((each) => each.held) || (impliedBy === 'default' && again.length === 0);
+    return !held && !holdsNow;
+  });
   const hasDamage =
     scorecardColumns.some((column) => isSubstantial(column, readMeasure(scorecard, column))) ||
     isSubstantial('redelivered', measureKeyMetrics(result).redelivered);

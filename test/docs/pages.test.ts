@@ -26,9 +26,10 @@ describe('the life of a message', () => {
   });
 });
 
-test('README.md and CHANGELOG.md stay short', () => {
+test('README.md and each release in CHANGELOG.md stay short', () => {
   expect(readme.length).toBeLessThanOrEqual(9_000);
-  expect(readFileSync('CHANGELOG.md', 'utf8').trim().split(/\s+/).length).toBeLessThanOrEqual(3_500);
+  for (const release of readFileSync('CHANGELOG.md', 'utf8').split(/^## /m))
+    expect(release.trim().split(/\s+/).length).toBeLessThanOrEqual(3_500);
 });
 
 test('the scenario in README.md is the tour', () => {

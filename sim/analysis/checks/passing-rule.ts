@@ -51,16 +51,17 @@ const DAMAGE_BY_DEFAULT: Readonly<Partial<Record<CountColumn, DamageTest>>> = {
   refused: (group, evidence) => group.reason === 'blocked' || hasNoRoute(group, evidence),
 };
 
-/**
- * True if these refusals would go on for ever, because the route never worked. One that stopped working fails as a
- * client that has not recovered, or as a bad ending.
- */
-function hasNoRoute({ publishers, reason }: JobGroup, { brokenRoutes = [] }: RunEvidence): boolean {
+/** True if these refusals would go on for ever, and no other column says that their route is out of service. */
+function hasNoRoute(
+  { publishers, reason }: JobGroup,
+  { brokenRoutes = [], scorecard }: RunEvidence,
+): boolean {
+  const isStated = scorecard.not_recovered + scorecard.ends.length > 0;
   return brokenRoutes.some(
     ({ sender, stop, hasWorked }) =>
-      !hasWorked &&
+      !(hasWorked && isStated) &&
       publishers.includes(sender.workload.name) &&
-      (stop !== 'binding' || reason === 'returned'),
+      (stop === 'binding' ? reason === 'returned' : stop !== 'readers'),
   );
 }
 

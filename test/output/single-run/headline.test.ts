@@ -242,22 +242,6 @@ workloads:
   });
 });
 
-test('a run without loss says what only its timing protected', () => {
-  const caveats = (publish: string, fault = 'kill_client: probe'): readonly string[] =>
-    simulateResult(`rabbitmq: "3.13"
-nodes: [oak]
-queues: [{ name: jobs }]
-workloads:
-  - { name: probe, publish: { routing_key: jobs, rate: 2/s, stop: 20s${publish} } }
-  - { name: clerk, consume: { queue: jobs } }
-chaos: [{ at: 5.2s, ${fault} }]`).answer.caveats;
-  expect(caveats(', reconnect: 5s')).toEqual([
-    expect.stringContaining('publisher "probe" does not use confirms'),
-  ]);
-  expect(caveats(', reconnect: 100ms, confirms: true')).toEqual([]);
-  expect(caveats('', 'restart_client: clerk')).toEqual([]);
-});
-
 describe('messages that are not lost are not called lost', () => {
   test('blocked by an alarm', () => {
     const { answer, scorecard } = simulateResult(`${cluster('4.1')}

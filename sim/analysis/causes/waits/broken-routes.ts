@@ -38,6 +38,7 @@ export function findBrokenRoutes(facts: WaitFacts, found: readonly CauseDraft[])
   const unreported = routes.broken.filter(
     (route) =>
       route.hasWorked &&
+      !isRefusedByDesign(route, facts) &&
       !stalledQueues.has(route.queue) &&
       !listHit(route).some(({ name }) => reported.has(name)),
   );
@@ -55,6 +56,11 @@ export function findBrokenRoutes(facts: WaitFacts, found: readonly CauseDraft[])
       queues: route.queue === '' ? [] : [route.queue],
     };
   });
+}
+
+/** A queue that nacks without any fault has nothing to recover from. Its refusals are the problem. */
+function isRefusedByDesign({ stop, queue }: BrokenRoute, { reasons, getCounts }: WaitFacts): boolean {
+  return stop === 'queue' && getCounts(queue).nacked > 0 && reasons.history.steps.all.length === 0;
 }
 
 function explainBrokenRoute(

@@ -108,7 +108,8 @@ class RouteJudge {
     // A service only publishes when it gets an input. If it gets none, the route is broken before it.
     if (!isOriginator(workload) && publishedUs < this.window.fromUs) return [];
     const hasSent = this.follows(publishedUs, troubledUs) && this.follows(readUs, publishedUs);
-    if (!hasSent) return this.demands.wasDismissed(sender) ? [] : [this.stopAtSender(sender, true)];
+    if (!hasSent)
+      return this.demands.wasDismissed(sender) ? [] : [this.stopAtSender(sender, readUs !== NEVER_US)];
     const legs = [...sender.legs];
     const current = legs.filter(([, { routedUs }]) => routedUs >= this.window.fromUs);
     const broken = [
@@ -130,10 +131,15 @@ class RouteJudge {
     return { sender, stop: 'sender', queue: '', readers: [], hasWorked };
   }
 
-  /** A service acknowledges no input without its confirm, so that shows at the queue before it. */
+  /**
+   * A service acknowledges no input without its confirm, so that shows at the queue before it. A call needs no reply
+   * once the scenario has stopped its servers.
+   */
   private awaitsAnswer({ workload, legs }: RouteSender): boolean {
     if (isPublisher(workload)) return workload.confirms || workload.transaction !== undefined;
-    return isCaller(workload) && [...legs.keys()].some((queue) => this.listReaders(queue).length > 0);
+    const hasRetired = (queue: number): boolean =>
+      this.watch.subscribers.has(queue) && this.listReaders(queue).length === 0;
+    return isCaller(workload) && ![...legs.keys()].some(hasRetired);
   }
 
   private judgeLeg(sender: RouteSender, id: number, { routedUs, storedUs }: RouteLeg): BrokenRoute | null {
@@ -168,7 +174,7 @@ class RouteJudge {
       // A consumer that declares a new queue after each reconnect leaves the former ones behind.
       const isReplaced = !isNamed && readers.length > 0 && readers.every((name) => served.has(name));
       const state = { hasReaders: readers.length > 0, hasOtherQueues: current.size > 0 && missed === null };
-      if (isReplaced || this.demands.isGivenUp(sender, lost, state)) return [];
+      if (isReplaced || this.demands.isGivenUp(sender, journal.text(id), lost, state)) return [];
       return { sender, stop: 'binding', queue: journal.text(id), readers, lost, hasWorked: true };
     });
   }

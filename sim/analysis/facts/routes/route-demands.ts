@@ -11,7 +11,13 @@ import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { findLastTurnUs } from '../../../scenario/queries/planned-size.ts';
 import { findRetiredClients } from '../../../scenario/queries/retired-clients.ts';
 import type { PerformedChaos } from '../../../scenario/run-ending.ts';
-import { DEAD_LETTER_PROBE, describeRole, isOriginator } from '../../../scenario/workload-roles.ts';
+import {
+  DEAD_LETTER_PROBE,
+  describeRole,
+  isOriginator,
+  declaresLastingQueue,
+  isSubscriber,
+} from '../../../scenario/workload-roles.ts';
 import type { History } from '../cluster/history.ts';
 import { Stays } from '../messages/stays.ts';
 import type { RouteSender, RouteWatch } from './route-watch.ts';
@@ -55,11 +61,11 @@ export class RouteDemands {
   }
 
   /** A publisher's `stop` only ends its traffic, whereas a service's `stop` ends the service. */
-  hasRoute({ client, workload }: RouteSender): boolean {
+  hasRoute({ workload }: RouteSender): boolean {
     if (!isOriginator(workload)) return this.isRunning(workload);
     if (workload.startUs >= this.run.durationUs || workload.name.startsWith(DEAD_LETTER_PROBE)) return false;
     this.retired ??= findRetiredClients(this.run.scenario);
-    return !this.retired.has(workload.name) && !this.isFrozen(client);
+    return !this.retired.has(workload.name);
   }
 
   /** True if a step hit the publisher itself after its traffic. If that was the end of it, it has no route. */
@@ -68,7 +74,7 @@ export class RouteDemands {
     return history.steps.all.some(({ number, fromUs }) => {
       const action = rowsOfSteps.get(number)?.action;
       if (action === undefined || fromUs < findTrafficEndUs(workload)) return false;
-      if (action.verb !== 'kill_client' && action.verb !== 'kill_handler')
+      if (action.verb !== 'kill_client' && action.verb !== 'kill_handler' && action.verb !== 'freeze_client')
         return workload.zone !== undefined && findActionZone(action) === workload.zone;
       return action.workloads.includes(client) || action.workloads.includes(workload.name);
     });
@@ -107,11 +113,13 @@ export class RouteDemands {
    */
   isGivenUp(
     { workload }: RouteSender,
+    queue: string,
     { loss, timeUs }: LostRoute,
     { hasReaders, hasOtherQueues }: { readonly hasReaders: boolean; readonly hasOtherQueues: boolean },
   ): boolean {
-    const gone = this.run.history.at(loss);
-    if (!hasReaders && gone?.kind === 'queue_gone' && UNUSED_DELETIONS.has(gone.why)) return true;
+    const gone = this.run.history.queue(queue).findDeletion(Infinity);
+    const isTemporary = UNUSED_DELETIONS.has(gone?.why ?? '') || this.isTemporary(queue);
+    if (!hasReaders && isTemporary) return true;
     return this.isDeliberate(loss) && (hasOtherQueues || timeUs >= findTrafficEndUs(workload));
   }
 
@@ -131,6 +139,14 @@ export class RouteDemands {
     return [...new Set(consumers.map(({ workload }) => workload))]
       .filter((workload) => (describeRole(workload).intake?.ack ?? 'never') !== 'never')
       .map((workload) => ({ name: workload.name, clients: listClientNames(workload) }));
+  }
+
+  /** True for a queue that only its consumers declare, and that does not outlive them. */
+  private isTemporary(queue: string): boolean {
+    const consumers = this.stays.possibleConsumers(queue);
+    return consumers.some(
+      ({ workload }) => isSubscriber(workload) && !!workload.declare && !declaresLastingQueue(workload),
+    );
   }
 
   private isRunning({ startUs, stopUs }: Workload): boolean {

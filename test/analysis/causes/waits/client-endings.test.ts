@@ -69,9 +69,9 @@ test('a consumer that the scenario stops during an outage has stopped on purpose
   expect(clients?.['agent.3']).toBe('stopped');
 });
 
-test('a publisher that loses its connection after its last message has stopped on purpose', () => {
+test('a publisher that loses its connection for good after its last message has not recovered', () => {
   const { clients } = run({ publish: 'via: mq3, messages: 4, reconnect: never', chaos: CRASH });
-  expect(clients?.['desk']).toBe('stopped');
+  expect(clients?.['desk']).toBe('not_recovered');
 });
 
 test('a client that has not recovered is on the first screen beside a worse impact', () => {

@@ -47,7 +47,7 @@ describe('a setup that only survives its written instant', () => {
     ['handling', { consume: 'ack: auto', fault: KILL_WORKER }],
     ['acknowledging', { consume: 'prefetch: 5', fault: '{ at: 5s, kill: mq2, for: 3s }' }],
     ['sent', { publish: '', fault: '{ at: 5.3s, kill: mq1, for: 3s }' }],
-    ['accepted', { publish: ', confirms: true', fault: '{ at: 5.3s, kill: mq1, for: 3s }' }],
+    ['sent', { publish: ', confirms: true', fault: '{ at: 5.3s, kill: mq1, for: 3s }' }],
     // The worker's node is the second to stop.
     [
       'handling',

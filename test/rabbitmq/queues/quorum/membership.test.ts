@@ -202,5 +202,6 @@ test('QQ-60: a publisher that waits for such a deletion is not told of a lost le
       ],
     }),
   );
-  expect(waitCauses.map(({ rule }) => rule)).toEqual(['QQ-60']);
+  // Once the queue is gone, its messages are unroutable.
+  expect(waitCauses.map(({ rule }) => rule)).toEqual(['QQ-60', 'BRK-10']);
 });
