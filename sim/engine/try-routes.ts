@@ -4,6 +4,7 @@
  */
 import type { RunFacts } from '../analysis/facts/gather-facts.ts';
 import {
+  type BrokenRoute,
   countRotation,
   hasUsedAllLegs,
   listBrokenRoutes,
@@ -51,16 +52,15 @@ export function* tryRoutes(
   if (again === null || facts.brokenOff !== null) return written;
   if (unshown.length === 0 && hasUsedAllLegs(watch, demands, window)) return written;
   const continued = yield* continueRun(facts, demands, again.fastForward);
-  if (continued === null) return written;
   return { ...continued, workingQueues: new Set([...written.workingQueues, ...continued.workingQueues]) };
 }
 
-/** Null if the continuation reaches a limit. */
+/** If the continuation reaches a limit, the routes that it has not shown to work until then count as broken. */
 function* continueRun(
   { scenario, seed, events, durationUs }: RunFacts,
   demands: RouteDemands,
   fastForward: FastForwardPlan | undefined,
-): Generator<void, RouteFindings | null> {
+): Generator<void, RouteFindings> {
   const listeners: RouteWatch[] = [];
   const experiment = new OpenExperiment(scenario, {
     seed,
@@ -77,22 +77,29 @@ function* continueRun(
   const fromUs = experiment.nowUs;
   const workUs = scenario.workloads.reduce((sum, each) => sum + computeLongestWorkUs(each), 0);
   const rotations = new Map(scenario.workloads.map((each) => [each.name, countRotation(each)]));
+  let [pauseUs, burst] = [PAUSE_US.first, 1];
+  let broken: readonly BrokenRoute[] = [];
   for (let round = 0; ; round += 1) {
     const window = { fromUs, unroutableFromUs: experiment.nowUs, anySequelFromUs: fromUs };
-    experiment.sendMore((workload) => rotations.get(workload)! * 2 ** Math.min(round, GROWING_ROUNDS));
-    const pauseUs = Math.min(PAUSE_US.longest, PAUSE_US.first * 2 ** round);
-    if (!experiment.advance(experiment.nowUs + pauseUs)) return null;
-    const broken = listBrokenRoutes(watch, demands, window);
+    // In the later rounds, publishers whose routes work stay silent, so that they do not use up the events.
+    const awaited = new Set(broken.map(({ sender }) => sender.workload.name));
+    experiment.sendMore((workload) =>
+      round <= GROWING_ROUNDS || awaited.has(workload) ? rotations.get(workload)! * burst : 0,
+    );
+    const isComplete = experiment.advance(experiment.nowUs + pauseUs);
+    if (isComplete || round === 0) broken = listBrokenRoutes(watch, demands, window);
     const isShown =
       broken.length === 0 && (round >= GROWING_ROUNDS || hasUsedAllLegs(watch, demands, window));
     const awaitsHandlers = broken.every(({ stop }) => stop === 'readers');
-    if (isShown || experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0))
+    if (isShown || !isComplete || experiment.nowUs >= fromUs + PATIENCE_US + (awaitsHandlers ? workUs : 0))
       return {
         broken,
         // A queue that only comes back later was still unavailable at the end.
         workingQueues: watch.changedUs <= durationUs ? listWorkingQueues(watch, fromUs) : new Set(),
         returningClients: listHandlingClients(watch, durationUs),
       };
+    pauseUs = Math.min(PAUSE_US.longest, pauseUs * 2);
+    if (round < GROWING_ROUNDS) burst *= 2;
     yield;
   }
 }

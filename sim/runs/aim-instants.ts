@@ -18,10 +18,10 @@ import { chooseInstants, type StageTarget } from './choose-instants.ts';
 import { describeOwnRun, type FaultVariation, listFaults, moveSteps } from './fault-lengths.ts';
 import type { Round } from './rounds.ts';
 
-type PilotRound = Round<{ readonly stages?: PilotStages }>;
+type StageRound = Round<{ readonly stages?: PilotStages }>;
 
 /** The steps of one instant, which move together. */
-interface TimedFault {
+interface FaultInstant {
   readonly atUs: number;
   readonly rows: readonly ChaosRow[];
 }
@@ -33,13 +33,15 @@ const BROKER_US = SECOND_US;
 const COMMAND_US = 60 * SECOND_US;
 /** With random arrivals, the next message comes within this many mean intervals, in 99 of 100 runs. */
 const RANDOM_INTERVALS = 5;
+/** A pilot does not wait for a rare publisher if the others would send more than this meanwhile. */
+const WAITING_MESSAGES_MAX = 100_000;
 
 /** The runs with `seed` in which a fault meets a message at some stage, the most telling first. */
 export function* aimInstants(
   scenario: Scenario,
   seed: number,
-): Generator<PilotRound, readonly FaultVariation[], void> {
-  const faults = listTimedFaults(scenario).slice(0, FAULTS_MAX);
+): Generator<StageRound, readonly FaultVariation[], void> {
+  const faults = listFaultInstants(scenario).slice(0, FAULTS_MAX);
   const sudden = faults.filter(({ rows }) => !rows.every(takesEffectLater));
   const gradual = faults.filter(({ rows }) => rows.some(takesEffectLater));
   const pilots = [
@@ -54,22 +56,47 @@ export function* aimInstants(
   };
   const ofSudden = sudden.map((fault, nth) => toTarget(fault, fault.atUs, shown[nth]?.first ?? []));
   const ofGradual = gradual.flatMap((fault) => listImpactTargets(scenario, fault, shown[sudden.length]));
-  return chooseInstants(scenario, [...ofSudden, ...ofGradual]).map(({ target, span, shiftUs }) => ({
-    ...describeOwnRun(scenario, seed),
-    aim: {
+  return chooseInstants(scenario, [...ofSudden, ...ofGradual]).flatMap(({ target, span, shiftUs }) => {
+    const movable = listMovableSteps(scenario, target.atUs, shiftUs);
+    if (movable === null) return [];
+    const aim = {
       step: target.rows[0]!.index,
       atSeconds:
         target.impactUs === target.atUs ? target.atUs / SECOND_US : Math.floor(target.impactUs / SECOND_US),
       shiftUs,
       stage: span.stage,
       client: span.client,
-    },
-    changes: moveSteps(scenario.chaos, target.atUs, shiftUs),
-  }));
+    };
+    return { ...describeOwnRun(scenario, seed), aim, changes: moveSteps(movable, target.atUs, shiftUs) };
+  });
+}
+
+/**
+ * A change of the setup keeps its order with the start and stop of each workload, since a publisher may rely on a new
+ * binding. So it stays where it is if it would pass one, and so do the steps after it. Null if the fault cannot move then.
+ */
+function listMovableSteps(
+  { chaos, workloads }: Scenario,
+  fromUs: number,
+  shiftUs: number,
+): readonly ChaosRow[] | null {
+  const edgesUs = workloads.flatMap(({ startUs, stopUs }) => [startUs, stopUs ?? Infinity]);
+  const later = chaos.flatMap((row) =>
+    row.when.kind === 'at' && row.when.atUs >= fromUs ? { row, atUs: row.when.atUs } : [],
+  );
+  const passing = later.filter(
+    ({ row: { action }, atUs }) =>
+      getVerb(action).purpose(action) === 'change' &&
+      edgesUs.some((us) => us >= atUs + Math.min(0, shiftUs) && us <= atUs + Math.max(0, shiftUs)),
+  );
+  const fixedUs = Math.min(...passing.map(({ atUs }) => atUs));
+  if (fixedUs === fromUs || later.some(({ atUs }) => atUs < fixedUs && atUs + shiftUs >= fixedUs))
+    return null;
+  return chaos.filter(({ when }) => when.kind !== 'at' || when.atUs < fixedUs);
 }
 
 /** A step that waits for an event or is drawn at random stays where it is. */
-function listTimedFaults(scenario: Scenario): readonly TimedFault[] {
+function listFaultInstants(scenario: Scenario): readonly FaultInstant[] {
   const timed = listFaults(scenario).flatMap((row) => {
     const { when, action } = row;
     const isFault =
@@ -87,17 +114,28 @@ function takesEffectLater({ action }: ChaosRow): boolean {
 
 /** The time within which each publisher that runs at `atUs` sends its next message, and that message is processed. */
 function measureLifeUs({ workloads }: Scenario, atUs: number): number {
-  const waitsUs = workloads.filter(isOriginator).map((each) => {
-    if (each.ratePerSecond === null || each.startUs > atUs || findTrafficEndUs(each) <= atUs) return 0;
+  const running = workloads
+    .filter(isOriginator)
+    .filter((each) => each.startUs <= atUs && findTrafficEndUs(each) > atUs);
+  const countMessages = (waitUs: number): number =>
+    running.reduce((sum, each) => {
+      const spanUs = Math.min(waitUs, findTrafficEndUs(each) - atUs);
+      return sum + (each.count * (each.ratePerSecond ?? 0) * spanUs) / SECOND_US;
+    }, 0);
+  const waitsUs = running.map((each) => {
+    if (each.ratePerSecond === null) return 0;
     const intervals = countRotation(each) * (hasRandomArrivals(each) ? RANDOM_INTERVALS : 1);
     return Math.ceil((intervals * SECOND_US) / each.ratePerSecond);
   });
-  return (
-    Math.max(0, ...waitsUs) + workloads.reduce((sum, each) => sum + computeLongestWorkUs(each), BROKER_US)
+  const waitUs = waitsUs.toSorted((a, b) => b - a).find((us) => countMessages(us) <= WAITING_MESSAGES_MAX);
+  const shortestUs = waitsUs.length === 0 ? 0 : Math.min(...waitsUs);
+  return workloads.reduce(
+    (sum, each) => sum + computeLongestWorkUs(each),
+    (waitUs ?? shortestUs) + BROKER_US,
   );
 }
 
-function postpone(scenario: Scenario, { atUs }: TimedFault): Scenario {
+function postpone(scenario: Scenario, { atUs }: FaultInstant): Scenario {
   const lifeUs = measureLifeUs(scenario, atUs);
   const moved = new Set(moveSteps(scenario.chaos, atUs, lifeUs).map(({ path }) => path));
   const chaos = scenario.chaos.map((row) =>
@@ -108,7 +146,7 @@ function postpone(scenario: Scenario, { atUs }: TimedFault): Scenario {
   return buildPilot({ ...scenario, chaos }, atUs, atUs + lifeUs - 1);
 }
 
-function followImpacts(scenario: Scenario, faults: readonly TimedFault[]): Scenario {
+function followImpacts(scenario: Scenario, faults: readonly FaultInstant[]): Scenario {
   const endsUs = faults.flatMap(({ atUs, rows }) =>
     rows.map(({ action }) => atUs + (getVerb(action).durationUs?.(action) ?? 0) + COMMAND_US),
   );
@@ -127,14 +165,14 @@ function buildPilot(scenario: Scenario, fromUs: number, untilUs: number): Scenar
   return { ...scenario, limits, expect: null, stopsAt: 'scorecard', timesStagesFromUs: fromUs };
 }
 
-function toTarget({ atUs, rows }: TimedFault, impactUs: number, spans: readonly StageSpan[]): StageTarget {
+function toTarget({ atUs, rows }: FaultInstant, impactUs: number, spans: readonly StageSpan[]): StageTarget {
   return { rows, atUs, impactUs, spans };
 }
 
 /** A step does not move back past an earlier one, nor to a message that is no longer the latest of running traffic. */
 function listImpactTargets(
   scenario: Scenario,
-  fault: TimedFault,
+  fault: FaultInstant,
   stages: PilotStages | undefined,
 ): readonly StageTarget[] {
   const earlierUs = scenario.chaos.map(({ when }) =>

@@ -8,6 +8,7 @@ import { getOrInsert } from '../kernel/get-or-insert.ts';
 import { listHitNodes } from '../scenario/chaos/hit-nodes.ts';
 import type { ChaosRow, Expectations, Scenario, Workload } from '../scenario/model.ts';
 import { describeRole, isIdempotent, isPublisher, isSubscriber } from '../scenario/workload-roles.ts';
+import { listHitHosts } from '../analysis/setup-notes/fault-reach.ts';
 
 /** A moment at which steps take effect, with the stages to which they could move. */
 export interface StageTarget {
@@ -59,17 +60,17 @@ const EARLY_US = 25;
 function rankStages(scenario: Scenario, targets: readonly StageTarget[]) {
   const byName = new Map(scenario.workloads.map((each) => [each.name, each]));
   const ranked = targets.flatMap((target, nthTarget) => {
-    const seen = new Map<StageRisk, MessageStage[]>();
+    const seen = new Map<StageRisk, Map<MessageStage, number>>();
     return target.spans.flatMap((span) => {
       const workload = byName.get(span.client) ?? byName.get(findWorkloadName(span.client));
       if (workload === undefined || !target.rows.some((row) => touches(row, span, workload, scenario)))
         return [];
       const risk = assessRisk(span, workload, target, scenario);
-      const earlier = getOrInsert(seen, risk, () => []);
-      const repeats = earlier.filter((stage) => stage === span.stage).length;
+      const earlier = getOrInsert(seen, risk, () => new Map<MessageStage, number>());
+      const repeats = earlier.get(span.stage) ?? 0;
       // Each fault begins with another stage, so that five runs for five faults try five stages.
-      const turn = (new Set(earlier).size + nthTarget) % RUNS.usual;
-      earlier.push(span.stage);
+      const turn = (earlier.size + nthTarget) % RUNS.usual;
+      earlier.set(span.stage, repeats + 1);
       return { target, span, risk, repeats, turn };
     });
   });
@@ -82,7 +83,7 @@ function rankStages(scenario: Scenario, targets: readonly StageTarget[]) {
 function touches({ action }: ChaosRow, span: StageSpan, workload: Workload, scenario: Scenario): boolean {
   if ('workloads' in action) return isHit(action, span, workload);
   const hosts = new Set([...scenario.nodes, ...scenario.proxies].map(({ name }) => name));
-  const hit = listHitNodes(action);
+  const hit = action.verb === 'partition' ? listHitHosts(action) : listHitNodes(action);
   if (hit.length === 0 || hit.some((name) => !hosts.has(name))) return true;
   // The records of a delivery name the proxy, and not the node behind it.
   const behindProxies = scenario.proxies.flatMap(({ name, servers }) =>

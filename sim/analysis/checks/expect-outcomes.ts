@@ -61,7 +61,7 @@ function measureFigures({ subject, sums }: OutcomeLimit, evidence: RunEvidence):
 }
 
 /** A message counts once for each subscriber, but only once for its publisher. */
-export function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): SubjectCounts {
+function countOutcomes(subject: OutcomeLimit['subject'], evidence: RunEvidence): SubjectCounts {
   const { work, messages, byPublisher, doubted } = evidence;
   const none = Object.fromEntries(scopedOutcomes.map((outcome) => [outcome, 0]));
   const isConsumer = subject?.of === 'workload' && Object.hasOwn(work.by_consumer, subject.name);

@@ -17,9 +17,10 @@ export function listGuaranteeGaps(
 ): readonly FoundGap[] {
   // A run without messages, and one that a limit ended, already fail for that reason.
   if (ending.limitReached !== null || metrics.work.total === metrics.work.refused) return [];
-  // A guarantee that is broken needs no further proof.
+  // A broken guarantee needs no further proof, unless `at_least_once` still holds and can take its place.
   const { name = 'at_least_once' } = scenario.expect?.guarantee ?? {};
-  if (guarantees[name].some((metric) => metrics.work[metric] > 0)) return [];
+  const promised = [guarantees[name], guarantees.at_least_once];
+  if (promised.every((each) => each.some((metric) => metrics.work[metric] > 0))) return [];
   return [...listIdleConsumers(scenario, metrics), ...findUnsettled(scenario, metrics, ending)];
 }
 

@@ -11,3 +11,6 @@ export { repeatForReport } from './repeat-for-report.ts';
 export { listSurvivalFailures, SeedSet, setMetrics } from './seed-set.ts';
 export { addFix } from './with-fix.ts';
 export { checkSurvival } from './added-faults.ts';
+export { planAimedRuns } from './aimed-runs.ts';
+export { keepUpperLimits, listBrokenChecks, waiveAcceptedHazards } from './varied-expectations.ts';
+export { describeVariation, planVariedRun, type VariedRun } from './varied-run.ts';

@@ -43,7 +43,7 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
         kind: 'shared_queue',
         subject: queue,
         line: workloads.find(({ name }) => name === names.at(-1))?.line,
-        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count", or names with a word in common.`,
+        sentence: `${capitalise(formatNounWithNames('consumer', names))} share queue ${quote(queue)}, so each of them gets only some of its messages. For instances of one service, use "count", or names that differ only in a number or a place.`,
       },
     ];
   });
@@ -51,17 +51,26 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
 
 /**
  * True for instances of one service that are written as several workloads, as is necessary if they differ in their zones
- * or addresses. They do the same job, and their names have a word in common, like `ledger-east` and `ledger-west`.
+ * or addresses. They do the same job, and their names differ only in a number or a place, like `ledger-east` and `ledger-west`.
  */
 function areInstances(workloads: readonly Workload[]): boolean {
   const countDistinct = (read: (workload: Workload) => string | undefined): number =>
     new Set(workloads.flatMap((each) => read(each) ?? [])).size;
   if (countDistinct(({ zone }) => zone) === workloads.length) return true;
-  const names = workloads.map(({ name }) => splitWords(name));
+  const nameService = ({ name, via, zone }: Workload): string => {
+    const places = new Set([zone ?? '', ...via.map((each) => each.name)].flatMap(splitWords));
+    return splitWords(name)
+      .filter((word) => !places.has(word) && !INSTANCE_WORD.test(word))
+      .join(' ');
+  };
   return (
-    countDistinct(identifyJob) === 1 && names[0]!.some((word) => names.every((own) => own.includes(word)))
+    countDistinct(identifyJob) === 1 && countDistinct(nameService) === 1 && nameService(workloads[0]!) !== ''
   );
 }
+
+/** Words that tell instances apart, and say nothing about their job. */
+const INSTANCE_WORD =
+  /^(?:[a-z]|(?:north|south)?(?:east|west)?|central|left|right|near|far|eu|us|dc|az|zone|node|pod|blue|green|primary|backup|standby|one|two|three|first|second|third)$/;
 
 function splitWords(name: string): readonly string[] {
   return (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase());

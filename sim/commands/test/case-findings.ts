@@ -4,7 +4,7 @@ import type { Failure } from '../../analysis/result/result.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { SurvivalCheck } from '../survival/index.ts';
 import { addFinding, type TestFinding } from './report.ts';
-import { describeVariation, type VariedRun } from './varied-faults.ts';
+import { describeVariation, type VariedRun } from '../run/index.ts';
 
 /** A seed of the scenario as it is written, a variation, an added fault, or null for the whole set of seeds. */
 type FindingRun = number | VariedRun | { readonly seed: number; readonly fault: string } | null;

@@ -34,8 +34,7 @@ import { ColumnCauses } from './column-causes.ts';
 import { ProblemCauses } from './problem-causes.ts';
 import { storeScorecard } from './stored-scorecard.ts';
 import type { PlannedCase } from './test-plan.ts';
-import { planVariedRuns, type VariedPlan, type VariedRun } from './varied-faults.ts';
-import { listBrokenChecks, waiveAcceptedHazards } from './varied-expectations.ts';
+import { planVariedRuns, type VariedPlan } from './varied-faults.ts';
 import {
   assessCoverage,
   type CheckCoverage,
@@ -57,7 +56,14 @@ import { describeCellWhy, summariseRun, toReportedAnswer } from './run-summary.t
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../runs/setup-risks.ts';
-import { checkBlame, omitRepetitions } from '../run/index.ts';
+import {
+  checkBlame,
+  omitRepetitions,
+  listBrokenChecks,
+  planAimedRuns,
+  type VariedRun,
+  waiveAcceptedHazards,
+} from '../run/index.ts';
 import { tryIfValid, type Change } from '../../fixes/edits/change.ts';
 import { collectSettings, locateChangedSettings } from './settings.ts';
 import { listLeadingGuesses } from './guessed-failure.ts';
@@ -72,7 +78,6 @@ import { listUnmodelledNames } from '../../output/caveats/ignored-settings.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
-import { planAimedRuns } from './aimed-runs.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 

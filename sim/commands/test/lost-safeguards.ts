@@ -21,19 +21,25 @@ export function listLostSafeguards(
   );
 }
 
-/** An owner whose name is gone is compared with the new one that has kept most of its safeguards, if there is any. */
+/** An owner whose name is gone is compared with the new one that has kept most of its safeguards. Each new one counts once. */
 function listLosses(
   before: SafeguardsByName,
   after: SafeguardsByName,
 ): readonly (readonly [name: string, safeguard: Safeguard])[] {
-  const added = Object.keys(after).filter((name) => !Object.hasOwn(before, name));
+  const added = new Set(Object.keys(after).filter((name) => !Object.hasOwn(before, name)));
   const known = Object.keys(safeguardEffects) as Safeguard[];
-  return Object.entries(before).flatMap(([old, had]) => {
+  // The best protected choose first, and take no more than they need, so that a mere renaming loses nothing.
+  const owners = Object.entries(before).toSorted(([, a], [, b]) => b.length - a.length);
+  return owners.flatMap(([old, had]) => {
     const listLost = (name: string) =>
       known
         .filter((each) => had.includes(each) && !after[name]!.includes(each))
         .map((each) => [name, each] as const);
-    const successors = Object.hasOwn(after, old) ? [old] : added;
-    return successors.map(listLost).toSorted((a, b) => a.length - b.length)[0] ?? [];
+    const [successor] = (Object.hasOwn(after, old) ? [old] : [...added])
+      .map((name) => ({ name, lost: listLost(name) }))
+      .toSorted((a, b) => a.lost.length - b.lost.length || after[a.name]!.length - after[b.name]!.length);
+    if (successor === undefined) return [];
+    added.delete(successor.name);
+    return successor.lost;
   });
 }

@@ -35,7 +35,8 @@ const OF_PUBLISHERS: SafeguardSigns = {
 const OF_CONSUMERS: SafeguardSigns = {
   confirms: isTrue('publish.confirms'),
   late_ack: hasDefault('ack', 'manual'),
-  dedupe: isTrue('dedupe'),
+  dedupe: (read) => (read('dedupe') ?? 'false') !== 'false',
+  shared_dedupe: (read) => read('dedupe') === 'shared',
 };
 
 export function inferSafeguards({

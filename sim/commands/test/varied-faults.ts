@@ -7,24 +7,13 @@ import {
   type TimeChange,
 } from '../../runs/fault-lengths.ts';
 import type { PlannedSet } from '../../runs/plan.ts';
-import { formatReplayCommand } from '../../engine/replay.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import type { VariationBudget } from '../../runs/aim-variations.ts';
-import { toRereadOptions } from '../../fixes/edits/change.ts';
 import { reread } from '../../fixes/edits/reread.ts';
-import { applyVariation, planVariations } from '../../fixes/trials/try-variations.ts';
-import type { Expectations, Scenario } from '../../scenario/model.ts';
-import { keepUpperLimits } from './varied-expectations.ts';
-import { describeFaultLengths } from '../../output/scorecard/scorecard-words.ts';
-import { describeAim } from '../../output/words/fault-aim.ts';
+import { planVariations } from '../../fixes/trials/try-variations.ts';
+import type { Scenario } from '../../scenario/model.ts';
+import { keepUpperLimits, planVariedRun, type VariedRun } from '../run/index.ts';
 import type { AimedRunReport, VariedRunReport } from './report.ts';
-
-export interface VariedRun {
-  readonly variation: FaultVariation;
-  /** With only those expectations that hold for any fault. */
-  readonly scenario: Scenario;
-  readonly replay: string;
-}
 
 export interface VariedPlan {
   readonly runs: readonly VariedRun[];
@@ -54,19 +43,6 @@ export function* planVariedRuns(plan: PlannedSet): Rounds<VariedPlan> {
   return { runs, obstacle: 'no fault has a fixed time and a length that could vary' };
 }
 
-/** Null if the scenario is not valid with these changes. */
-export function planVariedRun(
-  { file, scenario }: PlannedSet,
-  variation: FaultVariation,
-  expect: Expectations,
-): VariedRun | null {
-  const { seed, changes } = variation;
-  const { allowUnmodelled = false } = scenario.source;
-  const varied = applyVariation(scenario, variation);
-  const replay = formatReplayCommand({ file, seed, ...toRereadOptions(scenario, changes), allowUnmodelled });
-  return varied && { variation, scenario: { ...varied, expect }, replay };
-}
-
 /** The scenario of a variation or an aimed run that has been made. */
 export function rebuildVariation(scenario: Scenario, run: VariedRunReport | AimedRunReport): Scenario {
   const changes = listChanges(scenario, run);
@@ -79,11 +55,4 @@ function listChanges(scenario: Scenario, run: VariedRunReport | AimedRunReport):
   if (run.fault === null) return [];
   const lengthUs = Math.round(run.fault.seconds * 1_000_000);
   return resizeFault(scenario, findMainFault(scenario)!, lengthUs)?.changes ?? [];
-}
-
-/** `with seed 4 and a partition of 75 s`. */
-export function describeVariation({ seed, fault, faultSeconds, aim, changes }: FaultVariation): string {
-  if (aim !== undefined) return `if ${describeAim(aim)}`;
-  if (changes.length === 0) return `with seed ${seed}`;
-  return `with seed ${seed} and ${describeFaultLengths(fault, [faultSeconds!])}`;
 }

@@ -24,12 +24,12 @@ import {
   listSurvivalFailures,
   listAllowed,
   omitRepetitions,
+  describeVariation,
 } from '../run/index.ts';
 import { announceRisks, describeGrid, formatSurvived } from '../survival/index.ts';
 import type { VerifiedSet } from './verify-runs.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
-import { describeVariation } from '../test/varied-faults.ts';
 
 const LINES_MAX = 12;
 

@@ -8,16 +8,20 @@ import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { planChecks } from '../../runs/plan.ts';
 import { type AsyncFeature, runEach } from '../../runs/rounds.ts';
 import type { Session } from '../../runs/runner.ts';
-import { checkSurvival, SeedSet } from '../run/index.ts';
+import {
+  checkSurvival,
+  SeedSet,
+  listBrokenChecks,
+  planAimedRuns,
+  type VariedRun,
+  waiveAcceptedHazards,
+} from '../run/index.ts';
 import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
 import type { RunJob } from '../../runs/job.ts';
 import { summariseChecks } from '../../output/checks/accepting-line.ts';
-import { planAimedRuns } from '../test/aimed-runs.ts';
-import { listBrokenChecks, waiveAcceptedHazards } from '../test/varied-expectations.ts';
-import type { VariedRun } from '../test/varied-faults.ts';
 import { claimsNoLoss } from './kept-expectations.ts';
 import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
 import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';

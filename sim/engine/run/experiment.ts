@@ -407,7 +407,10 @@ export class OpenExperiment {
 
   /** Lets each client of each publishing workload send so many messages within a second, and no others. */
   sendMore(countMessages: (workload: string) => number): void {
-    for (const client of this.clients) client.sendMore(countMessages(client.workload));
+    for (const client of this.clients) {
+      const messages = countMessages(client.workload);
+      if (messages > 0) client.sendMore(messages);
+    }
   }
 
   /** Waiting for quiet must not run into a limit, which would leave the run without a verdict. */

@@ -2,6 +2,7 @@
 import type { LinkProperties } from '../model-parts.ts';
 import type { Scenario, Workload } from '../model.ts';
 import { hasRandomArrivals, isPublisher, isSubscriber } from '../workload-roles.ts';
+import { shufflesAddresses } from '../workload-clients.ts';
 
 /** True if the seed decides what clients, links or disks do even without a fault. */
 export function isRandom({ workloads, links, clientLinks, nodes }: Scenario): boolean {
@@ -13,6 +14,9 @@ export function isRandom({ workloads, links, clientLinks, nodes }: Scenario): bo
 }
 
 function isRandomWorkload(workload: Workload): boolean {
+  const { via } = workload;
+  if (via.some(({ kind }) => kind === 'service') || (via.length > 1 && shufflesAddresses(workload)))
+    return true;
   if ('processingTime' in workload && workload.processingTime.kind !== 'fixed') return true;
   if (isPublisher(workload))
     return hasRandomArrivals(workload) || isUncertain(workload.transaction?.rollback ?? 0);

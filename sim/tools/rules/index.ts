@@ -22,7 +22,7 @@ export { listScenarioCaveats, mergePodFindings, type PodFinding } from './deploy
 export { toPodFinding } from './deployment/pod-finding.ts';
 export { listResourceWarnings } from './deployment/resource-warnings.ts';
 export { canPartition } from './messaging/partitions.ts';
-export { collectSetupRisks, findSetupRisks } from './setup-risks.ts';
+export { collectSetupRisks } from './setup-risks.ts';
 export { findRule, type Risk, RULE_SET } from './catalog/index.ts';
 export { applyRules, findObstacles, type SkippedRules, temper } from './registry.ts';
 export { compareByDamage, rankByDamage } from './ranking.ts';

@@ -111,3 +111,12 @@ chaos:
   - { at: 10s, rabbitmqctl: stop, on: oak }`);
   expect(result.scorecard).toMatchObject({ ends: [], outage: { end: 'recovered' } });
 });
+
+test('many healthy publishers do not hide a route that stays broken', () => {
+  const { verdict, unrecovered } = run({
+    publish: ', reconnect: never',
+    more: '  - { name: web, count: 600, publish: { routing_key: jobs, messages: 1, confirms: true } }',
+    chaos: '{ at: 10s, reset_client: shop }',
+  });
+  expect({ verdict, unrecovered }).toEqual({ verdict: 'failed', unrecovered: ['shop'] });
+});

@@ -6,7 +6,6 @@ import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runs/host.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
 import { SetRunner } from '../../../sim/commands/run/run-sets.ts';
-import {} from '../../../sim/fixes/trials/placements.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { isCleanRow } from '../../../sim/output/sweep/map-outcomes.ts';
 import { listHitNodes } from '../../../sim/scenario/chaos/hit-nodes.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../sim/engine/simulate.ts';
 import { formatAcceptance, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
-import { keepUpperLimits } from '../../../sim/commands/test/varied-expectations.ts';
+import { keepUpperLimits } from '../../../sim/commands/run/varied-expectations.ts';
 import { loadText } from '../../../sim/scenario/load.ts';
 
 const load = (expected: string) =>

@@ -107,7 +107,9 @@ const test: Command = {
     grep: texts(
       'Run only scenarios whose file, name or matrix cell contains this text (* and ? are wildcards); repeatable',
     ),
-    seeds: text('Run this many seeds of each scenario (default: its "seeds", or 5 if it has a fault)'),
+    seeds: text(
+      'Run this many seeds of each scenario (default: its "seeds", or 5 if it has a fault or anything random)',
+    ),
     strict: flag('Check every scenario as if it expected "strict: true"'),
     survives: text('Check every scenario as if it expected "survives": --survives any_node,any_zone'),
     'no-remedies': flag('Skip the search for a fix after a failure'),

@@ -135,7 +135,8 @@ describe('the gaps that only survives has', () => {
     ['west_biller', 'mq2', []],
     ['BillerEU', 'mq1', []],
     ['mailer-2', 'mq1', ['shared_queue billing']],
-  ])('%s on %s is only another instance if the names have a word in common', (name, node, gaps) => {
+    ['biller-audit', 'mq1', ['shared_queue billing']],
+  ])('%s on %s is only another instance if the names differ in a number or a place', (name, node, gaps) => {
     const added = `  - { name: ${name}, consume: { queue: billing, via: [${node}, mq3], prefetch: 10, heartbeat: 5s } }\n`;
     expect(listGaps('{ survives: any_node }', ['workloads:\n', `workloads:\n${added}`])).toEqual(gaps);
   });

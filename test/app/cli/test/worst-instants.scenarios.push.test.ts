@@ -135,3 +135,25 @@ test('a baseline notices a loss that only another instant shows', async () => {
     0, 0, 1,
   ]);
 });
+
+test('a binding that a later publisher needs does not move past its start', async () => {
+  const file = fileWith(
+    'migration.yaml',
+    `name: migration
+nodes: [mq1]
+exchanges: [{ name: events, type: fanout }]
+queues: [{ name: jobs, type: quorum }]
+workloads:
+  - { name: shop, publish: { routing_key: jobs, rate: 6/min, stop: 60s${SAFE.publish} } }
+  - { name: web, publish: { exchange: events, rate: 1/s, start: 32s, stop: 40s${SAFE.publish} } }
+  - { name: worker, consume: { queue: jobs, prefetch: 5 } }
+chaos:
+  - { at: 15s, kill_client: worker }
+  - { at: 30s, amqp: { queue.bind: { queue: jobs, exchange: events } } }
+expect: { guarantee: at_least_once }
+`,
+  );
+  const { code, aimed } = await check(file);
+  expect(code).toBe(0);
+  expect(aimed.length).toBeGreaterThan(0);
+});

@@ -5,7 +5,7 @@ import type { PlannedSet } from '../../runs/plan.ts';
 import type { Rounds } from '../../runs/rounds.ts';
 import { allowsNone, selectUpperLimits } from '../../analysis/checks/upper-limits.ts';
 import { keepUpperLimits } from './varied-expectations.ts';
-import { planVariedRun, type VariedRun } from './varied-faults.ts';
+import { planVariedRun, type VariedRun } from './varied-run.ts';
 
 /** The columns and counters that count messages which nobody processed or knows to be missing. */
 const LOSSES: ReadonlySet<string> = new Set([
