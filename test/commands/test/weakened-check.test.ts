@@ -12,6 +12,7 @@ queues: [{ name: ha.jobs }]
 workloads:
   - { name: shop, publish: { routing_key: ha.jobs, rate: 1/s, stop: 60s, confirms: true } }
   - { name: ${consumer}, consume: { queue: ha.jobs } }
+${limits.startsWith('when:') ? 'matrix: { workloads.shop.publish.rate: [1/s, 2/s] }' : ''}
 expect: { ${limits} }
 `;
   return collectSettings(loadText('check.yaml', text)[0]!);
@@ -80,6 +81,7 @@ const ORDERED: readonly (readonly [string, string])[] = [
   ['any_of: [{ lost: 0 }]', 'any_of: [{ lost: 0 }, { stuck: 0 }]'],
   ['any_of: [{ lost: 0 }]', ''],
   ['any_of: [{ lost: 0 }], all_reached: true', 'any_of: [{ lost: 0 }]'],
+  ['when: { 1/s: { lost: 0 } }', 'when: { 1/s: { lost: any } }'],
   ['sometimes: { lost: 0 }', ''],
   ['sometimes: { guarantee: exactly_once, ends: healthy }', 'sometimes: { ends: healthy }'],
   ['hazard: { id: HAZ-3 }', ''],
