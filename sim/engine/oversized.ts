@@ -5,7 +5,7 @@ import { createProblem, ScenarioError } from '../scenario/problem.ts';
 import {
   computePlannedEndUs,
   countPlannedMessages,
-  mayRaiseAlarm,
+  maySendFewerThanPlanned,
 } from '../scenario/queries/planned-size.ts';
 import { isOriginator } from '../scenario/workload-roles.ts';
 import { SECOND_US } from '../time.ts';
@@ -61,7 +61,8 @@ function findTimeExcess(scenario: Scenario): Excess | null {
 function findMessageExcess(scenario: Scenario): Excess | null {
   const { limits, workloads } = scenario;
   const messages = countPlannedMessages(scenario);
-  if (messages <= limits.messages || isFastForwarded(scenario) || mayRaiseAlarm(scenario)) return null;
+  if (messages <= limits.messages || isFastForwarded(scenario) || maySendFewerThanPlanned(scenario))
+    return null;
   const remedy = mayFastForward(scenario) ? 'set fast_forward: true, or shorten the run' : 'shorten the run';
   return {
     line: workloads.find(isOriginator)!.line,

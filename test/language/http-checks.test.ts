@@ -100,6 +100,8 @@ test.each([
 test.each([
   LOGIN,
   String.raw`http-check send hdr authorization Basic\ c2VjcmV0`,
+  'http-check send hdr "Authorization" "Basic c2VjcmV0"',
+  'http-check send hdr X-Auth-Token c2VjcmV0',
   'http-check send hdr Authorization "Basic %[str(monitor:c2VjcmV0),base64]"',
   String.raw`option httpchk GET / HTTP/1.1\r\nAuthorization:\ Basic\ c2VjcmV0`,
 ])('the credentials are masked in: %s', (line) => {

@@ -51,6 +51,11 @@ test.each([
   [`${SETUP}expect: { when: { autohael: { lost: 0 } } }`, 'the matrix has no value "autohael"'],
   [`${SETUP}expect: { when: { ignore: 0 } }`, '"ignore" needs a map of expectations'],
   [`${SETUP}  name: [ignore]\nexpect: { when: { ignore: { lost: 0 } } }`, 'is a value of both'],
+  [`${SETUP}expect: { when: { ignore: { when: { autoheal: { lost: 0 } } } } }`, 'cannot be nested'],
+  [
+    `${SETUP}  name: [one]\nexpect: { when: { ignore: { lost: 0 }, one: { lost: 5 } } }`,
+    '"ignore" and "one" both set lost',
+  ],
   [`${SETUP}expect: { when: { ignore: { lots: 0 } } }`, 'lots'],
   ['name: one\nnodes: [a]\nexpect: { when: { ignore: { lost: 0 } } }', '"when" needs a matrix'],
 ])('a mistake is refused at its line: %#', (text, message) => {

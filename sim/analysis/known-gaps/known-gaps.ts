@@ -2,7 +2,7 @@
  * The known gaps are the limits of the model that can hide damage. A check that would pass is inconclusive if its run
  * meets a gap whose damage the check forbids, until the scenario lists the gap under `accept`.
  */
-import type { Expectations } from '../../scenario/expect-model.ts';
+import type { ExpectBlock, Expectations } from '../../scenario/expect-model.ts';
 import type { JudgedRun } from '../checks/expectations.ts';
 import { type JudgedCheck, makeCheckRemark, makeDemand } from '../checks/judged-check.ts';
 import { countsDamage } from '../checks/named-damage.ts';
@@ -62,14 +62,14 @@ export function withholdPass(
 
 function forbids(expect: Expectations, damage: KnownGap['damage']): boolean {
   const { otherDamage, guarantee, scorecard = [], openColumns = [] } = expect;
-  if (listLimitedMetrics(expect).some(RAISES[damage])) return true;
+  if ([expect, ...expect.anyOf].flatMap(listLimitedMetrics).some(RAISES[damage])) return true;
   if (damage === 'lasting') return otherDamage !== 'any' || guarantee !== undefined;
   if (damage === 'duplicates' && guarantee?.name === 'exactly_once') return true;
   const named = [...scorecard.map(({ column }) => column), ...openColumns];
   return otherDamage === 'strict' && !named.some(RAISES[damage]);
 }
 
-function listLimitedMetrics(expect: Expectations): readonly string[] {
+function listLimitedMetrics(expect: ExpectBlock): readonly string[] {
   const { scorecard, services, messages, availability, workloads, queues, resources, outcomes } =
     selectUpperLimits(expect);
   const scoped = [...workloads, ...queues, ...resources].flatMap(({ figures }) => figures);

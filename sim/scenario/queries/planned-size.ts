@@ -67,13 +67,18 @@ export function isSlowToAnalyse({ topology, workloads }: Scenario): boolean {
   return workloads.reduce((sum, { count }) => sum + count, topology.queues.length) > QUICKLY_ANALYSED;
 }
 
-/** True if the scenario gives a node the size of its memory or disk, or has a step that fills one of them. */
-export function mayRaiseAlarm({ nodes, chaos }: Scenario): boolean {
+/** True if an alarm may hold publishers back, or if one without a rate may stop before it has sent its `messages`. */
+export function maySendFewerThanPlanned({ nodes, chaos, workloads }: Scenario): boolean {
   return (
     nodes.some(({ disk, memoryBytes }) => disk.freeBytes !== null || memoryBytes !== undefined) ||
-    chaos.some(({ action }) => action.verb === 'fill_disk' || action.verb === 'fill_memory')
+    chaos.some(({ action }) => action.verb === 'fill_disk' || action.verb === 'fill_memory') ||
+    chaos.some(({ action }) => 'words' in action && action.words.some((word) => ALARM_COMMANDS.has(word))) ||
+    workloads.filter(isOriginator).some((each) => each.ratePerSecond === null && each.stopUs !== null)
   );
 }
+
+const ALARM_COMMANDS: ReadonlySet<string> = new Set(['set_vm_memory_high_watermark', 'set_disk_free_limit']);
+
 /** TCP retransmits at least every two minutes. */
 export const RETRANSMISSION_US_MAX = 125_000_000;
 /** Every client library gives up a silent connection within so many of its heartbeat timeouts. */

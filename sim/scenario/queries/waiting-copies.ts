@@ -12,7 +12,7 @@ import type { Scenario } from '../model.ts';
 import { findTemporaryQueues, listClientSpecs } from '../workload-clients.ts';
 import { describeRole, isPublisher } from '../workload-roles.ts';
 import { BindingGraph } from './binding-graph.ts';
-import { computePlannedEndUs, findLastTurnUs, mayRaiseAlarm } from './planned-size.ts';
+import { computePlannedEndUs, findLastTurnUs, maySendFewerThanPlanned } from './planned-size.ts';
 import { ScenarioQueueSettings } from './queue-settings.ts';
 import { listTargetQueues } from './retired-clients.ts';
 
@@ -55,7 +55,7 @@ export function countWaitingCopies(scenario: Scenario): WaitingCopies {
 function isPredictable(scenario: Scenario): boolean {
   const { topology, chaos } = scenario;
   return (
-    !mayRaiseAlarm(scenario) &&
+    !maySendFewerThanPlanned(scenario) &&
     topology.parameters.length === 0 &&
     !topology.exchanges.some(({ type }) => type.startsWith('x-')) &&
     !chaos.some(({ action }) => action.verb === 'amqp' || action.verb === 'rabbitmqctl')

@@ -29,6 +29,7 @@ export function checkCellNames(document: SourceDocument): void {
     }
     if (other !== undefined) fail(`"${name}" is a value of both ${axis} and ${other}`);
     if (!isMap(pair.value)) fail(`"${name}" needs a map of expectations`, 'for example { lost: 0 }');
+    if ((pair.value as YAMLMap).has('when')) fail('"when" cannot be nested', 'write one file for each value');
   }
 }
 
@@ -36,11 +37,31 @@ export function checkCellNames(document: SourceDocument): void {
 export function applyCellExpectations(cell: SourceDocument, values: readonly Node[]): boolean {
   const when = cell.yaml.getIn(WHEN, true);
   if (!isMap(when)) return false;
-  cell.yaml.deleteIn(WHEN);
   const names = new Set(values.map(readValueText));
-  for (const pair of when.items)
-    if (names.has(readKeyText(pair))) merge(cell, cell.yaml.get('expect') as YAMLMap, pair.value as YAMLMap);
+  const selected = when.items.filter((pair) => names.has(readKeyText(pair)));
+  const writers = new Map<string, string>();
+  for (const pair of selected) {
+    const name = readKeyText(pair) ?? '';
+    for (const path of listReplacingPaths(pair.value as YAMLMap)) {
+      const rival = writers.get(path);
+      writers.set(path, name);
+      if (rival === undefined) continue;
+      const message = `"${rival}" and "${name}" both set ${path} for the same cell`;
+      throw new ScenarioError([{ kind: 'invalid', ...locatePath(cell, [...WHEN, name], 'key'), message }]);
+    }
+  }
+  cell.yaml.deleteIn(WHEN);
+  for (const pair of selected) merge(cell, cell.yaml.get('expect') as YAMLMap, pair.value as YAMLMap);
   return true;
+}
+
+/** The paths of the values that `merge` replaces. Lists of rows are joined, so two blocks may both have them. */
+function listReplacingPaths(block: YAMLMap): readonly string[] {
+  return block.items.flatMap((pair) => {
+    const key = readKeyText(pair) ?? '';
+    if (isMap(pair.value)) return listReplacingPaths(pair.value).map((path) => `${key}.${path}`);
+    return isSeq(pair.value) && pair.value.items.some(isMap) ? [] : key;
+  });
 }
 
 /** Maps are merged and lists of rows are joined. Any other value replaces the shared one, unless `--set` gave that. */

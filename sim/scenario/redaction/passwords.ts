@@ -57,7 +57,8 @@ const IN_URI = /(:\/\/[^\s:/"]{0,200}:)((?:(?!:\/\/)[^\s"]){1,1000}(?=@)|(?!\d+\
 /** Each matches what introduces a password, and then the password. */
 const NOTATIONS = [
   String.raw`(\bstats[ \t]+auth[ \t]+[^\s:]{1,200}:)([^\s"']+)`,
-  String.raw`((?:\bhdr[ \t]{1,9}|\\n)authorization[:\\ \t"']{1,9}(?:basic|bearer)[\\ \t]{1,9})(%\[[^\]\s]+\]|[\w+/=.~-]+)`,
+  String.raw`((?:\bhdr[ \t"']{1,9}|\\n)authorization[:\\ \t"']{1,9}(?:basic|bearer)[\\ \t]{1,9})(%\[[^\]\s]+\]|[\w+/=.~-]+)`,
+  String.raw`(\bhdr[ \t"']{1,9}[\w-]{0,40}${SECRET_NAME}["']?[ \t]{1,9}["']?)(?!(?:basic|bearer)\b)([^\s"']+)`,
   String.raw`([?&]\w{0,40}${SECRET_NAME}=)([^\s&"']+)`,
   String.raw`(${SECRET_NAME}" ?: ?")((?:[^"\\]|\\.)+)`,
   String.raw`(--[\w-]{0,40}(?<!pre-hashed-)${SECRET_NAME}[ =])(?![-<])(${WORD})`,

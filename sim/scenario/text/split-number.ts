@@ -38,11 +38,12 @@ export function findSplitNumber({ flow, items }: YAMLMap, index: number): SplitN
 /** Outside braces, YAML reads the same number as text. Only the `x-` keys of AMQP tables take both, and ignore text. */
 function findNumberAsText({ key, value }: Pair): SplitNumber | undefined {
   const text = readPlainText(value);
-  if (!WITH_THOUSANDS.test(text) || !readPlainText(key).startsWith('x-')) return undefined;
+  const name = readPlainText(key);
+  if (!WITH_THOUSANDS.test(text) || !name.startsWith('x-') || isSecretName(name)) return undefined;
   return {
     node: value as Node,
     message: `YAML reads ${text} as text, not as a number`,
-    hint: `write ${text.replaceAll(',', '')}`,
+    hint: `write ${text.replaceAll(',', '')}, or put it in quotes if it is text`,
   };
 }
 

@@ -45,7 +45,7 @@ workloads: [{ name: worker, consume: { queue: jobs, via: [oak, elm], ${keys} } }
 chaos: [{ at: 2s, kill: ${node}, for: 15s }]`).answer.caveats.some((text) => text.includes('assumes'));
 
   test.each([
-    ['client: golevelup', true],
+    ['client: golevelup', false],
     ['client: pika', true],
     ['client: pika, reconnect: 2s', false],
     ['client: spring', false],
@@ -55,7 +55,7 @@ chaos: [{ at: 2s, kill: ${node}, for: 15s }]`).answer.caveats.some((text) => tex
   });
 
   test('is no assumption if the fault spared it', () => {
-    expect(isAssumed('client: golevelup', 'ash')).toBe(false);
+    expect(isAssumed('client: pika', 'ash')).toBe(false);
   });
 });
 

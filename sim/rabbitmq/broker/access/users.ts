@@ -41,7 +41,13 @@ export class Users {
     private readonly database: Database,
     atFirst: readonly UserRecord[],
   ) {
-    this.atFirst = new Map([GUEST, ...atFirst].map((user) => [user.name, user]));
+    const guest = atFirst.findLast(({ name }) => name === GUEST.name) ?? GUEST;
+    const users = [
+      GUEST,
+      ...atFirst,
+      { ...guest, firstPassword: guest.firstPassword ?? GUEST.firstPassword },
+    ];
+    this.atFirst = new Map(users.map((user) => [user.name, user]));
   }
 
   find(name: string): UserRecord | undefined {

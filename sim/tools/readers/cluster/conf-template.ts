@@ -61,9 +61,17 @@ function trackBlock(blocks: (boolean | null)[], word: string, condition: string,
   } else {
     const text = render(`{{ if ${condition} }}yes{{ end }}`, values);
     // In `with` and `range`, the dot stands for something else.
-    const isKnown = text === '' || (text !== null && word === 'if');
+    const isKnown = hasAllValues(condition, values) && (text === '' || (text !== null && word === 'if'));
     blocks.push(isKnown ? text !== '' : null);
   }
+}
+
+/** A value that the file omits has the chart's default, which is unknown. */
+function hasAllValues(condition: string, values: DataMap): boolean {
+  return [...condition.matchAll(/\.Values((?:\.\w+)+)\.(\w+)|\.Values\.(\w+)/g)].every(
+    ([, parent = '', last, only]) =>
+      render(`{{ if hasKey .Values${parent} "${last ?? only}" }}yes{{ end }}`, values) === 'yes',
+  );
 }
 
 function render(text: string, values: DataMap): string | null {

@@ -44,6 +44,7 @@ import {
   OLD_FORMAT_WINS,
 } from './unread-settings.ts';
 import { readEmbedded, listReplicaNodes, type YamlSettings } from './yaml-settings.ts';
+import { readBitnamiVariables } from './bitnami-variables.ts';
 
 export interface KubernetesCluster extends YamlSettings {
   /** The pods; null if the files have only settings. */
@@ -201,8 +202,13 @@ function readPodSettings(
   const old = named('rabbitmq.config');
   const usual = [...named(CONF), ...named('advanced.config')];
   const further = set === null ? [] : findFurtherConf(set, resources);
+  const container = set && findBrokerContainer(set.home.get('template', 'spec'));
+  const { variables } = readEnvironment(container, resources);
+  const isBitnami = /bitnami/.test(container?.get('image')?.text ?? '');
+  const writesConf = isBitnami && old.length === 0 && named(CONF).length === 0;
   const settings = {
     conf: [
+      ...(writesConf ? readBitnamiVariables(variables) : []),
       ...(old.length > 0
         ? usual.map(({ name }) => noteIgnoredFile(name, OLD_FORMAT_WINS))
         : readAll(named(CONF), readConf)),
@@ -213,8 +219,6 @@ function readPodSettings(
     ],
     advanced: readAll(old.length > 0 ? old : named('advanced.config'), readAdvancedConfig),
   };
-  const container = set && findBrokerContainer(set.home.get('template', 'spec'));
-  const { variables } = readEnvironment(container, resources);
   const [envFile] = named('rabbitmq-env.conf');
   return applyEnvironment(
     settings,

@@ -12,11 +12,12 @@ import {
 } from '../cluster/definition-sources.ts';
 import { readEmbedded } from '../cluster/yaml-settings.ts';
 import { applyEnvFile, applyEnvironment, type NodeVariables } from '../cluster/node-environment.ts';
-import { noteIgnoredFile, noteUnreadValue } from '../cluster/unread-settings.ts';
+import { noteIgnoredFile } from '../cluster/unread-settings.ts';
 import { ContainerFiles, LOCATION_VARIABLES } from './container-files.ts';
 import type { BrokerImage } from './project.ts';
 import type { ProjectGap } from '../cluster/gap.ts';
 import { toLocation, type ProjectFiles } from './project-files.ts';
+import { readBitnamiVariables } from '../cluster/bitnami-variables.ts';
 
 export interface Mount {
   /** The absolute path in the container. */
@@ -152,25 +153,6 @@ function mapContainerPaths(
     if (source === null) paths.delete(target);
     else add(target, source, 0);
   return paths;
-}
-
-/** Variables of Bitnami's image that stand for a setting. */
-const bitnamiSettings = new Map([
-  ['RABBITMQ_CLUSTER_PARTITION_HANDLING', 'cluster_partition_handling'],
-  ['RABBITMQ_DISK_FREE_ABSOLUTE_LIMIT', 'disk_free_limit.absolute'],
-  ['RABBITMQ_DISK_FREE_RELATIVE_LIMIT', 'disk_free_limit.relative'],
-]);
-
-/** The `rabbitmq.conf` that Bitnami's image writes if none is mounted. */
-function readBitnamiVariables(variables: NodeVariables): readonly ConfSetting[] {
-  return [...variables].flatMap(([name, { value, place }]): readonly ConfSetting[] => {
-    const key = bitnamiSettings.get(name);
-    if (key !== undefined && value === null) return [noteUnreadValue(key, place)];
-    if (key !== undefined && value) return [{ key, value, place }];
-    if (name !== 'RABBITMQ_LOAD_DEFINITIONS' || !/^(?:yes|true)$/.test(value ?? '')) return [];
-    const file = variables.get('RABBITMQ_DEFINITIONS_FILE')?.value ?? '/app/load_definition.json';
-    return [{ key: 'load_definitions', value: file, place }];
-  });
 }
 
 /** The mounts without a source that may hold settings or definitions, and the locations without a value. */
