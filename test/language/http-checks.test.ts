@@ -101,7 +101,6 @@ test.each([
   LOGIN,
   String.raw`http-check send hdr authorization Basic\ c2VjcmV0`,
   'http-check send hdr "Authorization" "Basic c2VjcmV0"',
-  'http-check send hdr X-Auth-Token c2VjcmV0',
   'http-check send hdr Authorization "Basic %[str(monitor:c2VjcmV0),base64]"',
   String.raw`option httpchk GET / HTTP/1.1\r\nAuthorization:\ Basic\ c2VjcmV0`,
 ])('the credentials are masked in: %s', (line) => {
@@ -110,4 +109,10 @@ test.each([
 
 test('the data from which fixes quote the options has no credentials', () => {
   expect(JSON.stringify(readScenarioYaml('t.yaml', write(get('alarms'))))).toContain('Basic ***');
+});
+
+test('so is any header with the name of a secret', () => {
+  expect(maskPasswords('http-check send hdr X-Auth-Token c2VjcmV0')).toBe(
+    'http-check send hdr X-Auth-Token ***',
+  );
 });
