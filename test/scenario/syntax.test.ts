@@ -123,7 +123,10 @@ test.each([
   ['workloads: [{ name: p, publish: { headers: { x-delay: 15, 000 } } }]', '15000'],
   ['workloads: [{ name: p, publish: { rate: 1,500/s } }]', '1500/s'],
   ['config: { vm_memory_high_watermark.relative: 0,4 }', '0.4'],
-  ['workloads:\n  - name: p\n    publish:\n      headers:\n        x-delay: 15,000', '15000'],
+  [
+    'workloads:\n  - name: p\n    publish:\n      headers:\n        x-delay: 15,000',
+    '15000, or put it in quotes if it is text',
+  ],
   ['expect: { outage: < 1,500ms }', '< 1500ms'],
 ])('a comma in a number is refused in %s', (line, meant) => {
   expect(reported(`${base}${line}\n`).map((each) => each.split(' | ')[1])).toEqual([`write ${meant}`]);
