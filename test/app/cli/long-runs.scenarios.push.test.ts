@@ -58,25 +58,30 @@ test('`run` announces the size of a long run, and of no other', async () => {
     /^This run simulates about 1,800,000 messages\..* --fast-forward/,
   );
   expect(await captureStderr('24h', '--fast-forward')).toBe('');
-  expect(await captureStderr('24h')).toContain('limits.messages is 20,000,000');
+  expect(await captureStderr('24h')).toContain('limits.messages allows 20,000,000');
   expect(await captureStderr('1m')).toBe('');
   expect(await captureStderr('1h', '--quiet')).toBe('');
 });
 
 test.each([
-  ['is refused', 43_200_000, [], [true]],
-  ['starts if its publishers are held back', 5_000, [], [true, false]],
-  ['starts if the user has set the limit', 43_200_000, ['--set', 'limits.messages=20000000'], [false]],
-])('a run beyond the limit of messages %s', async (_, published, options, expected) => {
-  const fastForwarded: boolean[] = [];
-  const runner = engine(({ fastForward }) => {
-    fastForwarded.push(fastForward === true);
-    return { messages: { published } };
+  ['is refused', '', [], 0],
+  ['starts if an alarm may hold its publishers back', 'chaos: [{ at: 1s, fill_memory: rabbit1 }]', [], 1],
+  [
+    'starts if a command may raise an alarm',
+    'chaos: [{ at: 1s, rabbitmqctl: set_vm_memory_high_watermark 0, on: rabbit1 }]',
+    [],
+    1,
+  ],
+  ['starts if the user has set the limit', '', ['--set', 'limits.messages=20000000'], 1],
+])('a run beyond the limit of messages %s', async (_, more, options, runs) => {
+  let started = 0;
+  const runner = engine(() => {
+    started += 1;
+    return {};
   });
-  const { code } = await perform(['run', publishing('rate: 250/s, stop: 24h'), '--no-remedies', ...options], {
-    runner,
-  });
-  expect([code, fastForwarded]).toEqual([expected.includes(false) ? 0 : 2, expected]);
+  const file = publishing('rate: 250/s, stop: 24h', more);
+  const { code } = await perform(['run', file, '--no-remedies', '--seeds', '1', ...options], { runner });
+  expect([code, started]).toEqual([runs === 0 ? 2 : 0, runs]);
 });
 
 test.each([

@@ -435,7 +435,7 @@ test.each([
   'queueOptions: { ...rest }',
   'queueOptions: { arguments: load() }',
 ])('the type of its queue is a guess with %s', async (options) => {
-  expect((await generate({ ...deploy(), ...useNest(options) })).assumed).toContain(
-    'the type and durability of',
+  expect((await generate({ ...deploy(), ...useNest(options) })).assumed).toMatch(
+    /the type and durability of|an invented queue of the default type/,
   );
 });

@@ -164,23 +164,22 @@ test.each<[string, object]>([
   const scenario = load();
   expect(listUnusedBindings(scenario, new BindingGraph(scenario))).toEqual([]);
   expect(written.expect.accept).toBe('too_few_nodes');
-  expect(simulate(scenario).result).toMatchObject({ failures: [], work: { gone: 0, parked: 0, waiting: 0 } });
+  const { failures, work } = simulate(scenario).result;
+  // An invented publisher does not republish, and a generated check allows nothing on a guess.
+  expect(failures.filter(({ columns }) => columns?.join() !== 'unconfirmed')).toEqual([]);
+  expect(work).toMatchObject({ gone: 0, parked: 0, waiting: 0 });
 });
 
 test.each([
-  ['3.13.7', null, 'passed'],
-  ['3.13.7', 'cluster_partition_handling = ignore', 'failed'],
-  ['3.13.7', 'heartbeat = 30', 'failed'],
-  [undefined, 'cluster_partition_handling = ignore', 'failed'],
-  [undefined, 'heartbeat = 30', 'passed'],
-])(
-  'a lasting partition only counts if the files decide the strategy: on %s with %s, the run has %s',
-  async (release, conf, verdict) => {
-    const { loaded } = await generateWithConf({ rabbit_version: release }, conf);
-    expect(simulate(loaded).result.verdict).toBe(verdict);
-    expect(loaded.assumed!.some((entry) => entry.includes('rejoin'))).toBe(verdict === 'passed');
-  },
-);
+  ['3.13.7', null],
+  ['3.13.7', 'cluster_partition_handling = ignore'],
+  ['3.13.7', 'heartbeat = 30'],
+  [undefined, 'cluster_partition_handling = ignore'],
+  [undefined, 'heartbeat = 30'],
+])('a lasting partition counts even if the strategy is assumed: on %s with %s', async (release, conf) => {
+  const { loaded } = await generateWithConf({ rabbit_version: release }, conf);
+  expect(simulate(loaded).result.failures.flatMap(({ columns }) => columns ?? [])).toContain('ends');
+});
 
 test('a binding that no client can reach is allowed to be idle, as a guess', async () => {
   const { written, load } = await generate({

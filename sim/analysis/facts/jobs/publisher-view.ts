@@ -78,7 +78,9 @@ export class PublisherView {
   /** The service has acknowledged the input, so the work exists nowhere, although the service knows of the refusal. */
   private loseOutput(job: TracedJob): TracedJob {
     const { workload: service } = this.role;
-    const refusal = OUTPUT_REFUSALS.find((each) => each === job.reason);
+    // A service that requeues its input after a nack has not acknowledged it. Its queue has dropped it.
+    const isRequeued = this.role.retriesOutputs && job.reason === 'nacked';
+    const refusal = OUTPUT_REFUSALS.find((each) => each === job.reason && !isRequeued);
     return {
       ...job,
       state: 'gone',

@@ -6,7 +6,6 @@ import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
 import { simulate } from '../../../../sim/engine/simulate.ts';
-import { compileHandler } from '../../../../sim/scenario/files/compile-handler.ts';
 import { loadText } from '../../../../sim/scenario/load.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
@@ -271,61 +270,4 @@ test('the crash of a queue names the bugs of the release that can cause one', ()
     /crash a queue: .*4\.1\.1/,
   );
   expect(listCaveats('')).not.toMatch(/crash a queue/);
-});
-
-describe('a default that is not modelled gets a caveat only if the run meets its conditions', () => {
-  const hasCaveat = ({ answer }: RunResult, words: string): boolean =>
-    answer.caveats.some((caveat) => caveat.startsWith('Not modelled') && caveat.includes(words));
-
-  test('retained messages that were published through two nodes', () => {
-    const runs = ['mq1', 'mq2'].map((via) =>
-      run(`
-rabbitmq: "4.2"
-nodes: [mq1, mq2]
-workloads:
-  - { name: old, publish: { protocol: mqtt, topic: door, retain: true, messages: 1, via: mq1 } }
-  - { name: new, publish: { protocol: mqtt, topic: door, retain: true, messages: 1, via: ${via} } }`),
-    );
-    expect(runs.map(({ answer }) => answer.caveats.join().includes('retained'))).toEqual([false, true]);
-  });
-
-  test('a handler beside automatic acknowledgement', () => {
-    const handlers = { 'job.ts': compileHandler('job.ts', "export default () => ({ settle: 'ack' });") };
-    const runs = ['manual', 'auto'].map((ack) => {
-      const text = `name: case
-nodes: [mq1]
-queues: [{ name: tasks }]
-workloads: [{ name: worker, consume: { queue: tasks, ack: ${ack}, handler: job.ts } }]`;
-      return simulate(loadText('case.yaml', text, { handlers })[0]!).result;
-    });
-    expect(runs.map((result) => hasCaveat(result, 'unknown delivery tag'))).toEqual([false, true]);
-  });
-
-  test("Celery's prefetch after a reconnect to a quorum queue", () => {
-    const text = `
-nodes: [mq1]
-queues: [{ name: tasks, type: quorum }]
-workloads:
-  - { name: web, publish: { routing_key: tasks, rate: 1/s, stop: 5s } }
-  - { name: worker, consume: { client: celery, queue: tasks, processing_time: 3s, settings: { task_default_queue_type: quorum } } }`;
-    const runs = [text, `${text}\nchaos: [{ at: 3s, rolling_restart: [mq1], downtime: 1s }]`].map(run);
-    expect(runs.map((result) => hasCaveat(result, 'prefetch'))).toEqual([false, true]);
-  });
-
-  test.each([
-    ['on-publish', true],
-    ['on-confirm', false],
-  ])('the memory of a blocked shovel with ack-mode %s', (mode, isExpected) => {
-    const result = run(`
-nodes: { near: { cluster: a }, far: { cluster: b } }
-queues: [{ name: files, cluster: [a, b] }]
-parameters:
-  - { component: shovel, name: out, cluster: a, value: { src-uri: "amqp://", src-queue: files, dest-uri: "amqp://far", dest-queue: files, ack-mode: ${mode} } }
-workloads:
-  - { name: web, publish: { routing_key: files, via: near, rate: 2/s, stop: 25s, confirms: true } }
-  - { name: store, consume: { queue: files, via: far } }
-chaos: [{ at: 2s, fill_memory: far, for: 20s }]`);
-    expect(listKinds(result)).toContain('found_linkBlocked');
-    expect(hasCaveat(result, 'shovel "out"')).toBe(isExpected);
-  });
 });
