@@ -24,7 +24,7 @@ matrix:
 expect:
   hazard:
     id: KB-HAZ-24
-    rule: CLU-41
+    rule: CLU-39
     cells: { config.cluster_formation.node_cleanup.only_log_warning: false }
     shows:
       messages: { confirmed_lost: { min: 1 } }

@@ -1,6 +1,6 @@
 /**
  * One health check of HAProxy. It opens a port of the server (CLI-16), and with `option httpchk` also requests a page
- * (CLI-45). Not modelled: checks that speak other protocols, and agents.
+ * (CLI-40). Not modelled: checks that speak other protocols, and agents.
  */
 import { HTTP_PORTS } from '../catalog/versions/ports.ts';
 import type { HttpRequest } from '../catalog/versions/probe-effects.ts';

@@ -20,7 +20,7 @@ import type { ProxyName, NodeName } from '../world/records/names.ts';
 import type { TextId } from '../kernel/record-values.ts';
 import { PROTOCOL_PORTS } from '../world/records/protocols.ts';
 
-const { CLI_14, CLI_15, CLI_17, CLI_18, CLI_45 } = rulesByName;
+const { CLI_14, CLI_15, CLI_17, CLI_18, CLI_40 } = rulesByName;
 
 /** The proxy serves each protocol with the same settings. A node opens and closes its ports together. */
 const PORTS = new Set([AMQP_PORT, ...Object.values(PROTOCOL_PORTS)]);
@@ -130,7 +130,7 @@ export class ProxyProcess {
       const listens = context.internet.host(server).findAcceptor(AMQP_PORT) !== undefined;
       return new ProxyServer(this, server, check, listens ? 'full' : 'none');
     });
-    if (check.http !== undefined) context.markRule(CLI_45);
+    if (check.http !== undefined) context.markRule(CLI_40);
     // A proxy that has run for a while has long marked down the servers that can never pass.
     for (const server of phaseUs === null ? [] : this.servers) {
       const failure = findLastingFailure(options, server.name);

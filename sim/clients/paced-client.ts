@@ -20,7 +20,7 @@ import { publisherIdle } from '../world/records/applications.ts';
 export const BURST = 100;
 const BURST_INTERVAL_US = 1_000;
 
-const { CLI_28, CLI_32, CLI_43 } = rulesByName;
+const { CLI_28, CLI_32, CLI_39 } = rulesByName;
 
 export abstract class PacedClient extends Client {
   readonly turns: Turns;
@@ -65,7 +65,7 @@ export abstract class PacedClient extends Client {
   protected abstract get awaitsAnswer(): boolean;
 
   /**
-   * Suspends a library that only runs inside its calls (CLI-43). Publishes that follow each other within the heartbeat
+   * Suspends a library that only runs inside its calls (CLI-39). Publishes that follow each other within the heartbeat
    * timeout keep the connection alive themselves.
    */
   protected idleUntilNextTurn(): void {
@@ -74,7 +74,7 @@ export abstract class PacedClient extends Client {
     if (this.awaitsAnswer || this.turns.owed > 0 || !this.turns.areUnderWay) return;
     const durationUs = this.turns.oldestUs - this.simulation.nowUs;
     if (durationUs <= (this.connection!.heartbeatUs || Infinity)) return;
-    this.markRule(CLI_43);
+    this.markRule(CLI_39);
     const idle = this.journal.record(publisherIdle, { client: this.nameId, durationUs });
     this.circumstances.blockingHandler = this.cite(idle, { blocks_heartbeats: true });
     this.setBusy(true);

@@ -29,7 +29,7 @@ import { outputDelayed } from '../world/records/announcements.ts';
 import { DueTime } from '../world/records/due-time.ts';
 import { SECOND_US } from '../time.ts';
 
-const { CLI_42, MIR_42 } = rulesByName;
+const { CLI_38, MIR_42 } = rulesByName;
 
 export interface SettlerOwner extends OutboxContext {
   readonly requeuePacer: RequeuePacer | undefined;
@@ -164,12 +164,12 @@ export class Settler {
     this.owner.sendSmall(new BasicAck(job.lane.channel.number, job.deliveryTag, false));
   }
 
-  /** Sends a handler's answer to a delivery that needs none. The broker does not know its tag (CLI-42). */
+  /** Sends a handler's answer to a delivery that needs none. The broker does not know its tag (CLI-38). */
   answerAutoAcked(job: Job): void {
     const { lane, generation, deliveryTag, handling } = job;
     if (this.spec.answersAutoAcked !== true || handling.isSettledByHandler !== true) return;
     if (handling.settle === 'none' || handling.settle === 'crash' || generation !== lane.generation) return;
-    this.owner.markRule(CLI_42);
+    this.owner.markRule(CLI_38);
     if (handling.settle === 'ack')
       this.owner.sendSmall(new BasicAck(lane.channel.number, deliveryTag, false));
     else this.sendRejection(job, handling.settle === 'requeue', 0);

@@ -38,7 +38,7 @@ import { findTraceRoot } from './trace.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 import { pollPlanned } from '../world/records/announcements.ts';
 
-const { CLI_5, CLI_7, CLI_11, CLI_27, CLI_40, CLI_41 } = rulesByName;
+const { CLI_5, CLI_7, CLI_11, CLI_27, CLI_36, CLI_37 } = rulesByName;
 
 /** The options of a consumer that never fails and declares no queue. */
 export const PLAIN_CONSUMER = {
@@ -230,7 +230,7 @@ export abstract class Subscriber extends Client {
   }
 
   private stayUnsubscribed(subscription: ChannelSubscription): void {
-    this.markRule(CLI_41);
+    this.markRule(CLI_37);
     subscription.isCancelled = true;
     this.cite(this.recovery.begin('no_resubscribe', this.loss || this.channelError), {
       resubscribe: 'never',
@@ -554,13 +554,13 @@ export abstract class Subscriber extends Client {
     this.received(delivery, queue, channel);
   }
 
-  /** The library closes its connection before the application sees the message (CLI-40). */
+  /** The library closes its connection before the application sees the message (CLI-36). */
   private refuseBody(message: BasicMessage, { id: queue }: SourceQueue): void {
     const { journal, nodeId: node } = this;
-    this.markRule(CLI_40);
+    this.markRule(CLI_36);
     const because = journal.record(bodyRefused, { client: this.nameId, bytes: message.bodyBytes });
     if (this.spec.ack === 'auto')
-      journal.record(deliveryLost, { message, queue, node, rule: CLI_40, because });
+      journal.record(deliveryLost, { message, queue, node, rule: CLI_36, because });
     this.breakOff('Message body is too large', because);
   }
 

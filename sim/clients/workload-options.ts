@@ -36,7 +36,7 @@ export interface PublishOptions {
   readonly maxInFlight: number | null;
   /** The time without a confirm after which the publisher reconnects. Absent: it keeps waiting. */
   readonly watchdogUs?: number;
-  /** True if the connection is neither read nor kept alive between two publishes (CLI-43). */
+  /** True if the connection is neither read nor kept alive between two publishes (CLI-39). */
   readonly blocksHeartbeats?: true;
   /** True if each message begins a trace in its headers. Absent: no message does. */
   readonly trace?: boolean;
@@ -122,11 +122,11 @@ export interface ConsumeOptions extends ApplicationOptions {
   /** True if the consumer skips redelivered messages, taking the flag as proof of a repeat. Absent: it does not. */
   readonly skipsRedelivered?: boolean;
   readonly resubscribe: boolean;
-  /** True if a process subscribes only on its first channel (CLI-41). Absent: on each new one. */
+  /** True if a process subscribes only on its first channel (CLI-37). Absent: on each new one. */
   readonly subscribesOnce?: true;
-  /** The largest body that the library accepts (CLI-40). Absent: no limit. */
+  /** The largest body that the library accepts (CLI-36). Absent: no limit. */
   readonly maxBodyBytes?: number;
-  /** True if the handler's `settle` reaches the broker despite automatic acknowledgements (CLI-42). */
+  /** True if the handler's `settle` reaches the broker despite automatic acknowledgements (CLI-38). */
   readonly answersAutoAcked?: true;
   /** True if the consumer stores its offset in a stream and continues there. Absent: it starts by its arguments. */
   readonly tracksOffset?: true;

@@ -23,13 +23,13 @@ test.each([
   ['client: dotnet', '70MB', 0],
   ['client: java, max_body: 100MB', '70MB', 1],
   ['client: pika', '70MB', 1],
-])('CLI-40: with %s, a body of %s is delivered %i times', (consumer, body, delivered) => {
+])('CLI-36: with %s, a body of %s is delivered %i times', (consumer, body, delivered) => {
   const publisher = `routing_key: jobs, messages: 1, confirms: true, body: ${body}`;
   const text = describeRun(publisher, consumer, 'config: { max_message_size: 134217728 }\nsettle: 12s');
   expect(simulateResult(text).messages).toMatchObject({ confirmed: 1, delivered, drained: 1 - delivered });
 });
 
-test('CLI-40: a refused message is lost with automatic acknowledgements', () => {
+test('CLI-36: a refused message is lost with automatic acknowledgements', () => {
   const text = describeRun(`${STEADY}, body: 2kB`, 'ack: auto, max_body: 1kB, reconnect: 100ms');
   expect(simulateResult(text).scorecard.lost).toBe(10);
 });
@@ -38,7 +38,7 @@ test.each([
   ['never', 'rabbitmqctl: close_all_connections bye', 5],
   ['false', 'rabbitmqctl: close_all_connections bye', 0],
   ['never', 'kill_client: worker', 0],
-])('CLI-41: with resubscribe: %s, "%s" leaves %i messages stuck', (value, step, stuck) => {
+])('CLI-37: with resubscribe: %s, "%s" leaves %i messages stuck', (value, step, stuck) => {
   const text = describeRun(STEADY, `client: java, resubscribe: ${value}`, `chaos: [{ at: 4800ms, ${step} }]`);
   const { scorecard } = simulateResult(text);
   expect(scorecard.stuck).toBe(stuck);
@@ -50,7 +50,7 @@ test.each([
   ['auto', "{ settle: 'reject' }", 1],
   ['auto', '{}', 10],
   ['manual', "{ settle: 'ack' }", 10],
-])('CLI-42: with ack: %s, a handler that returns %s gets %i messages', (ack, result, delivered) => {
+])('CLI-38: with ack: %s, a handler that returns %s gets %i messages', (ack, result, delivered) => {
   writeFileSync(inFolder('handler.cjs'), `module.exports = () => (${result});`);
   const file = inFolder('settling.yaml');
   writeFileSync(
@@ -68,13 +68,13 @@ test.each([
   ['client: pika, heartbeat: 0', 6],
   ['client: pika, heartbeat: 2s, blocks_heartbeats: false', 6],
   ['client: go, heartbeat: 2s', 6],
-])('CLI-43: with %s, a publisher that pauses for 10 s gets %i of 6 confirms', (keys, confirmed) => {
+])('CLI-39: with %s, a publisher that pauses for 10 s gets %i of 6 confirms', (keys, confirmed) => {
   const publisher = `routing_key: jobs, rate: 0.1/s, messages: 6, confirms: true, ${keys}`;
   const { messages } = simulateResult(describeRun(publisher, 'prefetch: 1'));
   expect(messages).toMatchObject({ published: 6, confirmed, unconfirmed_lost: 6 - confirmed });
 });
 
-test('CLI-43: an idle publisher that republishes loses nothing', () => {
+test('CLI-39: an idle publisher that republishes loses nothing', () => {
   const publisher = `routing_key: jobs, rate: 0.1/s, messages: 3, confirms: true, republish_unconfirmed: true`;
   const { messages } = simulateResult(
     describeRun(`${publisher}, client: pika, heartbeat: 2s`, 'prefetch: 1'),

@@ -15,7 +15,7 @@ chaos: [{ at: 7250ms, ${step}: till }]
 }
 
 test.each(['a', 'lb'])(
-  'NET-40: via %s, the old consumer takes every second message until heartbeats are missed',
+  'NET-35: via %s, the old consumer takes every second message until heartbeats are missed',
   (via) => {
     const consumer = `via: ${via}, ack: auto, heartbeat: 10s`;
     const result = run('half_open', consumer);
@@ -29,7 +29,7 @@ test.each([
   ['10s', 20, 30],
   ['60s', 120, 180],
 ])(
-  'NET-40: with a heartbeat timeout of %s, the old consumer stays the active one for %i to %i s',
+  'NET-35: with a heartbeat timeout of %s, the old consumer stays the active one for %i to %i s',
   (heartbeat, least, most) => {
     const consumer = `client: pika, prefetch: 5, heartbeat: ${heartbeat}`;
     const { messages, by_workload: workloads } = run('half_open', consumer, 'x-single-active-consumer: true');

@@ -41,7 +41,7 @@ test.each([
     '',
     [...get('alarms'), 'http-check expect status 200,500-599'],
   ],
-])('CLI-45: with %s, "%s" marks down "%s"', (_check, step, servers, options) => {
+])('CLI-40: with %s, "%s" marks down "%s"', (_check, step, servers, options) => {
   expect(listDown(options, step)).toBe(servers);
 });
 
@@ -50,7 +50,7 @@ test.each([
   ['port-listener/5672', '3.10', ''],
   ['protocol-listener/amqp', '4.0', 'abc'],
   ['protocol-listener/amqp', '4.2', ''],
-])('CLI-46: while a node is silent, %s on %s marks down "%s"', (page, version, servers) => {
+])('CLI-41: while a node is silent, %s on %s marks down "%s"', (page, version, servers) => {
   expect(listDown(get(page), 'partition: [c]', 'port 15672', version)).toBe(servers);
 });
 
@@ -62,7 +62,7 @@ test.each([
   ['no credentials', get('alarms').slice(0, 1), 'port 15672', 'Layer7 wrong status, code: 401'],
   ['a page that does not exist', get('alarm'), 'port 15672', 'Layer7 wrong status, code: 404'],
   ['the port of AMQP', get('alarms'), '', 'Layer7 invalid response'],
-])('CLI-45: a check with %s lets no client in, from the start', (_mistake, options, check, reason) => {
+])('CLI-40: a check with %s lets no client in, from the start', (_mistake, options, check, reason) => {
   const result = simulateResult(write(options, '', check));
   expect(selectEvents(result, 'connection_opened')).toEqual([]);
   expect(selectEvents(result, 'proxy_refused')[0]!['reason']).toContain(reason);

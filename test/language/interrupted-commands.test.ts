@@ -11,7 +11,7 @@ settle: 5s
   return selectEvents(result, 'operator').map(({ exit }) => exit);
 }
 
-test.each(['kill: b', 'power_off: b'])('CLU-40: a command fails at the moment of "%s"', (step) => {
+test.each(['kill: b', 'power_off: b'])('CLU-38: a command fails at the moment of "%s"', (step) => {
   // The listing waits for the queue on the frozen node.
   const result = simulateResult(`rabbitmq: "4.2"
 nodes: [a, b, c]
@@ -22,7 +22,7 @@ settle: 5s
   expect(selectEvents(result, 'operator')).toMatchObject([{ exit: 69, time: 5 }]);
 });
 
-test('CLU-40: a command that stops its own node succeeds, and ends the others', () => {
+test('CLU-38: a command that stops its own node succeeds, and ends the others', () => {
   expect(listEndings('rabbitmqctl: stop, on: b')).toEqual([0, 69]);
 });
 

@@ -37,7 +37,7 @@ test.each([
   ['3.13', REMOVES, 'kill: c', 'c'],
   ['3.13', REMOVES, 'rabbitmqctl: stop_app, on: c', ''],
   ['3.12', REMOVES, 'rabbitmqctl: stop_app, on: c', 'c'],
-])('CLU-41: on %s with { %s }, "%s" removes "%s"', (version, config, step, removed) => {
+])('CLU-39: on %s with { %s }, "%s" removes "%s"', (version, config, step, removed) => {
   expect(listRemoved(version, '[a, b, c]', config, step)).toBe(removed);
 });
 
@@ -48,6 +48,6 @@ test.each([
   ['4.2', 'kill: p-0', ''],
   ['4.3.6', 'kill: p-2', 'p-2'],
   ['4.3.7', 'kill: p-2', ''],
-])('CLU-41: among pods of %s, "%s" removes "%s"', (version, step, removed) => {
+])('CLU-39: among pods of %s, "%s" removes "%s"', (version, step, removed) => {
   expect(listRemoved(version, PODS, REMOVES, step)).toBe(removed);
 });

@@ -50,51 +50,51 @@
   replacement: 'false'
   noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-32: after an overflow' }
 
-- rule: CLI-40
+- rule: CLI-36
   breaks: 'accepts a body of any size'
   file: sim/clients/subscriber.ts
   original: 'this.spec.maxBodyBytes ?? Infinity'
   replacement: 'Infinity'
-  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-40: with' }
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-36: with' }
 
-- rule: CLI-41
+- rule: CLI-37
   breaks: 'subscribes again on every new channel'
   file: sim/clients/subscriber.ts
   original: 'this.spec.subscribesOnce === true'
   replacement: 'false'
-  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-41' }
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-37' }
 
-- rule: CLI-42
+- rule: CLI-38
   breaks: 'swallows the answer to an automatically acknowledged delivery'
   file: sim/clients/attempts.ts
   original: 'this.settler.answerAutoAcked(job);'
   replacement: ''
-  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-42' }
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-38' }
 
-- rule: CLI-43
+- rule: CLI-39
   breaks: 'sends heartbeats between two publishes'
   file: sim/clients/paced-client.ts
   original: 'this.setBusy(true);'
   replacement: ''
-  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-43: with' }
+  noticed_by: { file: test/language/client-mistakes.test.ts, test: 'CLI-39: with' }
 
-- rule: CLI-45
+- rule: CLI-40
   breaks: 'answers a health check without credentials'
   file: sim/catalog/versions/probe-effects.ts
   original: 'return hasCredentials ||'
   replacement: 'return true ||'
-  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-45: a check with no credentials' }
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-40: a check with no credentials' }
 
-- rule: CLI-45
+- rule: CLI-40
   breaks: 'makes the health check for OPTIONS too'
   file: sim/catalog/versions/probe-effects.ts
   original: 'method === ''OPTIONS'' || '
   replacement: ''
-  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-45: with a check with OPTIONS' }
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-40: with a check with OPTIONS' }
 
-- rule: CLI-46
+- rule: CLI-41
   breaks: 'answers a listener check without asking the peers'
   file: sim/engine/run/node-checks.ts
   original: 'if (effect.asksPeers &&'
   replacement: 'if (false &&'
-  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-46: while a node is silent' }
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-41: while a node is silent' }

@@ -198,23 +198,23 @@
   replacement: 'true'
   noticed_by: { file: test/rabbitmq/node/versions/removed-nodes.test.ts, test: 'CLU-37' }
 
-- rule: CLU-40
+- rule: CLU-38
   breaks: 'lets a command wait for a node that is gone'
   file: sim/rabbitmq/node/rabbit-node.ts
   original: 'watchers.add(ended);'
   replacement: ''
-  noticed_by: { file: test/language/interrupted-commands.test.ts, test: 'CLU-40: a command fails at the moment' }
+  noticed_by: { file: test/language/interrupted-commands.test.ts, test: 'CLU-38: a command fails at the moment' }
 
-- rule: CLU-41
+- rule: CLU-39
   breaks: 'removes nodes that peer discovery lists'
   file: sim/rabbitmq/node/node-cleanup.ts
   original: ', ...settings.listDiscovered()]'
   replacement: ']'
-  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-41: among pods' }
+  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-39: among pods' }
 
-- rule: CLU-41
+- rule: CLU-39
   breaks: 'lets the backend for Kubernetes remove pods on 4.3.7'
   file: sim/engine/run/cleanup-settings.ts
   original: 'cleanupNeedsWholeList && listsPartOfCluster(backend)'
   replacement: 'false'
-  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-41: among pods' }
+  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-39: among pods' }

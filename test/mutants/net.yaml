@@ -171,9 +171,9 @@
   replacement: 'if (this.vm.isAlive)'
   noticed_by: { file: test/rabbitmq/broker/connections/connection.test.ts, test: 'a frozen broker reads nothing until it thaws' }
 
-- rule: NET-40
+- rule: NET-35
   breaks: 'answers the packets of a half-open connection with a reset'
   file: sim/world/network/tcp.ts
   original: 'return this.host.powered && !this.isCutOff;'
   replacement: 'return this.host.powered;'
-  noticed_by: { file: test/language/half-open.test.ts, test: 'NET-40: via a, the old consumer' }
+  noticed_by: { file: test/language/half-open.test.ts, test: 'NET-35: via a, the old consumer' }

@@ -102,10 +102,10 @@ CLI-34 py-amqp gives up on unacknowledged data
 CLI-35 A script that exits without confirms can lose its last publishes
   amqplib writes only after the application has yielded to the event loop, so "process.exit" drops everything since. pika and Bunny write each publish before they return, and lose only what the broker has not yet routed when the socket closes (BRK-37). Not modelled: what amqplib still holds because its socket is full, and the reset that unread data causes.
   amqplib 2.4, pika 1.2 and Bunny 2.19, against RabbitMQ 4.2.5 | observed
-CLI-45 An HTTP health check needs an answer
+CLI-40 An HTTP health check needs an answer
   With "option httpchk", a server fails if it does not answer within the check interval, so a frozen node is marked down. The management API answers 401 without credentials. It answers 200 to OPTIONS, HAProxy's default method, without making the check. Maintenance mode closes the HTTP ports too. An isolated node passes the health checks for as long as its application runs.
   HAProxy 2.6, rabbit_web_dispatch_access_control:is_authorized/5, rabbit_maintenance:suspend_all_client_listeners/0 | observed
-CLI-46 The listener checks wait for silent peers
+CLI-41 The listener checks wait for silent peers
   From 3.11 on, the health check "port-listener" collects the listeners of all running nodes, as "protocol-listener" does before 4.1.1. While a peer is silent and not yet declared down, the check hangs on every node, so a proxy marks all of them down.
   rabbit_networking:active_listeners/0, rabbit_nodes:list_running/0 | observed
 `;

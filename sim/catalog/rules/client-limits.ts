@@ -37,16 +37,16 @@ SP-10 Frame size limit
 A1-18 The session window of a receiver
   rhea takes 2,048 deliveries, counted from the oldest unsettled one. The broker's session holds back what the queue sends beyond that, and other receivers get the rest.
   rabbit_amqp_session:send_pending/1, rhea session.js | observed
-CLI-40 A library refuses a large delivery
+CLI-36 A library refuses a large delivery
   The Java client, from 5.18, and the .NET client close their connection when a body exceeds 64 MiB. The application never sees the message. The broker requeues it, so it closes the next connection too, until a delivery limit removes it.
   Java client CommandAssembler.consumeHeaderFrame, .NET client CommandAssembler.ParseHeaderFrame
-CLI-41 Consumers end with their channel
+CLI-37 Consumers end with their channel
   A new connection or channel has no consumers. An application that reconnects without subscribing again looks healthy, and receives nothing.
   Java client 5.0 without topology recovery | observed
-CLI-42 Acknowledging an automatically acknowledged delivery
+CLI-38 Acknowledging an automatically acknowledged delivery
   The broker keeps no tag for such a delivery. If the handler acknowledges or rejects it, the broker closes the channel with 406 (unknown delivery tag).
   rabbit_channel:collect_acks/3 | observed
-CLI-43 An idle publisher sends no heartbeats
+CLI-39 An idle publisher sends no heartbeats
   pika's BlockingConnection, py-amqp and php-amqp only run inside their calls. If the application waits for long between two publishes, the broker closes the connection, and the next publish fails.
   pika 1.2 BlockingConnection, rabbit_heartbeat | observed
 `;

@@ -90,10 +90,10 @@ CLU-29 Startup waits for the global name servers
 CLU-31 How an operator policy combines with a user's
   The lower limit applies, but the wider replication: "all" prevails over "exactly", that over "nodes", and the larger "ha-params" or "target-group-size" over the smaller. For other keys, the operator's value applies. Operators can set "ha-mode" from RabbitMQ 3.11.10 on, and "overflow" from 3.12.7.
   rabbit_policies:merge_policy_value/3, rabbit_mirror_queue_misc:merge_policy_value/3, rabbit_quorum_queue:merge_policy_value/3 | observed
-CLU-40 A command ends with its node
+CLU-38 A command ends with its node
   A command line tool only waits for a remote call. If the node's VM ends first, the tool reports at once that the node is down, and exits with 69. What the command had done by then stays done.
   RabbitMQCtl.format_error/3 (badrpc, nodedown) | observed
-CLU-41 Node cleanup removes members that peer discovery does not list
+CLU-39 Node cleanup removes members that peer discovery does not list
   With "only_log_warning = false", each node forgets the unreachable members that its backend does not list, every 60 s. Kubernetes lists the pods with an address, and from 4.1 on only the first pod. From 4.3.7 on, Kubernetes, Consul and etcd only get a warning.
   rabbit_peer_discovery_cleanup:maybe_cleanup/2, rabbit_peer_discovery_k8s:list_nodes/0 | observed
 `;

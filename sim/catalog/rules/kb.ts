@@ -174,7 +174,7 @@ KB-HAZ-24 loss: Node cleanup removes a pod that is only restarting
   When: "cluster_formation.node_cleanup.only_log_warning = false" is set, and a pod is down during one of the checks
   What: The pod is removed from the cluster along with its queues, and cannot rejoin
   Prevented by: "only_log_warning = true", omitting the setting, or RabbitMQ 4.3.7
-  Follows from: CLU-4 CLU-41
+  Follows from: CLU-4 CLU-39
 KB-HAZ-25 stall: Every deployment generates a new Erlang cookie
   When: A Helm chart generates a new cookie on every deployment, because none is set
   What: The other pods reject the first updated pod, and the update stalls

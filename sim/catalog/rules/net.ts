@@ -93,7 +93,7 @@ NET-33 The broker discards unsent data when it closes a socket
 NET-34 A reader takes turns with its channels
   A reader parses a backlog frame by frame while its channels run. Credit from queues and mirrors therefore reaches a channel between those publishes, and not behind all of them.
   rabbit_reader:recvloop/4
-NET-40 A half-open connection keeps its consumers
+NET-35 A half-open connection keeps its consumers
   A device on the way can reset a connection for the client alone, and drop the broker's packets from then on. The client reconnects, but the broker keeps the old connection until it misses the heartbeats, or until TCP gives up on unacknowledged data. Meanwhile the old consumers get deliveries up to their prefetch, stay the single active or exclusive consumer, and exclusive queues stay locked. With automatic acknowledgements, those deliveries are lost.
   Linux TCP, rabbit_heartbeat:start_heartbeat_receiver/4 | observed
 `;

@@ -1,4 +1,4 @@
-/** The largest message bodies that client libraries accept by default (CLI-40). */
+/** The largest message bodies that client libraries accept by default (CLI-36). */
 
 export interface InboundBodyLimit {
   readonly bytes: number;

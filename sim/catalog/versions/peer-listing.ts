@@ -1,4 +1,4 @@
-/** Which nodes a backend of peer discovery lists when node cleanup asks it (CLU-41). */
+/** Which nodes a backend of peer discovery lists when node cleanup asks it (CLU-39). */
 import { isSeededByFirstPod } from './in-kubernetes.ts';
 
 export const NODE_CLEANUP = {

@@ -20,7 +20,7 @@ export interface ProbeEffect {
   readonly failsOn?: readonly ProbedCondition[];
   /** It can fail on a healthy node because another node is down. */
   readonly dependsOnPeers?: true;
-  /** It first asks every connected member whether it runs, and so waits for a silent one (CLI-46). */
+  /** It first asks every connected member whether it runs, and so waits for a silent one (CLI-41). */
   readonly asksPeers?: true;
   /** It passes once the cluster has its target number of members (KB-44). */
   readonly countsMembers?: true;
@@ -178,7 +178,7 @@ export interface HttpRequest {
 export const HTTP_STATUS = { ok: 200, unauthorized: 401, notFound: 404, unavailable: 503 } as const;
 
 /**
- * The status with which a running node answers without making a check (CLI-45). Null: it makes the check of the page,
+ * The status with which a running node answers without making a check (CLI-40). Null: it makes the check of the page,
  * and answers `ok` or `unavailable`.
  */
 export function findFixedStatus(

@@ -194,8 +194,8 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
   ...['PAR-39', 'PAR-40', 'PAR-41'].map(
     (rule) => [rule, ({ metadataStore }: Version) => metadataStore === 'mnesia'] as const,
   ),
-  ...['CLI-45', 'CLU-40', 'CLU-41', 'NET-40'].map((rule) => [rule, () => true] as const),
-  ['CLI-46', ({ name }) => compareVersions(name, '3.11') >= 0],
+  ...['CLI-40', 'CLU-38', 'CLU-39', 'NET-35'].map((rule) => [rule, () => true] as const),
+  ['CLI-41', ({ name }) => compareVersions(name, '3.11') >= 0],
   ['V44-1', ({ name }) => compareVersions(name, '4.3') >= 0],
   ['V44-2', (version) => version.placesMembersByTag],
   ['V40-5', ({ quorumMachine }) => quorumMachine >= 5],

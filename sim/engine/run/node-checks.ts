@@ -175,7 +175,7 @@ export class NodeChecks {
     });
   }
 
-  /** A node opens and closes the ports of its plugins together with that of AMQP, also for maintenance (CLI-45). */
+  /** A node opens and closes the ports of its plugins together with that of AMQP, also for maintenance (CLI-40). */
   accepts(port: number): boolean {
     if (VM_PORTS.includes(port)) return !this.node.faults.isDown;
     const isListening = this.internet.host(this.node.name).findAcceptor(5672) !== undefined;

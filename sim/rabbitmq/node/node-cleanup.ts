@@ -1,4 +1,4 @@
-/** `cluster_formation.node_cleanup`: a node removes the unreachable members that peer discovery does not list (CLU-41). */
+/** `cluster_formation.node_cleanup`: a node removes the unreachable members that peer discovery does not list (CLU-39). */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { NODE_CLEANUP } from '../../catalog/versions/peer-listing.ts';
 import { perform, wait, type Task } from '../../kernel/task.ts';
@@ -8,7 +8,7 @@ import { cite } from '../../world/records/reasons.ts';
 import type { ApplicationMaster } from './application.ts';
 import type { MembershipCommands } from './metadata-store.ts';
 
-const { CLU_41 } = rulesByName;
+const { CLU_39 } = rulesByName;
 
 /** Only a cleanup that removes nodes has settings. One that logs warnings changes nothing. */
 export interface CleanupSettings {
@@ -52,7 +52,7 @@ function* keepChecking(
 
 function listUnknownPeers({ context }: ApplicationMaster, settings: CleanupSettings): readonly string[] {
   const { database, vm, node, config } = context;
-  vm.markRule(CLU_41);
+  vm.markRule(CLU_39);
   const reachable = config.cleanupSparesConnectedNodes ? vm.connectedNodes() : database.runningNodes();
   const spared = new Set([node, ...reachable, ...settings.listDiscovered()]);
   return database.members().filter((member) => !spared.has(member));

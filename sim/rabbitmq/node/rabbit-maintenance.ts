@@ -38,7 +38,7 @@ import { rebalance } from './rebalance.ts';
 import { isReplicated } from '../broker/queue-facts.ts';
 import { listRecords } from '../metadata/database.ts';
 
-const { BRK_56, CLI_46, KB_66 } = rulesByName;
+const { BRK_56, CLI_41, KB_66 } = rulesByName;
 
 /** The explanation that clients get when `drain` closes their connection. */
 const EXPLANATION = 'Node was put into maintenance mode';
@@ -130,10 +130,10 @@ export class RabbitMaintenance extends ApplicationCommands {
     ];
   }
 
-  /** Waits until the connected members have said whether they run, as `rabbit_nodes:list_running/0` does (CLI-46). */
+  /** Waits until the connected members have said whether they run, as `rabbit_nodes:list_running/0` does (CLI-41). */
   askPeers(done: Done): void {
     this.change(done, ({ database, vm }, steps, over) => {
-      vm.markRule(CLI_46);
+      vm.markRule(CLI_41);
       const peers = vm.connectedNodes().filter((node) => database.members().includes(node));
       steps.callNodes(peers, () => true, over, ANSWER_LIMIT_US);
     });

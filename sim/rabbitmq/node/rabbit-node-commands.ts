@@ -31,7 +31,7 @@ import type { RabbitNode } from './rabbit-node.ts';
 import { RabbitUsers, RabbitVirtualHosts } from './rabbit-virtual-hosts.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
 
-const { CLU_30, CLU_40 } = rulesByName;
+const { CLU_30, CLU_38 } = rulesByName;
 
 /** The commands as the tools see them. */
 export type NodeCommands = Public<RabbitNodeCommands>;
@@ -71,14 +71,14 @@ export class RabbitNodeCommands extends ApplicationCommands {
     return vm.isFrozen ? 'frozen' : 'running';
   }
 
-  /** Calls `lost` if the VM ends while a tool waits for its answer (CLU-40). Returns a function that ends the wait. */
+  /** Calls `lost` if the VM ends while a tool waits for its answer (CLU-38). Returns a function that ends the wait. */
   awaitAnswer(lost: () => void): () => void {
     const { vm } = this.node;
     if (vm === null) return () => {};
     let isAnswered = false;
     const unwatch = this.node.watchVm(() => {
       if (isAnswered) return;
-      vm.markRule(CLU_40);
+      vm.markRule(CLU_38);
       lost();
     });
     return () => {

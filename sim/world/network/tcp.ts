@@ -28,7 +28,7 @@ import { addCause, type SilenceEnd, silenceEnded, Wait } from '../records/reason
 
 export type { CloseReason, TcpOptions, TcpOwner } from './tcp-owner.ts';
 
-const { NET_30, NET_31, NET_33, NET_40 } = rulesByName;
+const { NET_30, NET_31, NET_33, NET_35 } = rulesByName;
 
 /** Takes a new connection when the TCP handshake is complete. */
 export type Acceptor = (end: TcpEnd) => void;
@@ -84,7 +84,7 @@ export class NetworkHost {
     return ends.length > 0;
   }
 
-  /** A device on the way to this machine resets the ends here, and drops their packets from then on (NET-40). */
+  /** A device on the way to this machine resets the ends here, and drops their packets from then on (NET-35). */
   resetOwnEndsTo(machine: string, because: number): boolean {
     const ends = [...this.ends].filter((end) => end.peerHost.name === machine);
     for (const end of ends) end.resetAlone(because);
@@ -467,7 +467,7 @@ export class TcpEnd implements StreamEnd {
 
   /** Ends the connection for this end alone. No packet passes any more, so the other end is not notified. */
   resetAlone(because: number): void {
-    this.stack.markRule(NET_40);
+    this.stack.markRule(NET_35);
     this.isCutOff = true;
     this.ending = 'reset';
     this.vanish(because);

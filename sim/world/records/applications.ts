@@ -104,7 +104,7 @@ export const declarationAnswered = record(
 );
 /** An answer has arrived after its call had ended. */
 export const lateReply = record('late_reply', 'workload', takes<{ workload: ClientName }>());
-/** A publisher leaves its library idle for `duration`, so that it sends no heartbeats (CLI-43). */
+/** A publisher leaves its library idle for `duration`, so that it sends no heartbeats (CLI-39). */
 export const publisherIdle = record('publisher_idle', 'client duration');
-/** A library closes its connection, because a delivery has a body of `bytes`, which is too large for it (CLI-40). */
+/** A library closes its connection, because a delivery has a body of `bytes`, which is too large for it (CLI-36). */
 export const bodyRefused = record('body_refused', 'client bytes');

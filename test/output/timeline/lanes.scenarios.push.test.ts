@@ -240,7 +240,7 @@ describe('notes', () => {
 
   test('a guess always shows, but limits of the model are left to --details beside a loss', () => {
     const { result, screen, details } = answer({ ...old, ...outage });
-    expect(screen).toMatch(/\nCaveats\n {2}Assumed: The rate\.\n$/);
+    expect(screen).toMatch(/\nCaveats\n {2}Assumed: The rate; RabbitMQ 3\.6 is 3\.10 .*\n(?: {4}.*\n)*$/);
     expect(result.answer.limits!.length).toBeGreaterThan(0);
     for (const { text } of result.answer.limits!) expect(details).toContain(text);
   });

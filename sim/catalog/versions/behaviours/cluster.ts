@@ -234,7 +234,7 @@ export const cluster = {
   }),
   /** True: node cleanup spares a member whose VM is connected. False: only one whose Mnesia runs. */
   cleanupSparesConnectedNodes: defineRow({
-    rules: ['CLU-41'],
+    rules: ['CLU-39'],
     source: 'rabbit_peer_discovery_cleanup:unreachable_nodes',
     in: {
       '3.10': read(false, 'v3.10.8'),
@@ -250,7 +250,7 @@ export const cluster = {
   }),
   /** True: node cleanup only logs a warning if its backend may omit members that are alive. */
   cleanupNeedsWholeList: defineRow({
-    rules: ['CLU-41'],
+    rules: ['CLU-39'],
     source: 'rabbit_peer_discovery_cleanup:effective_warn_only',
     in: {
       '3.10': read(false, 'v3.10.8'),

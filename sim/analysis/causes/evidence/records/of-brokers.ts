@@ -62,7 +62,7 @@ export const BROKER_TRAITS = [
   })),
   defineTraits(cluster.partitionDetected, detailOfNode),
   defineTraits(cluster.forcedBoot, detailOfNode),
-  defineTraits(cluster.cleanupBegan, ({ node, peer }) => ({ actor: node, identity: peer, rule: 'CLU-41' })),
+  defineTraits(cluster.cleanupBegan, ({ node, peer }) => ({ actor: node, identity: peer, rule: 'CLU-39' })),
   defineTraits(cluster.memberForgotten, ({ by }) => ({ actor: by, isDetail: true })),
   defineTraits(cluster.alarmSet, ({ node, resource }) => ({
     actor: node,

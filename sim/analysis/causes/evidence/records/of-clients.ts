@@ -93,10 +93,10 @@ export const CLIENT_TRAITS = [
   })),
   defineTraits(applications.publisherIdle, ({ client }) => ({
     actor: client,
-    rule: 'CLI-43',
+    rule: 'CLI-39',
     isOrigin: true,
   })),
-  defineTraits(applications.bodyRefused, ({ client }) => ({ actor: client, rule: 'CLI-40', isOrigin: true })),
+  defineTraits(applications.bodyRefused, ({ client }) => ({ actor: client, rule: 'CLI-36', isOrigin: true })),
   defineTraits(applications.pingHeldUp, ({ client }) => ({ actor: client, rule: 'MJ-7', isOrigin: true })),
   defineTraits(applications.deliveryDeferred, ({ client, durationUs }) => ({
     actor: client,
