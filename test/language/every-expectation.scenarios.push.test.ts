@@ -123,7 +123,8 @@ test('every other key has an example', () => {
     listKeys(...path).flatMap((key) => (others.includes(key) ? [] : `${name}${key}`));
   const ofMetrics = [...COLUMNS, 'messages', 'availability', 'workloads', 'queues', 'work', 'resources'];
   const wanted = [
-    ...below('', [], [...ofMetrics, 'at', 'timeline', 'series', 'causes', 'hazard']),
+    // `when` only selects other keys, and has tests of its own.
+    ...below('', [], [...ofMetrics, 'at', 'timeline', 'series', 'causes', 'hazard', 'when']),
     // The known gaps of the model have tests of their own.
     ...[...proofGapKinds, ...coverageGapKinds]
       .filter((kind) => !isKnownGap(kind))

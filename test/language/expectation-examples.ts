@@ -95,6 +95,7 @@ const PROOF_GAPS = {
   idle_consumer: `${SINGLE.replace('queues: [', 'queues: [{ name: r }, ')}\n  - { name: idle, consume: { queue: r } }`,
   idle_fault: `${SINGLE}\nchaos: [{ at: 2s, rabbitmqctl: purge_queue other }]`,
   idle_policy: `${SINGLE}\npolicies: [{ name: p, pattern: other, definition: { max-length: 1 } }]`,
+  unsettled: `${SINGLE.replace('nodes: [a]', 'nodes: [a, b]')}\nchaos: [{ at: 2s, partition: [[a], [b]] }]\nsettle: 5s`,
   refused_definition: `${SINGLE}\ndefinitions: test/language/refused-policy.json`,
 };
 const COVERAGE_GAPS = {

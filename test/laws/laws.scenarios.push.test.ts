@@ -18,7 +18,7 @@ test('a seeded sample of incidents meets every law, and breaks none', () => {
 
 describe('the generator', () => {
   test('takes the values of a key from its type', () => {
-    expect(listSchemaValues('workloads.consume.resubscribe')).toEqual([true, false]);
+    expect(listSchemaValues('workloads.consume.resubscribe')).toEqual([true, false, 'never']);
     expect(listSchemaValues('workloads.consume.reconnect')).toEqual(['never', '2s', '5s', '20s']);
     expect(listSchemaValues('queues.declare_on')).toEqual([]);
   });

@@ -23,7 +23,7 @@ function writeBusy(file: string, killAt: string, rest = ''): string {
   return fileWith(
     file,
     `${SETUP}workloads:
-  - { name: till, publish: { routing_key: slips, rate: 2/s, stop: 20s, confirms: true, persistent: false } }
+  - { name: till, publish: { routing_key: slips, rate: 2/s, stop: 20s, confirms: true, republish_unconfirmed: true } }
   - { name: clerk, consume: { queue: slips, prefetch: 5 } }
 chaos: [{ at: ${killAt}, kill: mq1, for: 3s }]
 ${rest}`,
@@ -37,7 +37,7 @@ async function print(...words: readonly string[]): Promise<string> {
 describe.each(['default', 'dot', 'junit', 'tap', 'github'])('the reporter %s', (reporter) => {
   test('states the problem, its cause and the accepting line, in this order', async () => {
     const out = (await print('test', lossy, '--reporter', reporter)).replaceAll(/\s+/g, ' ');
-    expect(out).toMatch(/messages were lost.*why.*mq1.*accept:? "?expect: \{ lost: /i);
+    expect(out).toMatch(/messages were lost.*why.*mq1.*accept:? "?expect: \{ [^}]*lost: /i);
   });
 
   test('gives no all-clear to a run that proves too little', async () => {

@@ -140,6 +140,7 @@ test('a binding that a later publisher needs does not move past its start', asyn
   const file = fileWith(
     'migration.yaml',
     `name: migration
+rabbitmq: "4.2"
 nodes: [mq1]
 exchanges: [{ name: events, type: fanout }]
 queues: [{ name: jobs, type: quorum }]
