@@ -95,7 +95,6 @@ const PROOF_GAPS = {
   idle_consumer: `${SINGLE.replace('queues: [', 'queues: [{ name: r }, ')}\n  - { name: idle, consume: { queue: r } }`,
   idle_fault: `${SINGLE}\nchaos: [{ at: 2s, rabbitmqctl: purge_queue other }]`,
   idle_policy: `${SINGLE}\npolicies: [{ name: p, pattern: other, definition: { max-length: 1 } }]`,
-  unsettled: `${SINGLE.replace('nodes: [a]', 'nodes: [a, b]')}\nchaos: [{ at: 2s, partition: [[a], [b]] }]\nsettle: 5s`,
   refused_definition: `${SINGLE}\ndefinitions: test/language/refused-policy.json`,
 };
 const COVERAGE_GAPS = {
@@ -126,6 +125,11 @@ export const OTHER_KEYS: readonly (readonly [key: string, setup: string, expecta
   ['processed', CLASSIC, 'processed: ("= total"|"< total")'],
   ['accept.no_version', CLASSIC, 'accept: (no_version|risk)'],
   ['accept.idle_expectation', CLASSIC, 'messages: { published: ">= 0" }, accept: (idle_expectation|risk)'],
+  [
+    'accept.unsettled',
+    `${SINGLE.replace('nodes: [a]', 'nodes: [a, b, c]')}\nchaos: [{ at: 2s, partition: [c] }]\nsettle: 5s`,
+    'guarantee: at_least_once, other_damage: any, accept: (unsettled|risk)',
+  ],
   ...Object.entries(PROOF_GAPS).map(
     ([kind, setup]) => [`accept.${kind}`, setup, `strict: true, accept: (${kind}|risk)`] as const,
   ),

@@ -19,11 +19,11 @@ chaos: [{ at: 5s, kill: mq1, for: 2s }]
 `,
 );
 
-function writeBusy(file: string, killAt: string, rest = ''): string {
+function writeBusy(file: string, killAt: string, rest = '', publish = 'persistent: false'): string {
   return fileWith(
     file,
     `${SETUP}workloads:
-  - { name: till, publish: { routing_key: slips, rate: 2/s, stop: 20s, confirms: true, republish_unconfirmed: true } }
+  - { name: till, publish: { routing_key: slips, rate: 2/s, stop: 20s, confirms: true, ${publish} } }
   - { name: clerk, consume: { queue: slips, prefetch: 5 } }
 chaos: [{ at: ${killAt}, kill: mq1, for: 3s }]
 ${rest}`,
@@ -58,6 +58,7 @@ describe('a pass', () => {
     'sound.yaml',
     '5250ms',
     'config: { collect_statistics: fine, vm_memory_calculation_strategy: legacy }\nexpect: { lost: 0 }\n',
+    'republish_unconfirmed: true',
   );
   const ALLOWED = /longest outage [\d.]+ s, .*\d+ never sent; not modelled: .*vm_memory_calculation_strategy/;
 
