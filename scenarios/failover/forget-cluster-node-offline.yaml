@@ -27,6 +27,7 @@ chaos:
 settle: 15s
 
 expect:
+  not_recovered: 2 # both publishers only know rabbit1
   messages: { published: 7, confirmed: 7, delivered: 5, confirmed_lost: 2, duplicated: 0, drained: 0 }
   workloads:
     early: { confirmed_lost: 0 }

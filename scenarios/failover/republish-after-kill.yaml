@@ -24,6 +24,7 @@ chaos:
 settle: 15s
 
 expect:
+  accept: extra_duplicates # at this rate, a real crash also loses a few acknowledgements
   messages:
     published: 3000
     publishes: { min: 3000, max: 3100 } # at most the messages in flight are republished
