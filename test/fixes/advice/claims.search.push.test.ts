@@ -46,7 +46,7 @@ const QUORUM = '{ name: q, type: quorum, declare_on: n1 }';
 test('a crash between two publishes gets confirms, with the table of a crash during one', () => {
   const { answer, advice } = advise(cluster(QUORUM, 'via: [n1, n2, n3]', 'at: 5.2s, kill: n1'));
   expect(answer.claims).toMatchObject([
-    { kind: 'worse', measure: 'lost', runs: [{ command: expect.stringContaining('chaos.0.at=5.5s') }] },
+    { kind: 'worse', measure: 'lost', runs: [{ command: expect.stringMatching(/chaos\.0\.at=5\.500\d*s/) }] },
   ]);
   expect(advice.set).toContain('workloads.desk.publish.confirms=true');
 });
