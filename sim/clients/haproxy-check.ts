@@ -43,7 +43,7 @@ export interface ServerEndpoints {
   findUsualStatus(server: string, port: number, request: HttpRequest): number;
   /** A node that hangs never calls `answer`. */
   request(server: string, port: number, request: HttpRequest, answer: (status: number) => void): void;
-  /** The record of an alarm or a lost peer, which can make a page fail; 0 if there is none. Only for journal records. */
+  /** The record of an alarm or a lost peer, which can make a page fail; 0 if none. Only for the journal. */
   findTrouble(server: string): number;
 }
 

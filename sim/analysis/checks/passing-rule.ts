@@ -10,8 +10,8 @@
  * - a gap: something that the run did not test, such as a fault that met no traffic (except `STRICT_ONLY_GAPS`)
  *
  * Duplicates, waits that end, and other refusals, of which the publisher knows, pass by default, and fail under
- * `strict`. Damage that an expectation names is judged by that expectation instead. `other_damage: any` turns this rule off, unless the
- * check would then test nothing.
+ * `strict`. Damage that an expectation names is judged by that expectation instead. `other_damage: any` turns this
+ * rule off, unless the check would then test nothing.
  *
  * This file only adds checks to the written ones. `../reach-verdict.ts` adds the faults that never happened, and
  * `decideVerdict` in sim/output/single-run/run-result.ts makes the final decision: `unknown` if a limit aborted the

@@ -31,7 +31,7 @@ function findUnsettled(
 ): readonly FoundGap[] {
   // A long TTL or delay may outlast any run. If a consumer waits for such a message, that counts as stuck.
   const changes = (unsettled?.pending ?? []).filter(({ kind }) => kind !== 'timeout' && kind !== 'delay');
-  // Messages that keep moving between queues look like a backlog that stands still, which ends a run.
+  // Messages that keep moving between queues look like a constant backlog, which ends a run.
   const hasEnded = pendingWork?.hasEndlessTraffic === false && workloads.some(isOriginator);
   const moving = new Set(
     work.groups.flatMap(({ reason, queue }) =>

@@ -33,7 +33,10 @@ import { claimsNoLoss, selectKeptExpectations } from '../../commands/verify/kept
 import type { FieldTable } from '../../scenario/model.ts';
 
 export interface VerifyOptions extends SetOptions {
-  /** The number of seeds of each configuration. By default the scenario's `seeds`, or else 5 if it has a fault or anything random. */
+  /**
+   * The number of seeds of each configuration. By default the scenario's `seeds`, or else 5 if it has a fault or
+   * anything random.
+   */
   readonly seeds?: number;
   /** The first seed; by default the scenario's own. */
   readonly seed?: number;

@@ -22,7 +22,8 @@ export const borrowedParts: readonly BorrowedPart[] = [
   {
     name: 'Khepri',
     rules: ['K'],
-    // The stream coordinator detects failures as Khepri does (K-8), and blank nodes discover peers (K-20), on either store.
+    // The stream coordinator detects failures as Khepri does (K-8), and blank nodes discover peers (K-20),
+    // on either store.
     except: ['K-8', 'K-20', 'K-38'],
     isBorrowedBy: {
       '3.10': false,

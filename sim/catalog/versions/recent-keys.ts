@@ -1,6 +1,6 @@
 /**
- * Keys of `rabbitmq.conf` that came after 4.3.5, by their first series, in the notation of `rabbitmq-keys.ts`. They were
- * read in the schemas of 4.3.9 and 4.4.2.
+ * Keys of `rabbitmq.conf` that came after 4.3.5, by their first series, in the notation of `rabbitmq-keys.ts`. They
+ * were read in the schemas of 4.3.9 and 4.4.2.
  */
 export const recentKeys = {
   '4.3': `

@@ -50,8 +50,9 @@ function listSharedQueues({ expect, workloads }: Scenario, { consumers }: RunFlo
 }
 
 /**
- * True for instances of one service that are written as several workloads, as is necessary if they differ in their zones
- * or addresses. They do the same job, and their names differ only in a number or a place, like `ledger-east` and `ledger-west`.
+ * True for instances of one service that are written as several workloads, as is necessary if they differ in their
+ * zones or addresses. They do the same job, and their names differ only in a number or a place, like `ledger-east` and
+ * `ledger-west`.
  */
 function areInstances(workloads: readonly Workload[]): boolean {
   const countDistinct = (read: (workload: Workload) => string | undefined): number =>

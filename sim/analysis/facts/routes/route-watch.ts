@@ -1,6 +1,6 @@
 /**
- * Notes when a message last passed each part of its route. With `shop → orders → billing → invoices`, "shop" and the
- * service "billing" are senders, and each has one leg. `judge-routes.ts` reads these times.
+ * Notes when a message last passed each part of its route. With `shop → orders → billing → invoices`, "shop"
+ * and the service "billing" are senders, and each has one leg. `judge-routes.ts` reads these times.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
