@@ -4,10 +4,10 @@
 // - Harm that never happens without steps names a step.
 import { expect, test } from 'vitest';
 import type { CauseSummary } from '../../sim/analysis/result/result.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { share } from '../share.ts';
 import { type BundledFile, bundledPaths, isIncident } from '../../bench/shared/bundled-file.ts';
+import { simulate } from '../simulation.ts';
 import { putOff, addDecoys, replaceSteps } from './decoys.ts';
 
 /** The scenarios of hazards have the same causes as the incidents. */

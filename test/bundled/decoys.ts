@@ -1,8 +1,8 @@
 // Adds decoys to scenarios: steps without any effect, such as refused commands, cuts that no node notices, a queue
 // without traffic, and an idle client. Decoys come before the load, so the scenario is delayed to make room for them.
 import { fixEnd, Schedule } from '../../sim/engine/run/schedule.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { ChaosRow, Scenario } from '../../sim/scenario/model.ts';
+import { loadText } from '../simulation.ts';
 
 const LEAD_US = 10_000_000;
 /** The first line number of decoys, larger than the line numbers of any scenario. */

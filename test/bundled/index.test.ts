@@ -7,8 +7,8 @@ import { FIRST_SCENARIOS, SCENARIO_FOLDERS } from '../../sim/commands/explain/sc
 import { hazards } from '../../sim/catalog/rules/registry.ts';
 import { notShown } from '../../sim/catalog/rules/rule-status.ts';
 import { readHazardDemoFiles } from '../../sim/commands/gallery/hazard-demos.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import { bundledPaths } from '../../bench/shared/bundled-file.ts';
+import { loadFile } from '../simulation.ts';
 import { SHARDS } from './shards.ts';
 
 const demos = readHazardDemoFiles();

@@ -1,9 +1,9 @@
 // Promise: the answer to a bundled system fits a screen, and shows everybody who was affected.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { loadScenario } from '../../sim/inputs/load.ts';
 import { isAffected } from '../../sim/analysis/result/service-tree.ts';
+import { simulate } from '../simulation.ts';
 import { perform } from '../app/cli/captured.ts';
 
 test.each(readdirSync('scenarios/systems').filter((name) => name.endsWith('.yaml')))('%s', async (name) => {

@@ -3,8 +3,7 @@ import { expect, test } from 'vitest';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { placePins } from '../../reports/views/pin-band.ts';
 import { frameWholeRun, pinWhy } from '../../reports/views/scene.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
+import { loadFile, simulate } from '../simulation.ts';
 
 const run = simulate(loadFile('scenarios/tour/tour.yaml')[0]!, { forReport: true });
 

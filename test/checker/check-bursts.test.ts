@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { getClusterAt } from '../../reports/replay/frame.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkBursts } from '../../bench/checker/check-bursts.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
+import { loadText } from '../simulation.ts';
 import { summariseWaitCauses } from '../analysis/summarise-wait-causes.ts';
 
 function record(lines: string) {

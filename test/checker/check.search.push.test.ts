@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
 import { createAnswer } from '../../sim/output/words/create-answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkAdvice } from '../../bench/checker/check-advice.ts';
 import { checkBlame } from '../../bench/checker/check-blame.ts';
 import { checkImpact } from '../../bench/checker/check-problem.ts';
@@ -13,6 +12,7 @@ import { RunRecording } from '../../bench/checker/recording.ts';
 import { splitSentences } from '../../bench/checker/sentences.ts';
 import type { Violation } from '../../bench/checker/violation.ts';
 import { checkChain } from '../../bench/checker/check-chain.ts';
+import { loadText } from '../simulation.ts';
 
 /** Runs the scenario when a test first asks for it. */
 function lazily(text: string): () => RunRecording {

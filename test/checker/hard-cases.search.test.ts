@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkRun } from '../../bench/checker/check.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
+import { loadText } from '../simulation.ts';
 
 const folder = path.join(import.meta.dirname, 'hard-cases');
 

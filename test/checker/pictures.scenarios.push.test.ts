@@ -5,12 +5,11 @@ import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayNode } from '../../reports/replay/replay.ts';
 import { getRoleAt } from '../../reports/replay/node-words.ts';
 import type { QueueLane } from '../../sim/output/report-data/format/run-report.ts';
-import { loadFile, loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { openTrace } from '../../bench/checker/page.ts';
 import { checkPictures } from '../../bench/checker/pictures.ts';
 import { listAffectedMessages } from '../../reports/replay/affected.ts';
+import { loadFile, loadText, simulate } from '../simulation.ts';
 
 const S = 1_000_000;
 

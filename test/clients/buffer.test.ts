@@ -1,8 +1,7 @@
 // Promise: a publisher's buffer keeps what it can, and each message that it drops has a fate and a cause (CLI-28).
 import { expect, test } from 'vitest';
 import { countJobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const AMQP = 'routing_key: jobs, confirms: true';
 /** Lasts beyond the publisher's `stop`. Of its 20 messages, 15 are due meanwhile. */

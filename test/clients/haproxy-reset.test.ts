@@ -1,7 +1,6 @@
 // Promise: a session that HAProxy ends by itself loses what the server has not received, as with HAProxy 2.6.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const SHUTDOWN = 'check: inter 1s on-marked-down shutdown-sessions';
 const IDLE = 'options: [timeout client 3s]';

@@ -3,11 +3,11 @@ import path from 'node:path';
 import process from 'node:process';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { DrillResult } from '../../sim/tools/drill/drill.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { assignAddresses } from '../../sim/tools/conform/addresses.ts';
 import { observeOnRealCluster } from '../../sim/tools/conform/laboratory.ts';
 import { program } from '../build.ts';
 import { WatchedProcess } from '../../bench/shared/processes.ts';
+import { loadText } from '../simulation.ts';
 import { noteMissing } from '../real-pair.ts';
 import {
   buildExamples,

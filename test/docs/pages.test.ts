@@ -5,11 +5,11 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fillLists } from '../../bench/docs/lists.ts';
 import { CODE_BLOCK, CONTENTS_PAGE, manualPages, mapLinks, pages, sections } from '../../bench/docs/pages.ts';
-import { loadFile, loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { listAllKeys } from '../../sim/scenario/checks/schema-keys.ts';
 import { scenario } from '../../sim/scenario/schema/scenario.ts';
 import { fillTables, REFERENCE_PAGES } from '../../sim/scenario/generators/reference.ts';
+import { loadFile, loadText } from '../simulation.ts';
 import { perform } from '../app/cli/captured.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { formatPartitionCell, TABLE_FOLDER } from '../../bench/docs/partition-table.ts';
 import { readRaces } from '../../bench/races/folder.ts';
 import { toScenarioData } from '../../sim/fixes/edits/reread.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
+import { loadFile } from '../simulation.ts';
 
 function extractSetup(scenario: Scenario): object {
   const {

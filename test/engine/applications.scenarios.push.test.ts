@@ -1,9 +1,8 @@
 // The parts of an application, each in a small run. Jobs are published at time 0, and the worker starts at 1 s.
 import { writeFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { reread } from '../../sim/fixes/edits/reread.ts';
-import { loadFile, loadText } from '../../sim/scenario/load.ts';
+import { loadFile, loadText, simulate } from '../simulation.ts';
 import { inFolder } from '../file-folder.ts';
 
 interface Setup {

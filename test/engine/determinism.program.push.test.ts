@@ -6,10 +6,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import type { Printed } from './hashes-of-runs.ts';
 import { execFileSync } from '../../bench/shared/processes.ts';
+import { loadFile, simulate } from '../simulation.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { renderHtmlReport } from '../../sim/engine/html-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { deviations } from '../../bench/fast-forward/against-exact.ts';
 import { compareGraphs, drawSteadySystem } from '../../bench/fast-forward/systems.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const MIRRORED = {
   rabbitmq: '3.10',

@@ -6,10 +6,9 @@
 import { createHash } from 'node:crypto';
 import { argv, stdout, versions } from 'node:process';
 import { renderReport } from '../../reports/write-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { rehearse } from '../../sim/tools/serve/rehearse.ts';
+import { loadFile, simulate } from '../simulation.ts';
 import { type ServiceLog, services } from '../tools/serve/services.ts';
 
 /** The output of the program. */

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkHeap, listHeapWarnings } from '../../sim/engine/heap-check.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const load = (count: number, consume: string, more = '') =>
   loadText(

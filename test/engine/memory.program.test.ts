@@ -11,7 +11,7 @@ import { phase } from '../../sim/world/records/cluster.ts';
 import { copyStored } from '../../sim/world/records/messages.ts';
 import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 const MIB = 1_048_576;
 const CLUSTER = `

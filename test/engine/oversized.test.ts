@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { verify } from '../../sim/app/api/verify.ts';
 import { refuseOversized } from '../../sim/engine/oversized.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 
 const write = (publish: string, more = ''): string => `name: large

@@ -1,11 +1,10 @@
 /** Memory and disk of nodes. Large bodies keep the runs short. bench/resources compares the model with real brokers. */
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { computeNodeSizes } from '../../sim/scenario/predictions/node-sizes.ts';
 import type { NodeResources } from '../../sim/world/records/resource-metrics.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const MB = 1_000_000;
 const GIB = 2 ** 30;

@@ -1,7 +1,6 @@
 // Promise: a trial that stops early has the same figures and problems as the whole run, and nothing beyond its stage.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const [scenario] = loadText(
   'trial.yaml',

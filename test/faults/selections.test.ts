@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { describeOmittedFaults } from '../../sim/faults/omitted.ts';
 import { selectSearchFaults } from '../../sim/faults/selections/search.ts';
 import { selectSurvivalFaults } from '../../sim/faults/selections/survives.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { examined, scenarioSource } from '../tools/audit/examined.ts';
 
 const writeCluster = (nodes: string): string => `

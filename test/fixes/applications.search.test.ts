@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { load, parse } from '../../sim/inputs/load.ts';
 import { describeChange } from '../../sim/output/document/advice.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
+import { simulate } from '../simulation.ts';
 
 test.each([
   ['batch-never-fills', ['wait_batch']],

@@ -1,10 +1,9 @@
 // Advice repairs the cause that it names, and keeps no step that does damage or gains nothing.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import type { FixSearchOptions } from '../../sim/fixes/search-request.ts';
 import { addRemedies } from '../../sim/fixes/with-remedies.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { listComparedRuns } from '../../bench/checker/compared-runs.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const OWN_RUN = { variationsMax: 0 };
 

@@ -1,9 +1,9 @@
 // Advice removes the cause that "Why" cites, even where another change would give the same figures.
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { listCosts } from '../../sim/fixes/advice/step-reasons.ts';
+import { simulate } from '../simulation.ts';
 import { offerSettings } from './offered-edits.ts';
 
 function findAdvice(text: string) {

@@ -5,11 +5,11 @@ import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { applyAdvice } from '../../sim/commands/run/apply-advice.ts';
 import { compareDamage } from '../../bench/planted/damage-order.ts';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { readHazardDemoFiles } from '../../sim/commands/gallery/hazard-demos.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
+import { simulate } from '../simulation.ts';
 
 /** For each hazard, a setting that the advice or one of its alternatives has to change. */
 const preventable: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
 // Promise: the search for fixes after a large run reduces the scenario, and says what it left out.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { addRemedies } from '../../sim/fixes/with-remedies.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
+import { simulate } from '../simulation.ts';
 
 /** Searches as if the run had this many events and messages, and each trial `trialEvents`. */
 function searched(text: string, size: { events: number; published?: number; trialEvents?: number }) {

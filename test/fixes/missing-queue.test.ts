@@ -1,8 +1,8 @@
 // Promise: unroutable messages count as lost if their subscriber's queue should have been there.
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 const load = (consumer: string) =>
   parse(`name: news

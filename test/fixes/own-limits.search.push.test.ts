@@ -1,8 +1,8 @@
 // A workload can run into a limit without any fault. The answer then cites that limit, and shows the run without it.
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 function advise(text: string) {
   const [scenario] = parse(`name: limits\nrabbitmq: "4.1"\nnodes: [mq1]\n${text}`);

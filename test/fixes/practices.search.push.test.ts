@@ -2,9 +2,8 @@
 import { expect, test } from 'vitest';
 import { checkSteps } from '../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../bench/checker/commands.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { FixSearchOptions } from '../../sim/fixes/search-request.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 function advise(text: string, options: FixSearchOptions = {}) {
   const scenario = loadText('practice.yaml', `name: practice\n${text}`)[0]!;

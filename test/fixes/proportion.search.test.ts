@@ -1,11 +1,10 @@
 // Advice that cures a run is still one that an operator would sign.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { suggestUntested } from '../../sim/fixes/advice/suggest-untested.ts';
 import { describeUntested } from '../../sim/fixes/advice/untested-advice.ts';
 import type { FixSearcher } from '../../sim/fixes/search/searcher.ts';
 import { addRemedies } from '../../sim/fixes/with-remedies.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { offerSettings } from './offered-edits.ts';
 
 const REFUSED = `rabbitmq: "4.3"

@@ -2,12 +2,11 @@
 import { assert, expect, test } from 'vitest';
 import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { addRemedies } from '../../sim/fixes/with-remedies.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { type Repair, repairs } from '../../sim/catalog/rules/repairs.ts';
 import { settingRead } from '../../sim/world/records/reasons.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { type PlantedValue, badValues } from './bad-values.ts';
 
 /** The keys that the records of a run cite. A framework's key counts as the general ones that it stands for. */

@@ -1,9 +1,8 @@
 // Promise: a step is advised for what a user gains, and a higher limit comes with what catches the next excess.
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { omitWaivedTimeouts } from '../../sim/fixes/measures/waived-timeouts.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { createChange } from '../output/document/create-steps.ts';
 
 const load = (text: string) => loadText('gains.yaml', `name: gains\nrabbitmq: "4.2"\n${text}`)[0]!;

@@ -1,10 +1,10 @@
 // Promise: for every command and page that a probe can use, `check` predicts what a run does.
 import { describe, expect, test } from 'vitest';
 import { listCliCommands, onlyLooks } from '../../sim/scenario/commands.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { listProbeCaveats, predictProbe } from '../../sim/scenario/predictions/probes.ts';
 import { CLI_COMMANDS, type CliTool } from '../../sim/catalog/versions/cli-commands.ts';
 import { PROBE_PAGES } from '../../sim/catalog/versions/probe-effects.ts';
+import { loadText } from '../simulation.ts';
 import { selectEvents, simulateResult } from '../language/one-run.ts';
 
 const ALARM = '{ at: 1s, fill_memory: rabbitmq-0, for: 1h }';

@@ -1,6 +1,6 @@
 // The scenario language for services, calls and client libraries, tested through whole scenarios.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { complaintsAbout, selectEvents, simulateResult, threeNodes } from './one-run.ts';
 
 /** The consumer, service or server of a scenario, as the engine gets it. */

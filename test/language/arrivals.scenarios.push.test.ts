@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findScenarioObstacle } from '../../sim/engine/run/fast-forward/obstacles.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
+import { loadText } from '../simulation.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 const shop = (publish: string, more = '', seed = 1): string => `rabbitmq: "4.2"

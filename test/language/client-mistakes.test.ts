@@ -1,8 +1,8 @@
 // What applications get wrong about their libraries. bench/validation-methods.md has the real runs of these cases.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { loadScenario } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 import { inFolder } from '../file-folder.ts';
 import { selectEvents, simulateResult } from './one-run.ts';
 

@@ -1,8 +1,7 @@
 // A dropped connection differs from a killed process: running handlers go on.
 import { expect, test } from 'vitest';
 import { describeStep } from '../../sim/scenario/chaos/step-text.ts';
-import { loadText } from '../../sim/scenario/load.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { selectEvents } from './one-run.ts';
 
 /** At the time of the step, each of the two workers is in the middle of a job. */

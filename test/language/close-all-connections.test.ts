@@ -1,7 +1,6 @@
 // Promise: `rabbitmqctl close_all_connections` closes the connections that the real command selects.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 function listLosses(words: string) {
   const [scenario] = loadText(

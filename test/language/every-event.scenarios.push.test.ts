@@ -1,9 +1,8 @@
 // Every event of the table is provoked, fails `never: true` with all of its fields, and starts a step.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { eventNames, isTrigger, timelineEvents } from '../../sim/scenario/events/event-table.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { toList } from '../../sim/scenario/text/document.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { readExample } from './one-run.ts';
 
 const RECONCILIATION = 'quorum_queue.continuous_membership_reconciliation';

@@ -2,9 +2,7 @@
 // validation warns instead, no run moves the metric.
 import { expect, test } from 'vitest';
 import { verify } from '../../sim/app/api/verify.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { formerKeys } from '../../sim/scenario/former-keys.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import {
   expectedCounts,
   serviceMeasures,
@@ -24,6 +22,7 @@ import { METRIC_EXAMPLES, OTHER_KEYS } from './expectation-examples.ts';
 import { readExample } from './one-run.ts';
 import { getVersion } from '../../sim/catalog/versions/versions.ts';
 import { isSubscriber } from '../../sim/scenario/workload-roles.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 function listKeys(...path: Path): readonly string[] {
   return [...LanguageSection.at(['expect', ...path]).keys];

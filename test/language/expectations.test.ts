@@ -1,9 +1,8 @@
 // Expectations about other things than metrics: the moment before the drain, results that depend on chance, and
 // queues that brokers declare for themselves.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { describeSeedChecks } from '../../sim/output/checks/describe-check.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 test('before_drain sees ready and unacknowledged messages that are gone at the end', () => {

@@ -1,8 +1,8 @@
 // HAProxy's `option httpchk` and `check port`, against the health endpoints of the nodes.
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import { maskPasswords } from '../../sim/scenario/redaction/passwords.ts';
 import { readScenarioYaml } from '../../sim/scenario/spelling/normalise.ts';
+import { loadText } from '../simulation.ts';
 import { complaintsAbout, selectEvents, simulateResult } from './one-run.ts';
 
 const LOGIN = 'http-check send hdr Authorization "Basic c2VjcmV0"';

@@ -1,9 +1,8 @@
 // A service with `keep_id` gives its output the message ID of its input, so an idempotent consumer skips later outputs
 // with that ID. Watership still counts each output as a message of its own.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { handlerLogged } from '../../sim/world/records/applications.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 /** A handler that logs each message ID, from which the tests learn what "last" has handled. */
 const LOG = 'module.exports = ({ id }) => console.log(id)';

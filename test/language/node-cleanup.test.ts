@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { memberForgotten } from '../../sim/world/records/cluster.ts';
+import { loadText } from '../simulation.ts';
 
 const REMOVES = 'cluster_formation.node_cleanup.only_log_warning: false';
 const LISTED = ['a', 'b', 'c'].map(

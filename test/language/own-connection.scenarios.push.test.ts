@@ -1,7 +1,7 @@
 // A service that publishes on a second connection. The proxy puts its two connections on different nodes.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 
 const INPUTS = 40;

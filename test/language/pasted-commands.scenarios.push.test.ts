@@ -15,13 +15,13 @@ import { POD_CONDITIONS } from '../../sim/scenario/kubernetes/wait-conditions.ts
 import { CONTAINER_OPTIONS } from '../../sim/scenario/text/container-exec.ts';
 import { readProgramCall } from '../../sim/scenario/text/invocation.ts';
 import { tryRunbook } from '../../sim/commands/run/runbook/try-runbook.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { listTableOptions } from '../../sim/scenario/text/option-table.ts';
 import { CLI_COMMANDS } from '../../sim/catalog/versions/cli-commands.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 import { complaintsAbout, simulateResult } from './one-run.ts';
 import { buildManualStep } from '../../sim/scenario/reading/manual-step.ts';
 import { verify } from '../../sim/app/api/verify.ts';
+import { loadText } from '../simulation.ts';
 
 const HOSTS =
   'rabbitmq: "3.13"\nnodes: [a, b]\nqueues: [{ name: q }, { name: r, type: quorum }]\nsettle: 5s\n';

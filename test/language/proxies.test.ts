@@ -1,6 +1,6 @@
 // The scenario language for proxies, tested through whole scenarios.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { complaintsAbout, selectEvents, simulateResult, threeNodes, listTimes } from './one-run.ts';
 
 const shop =

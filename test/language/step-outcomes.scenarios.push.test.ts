@@ -5,8 +5,8 @@ import { runExperiment } from '../../sim/engine/run/experiment.ts';
 import type { ChaosVerb } from '../../sim/scenario/chaos/actions.ts';
 import { clientVerbs } from '../../sim/scenario/chaos/clients.ts';
 import { verbs } from '../../sim/scenario/chaos/verbs.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { renderRecord } from '../../sim/kernel/journal-text.ts';
+import { loadText } from '../simulation.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 import { listTimes, simulateResult } from './one-run.ts';
 

@@ -1,11 +1,10 @@
 // Zones in steps, links and `survives`.
 import { expect, test } from 'vitest';
 import { createLinkLookup } from '../../sim/engine/run/topology.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { selectSearchFaults } from '../../sim/faults/selections/search.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { PODS, TWO_SITES, writeZonedSetup, type ZonedParts } from '../commands/survival/zoned-setup.ts';
 import { applySurvives } from '../../sim/inputs/load-options.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const load = (parts: ZonedParts) => loadText('zoned.yaml', writeZonedSetup(parts))[0]!;
 

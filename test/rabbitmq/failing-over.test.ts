@@ -1,8 +1,8 @@
 // What a publisher's reconnects leave behind in classic queues. test/recordings/races.recorded.test.ts has the real
 // figures.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parseScenario } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 function run(rabbitmq: string, publish: string, fault: string) {
   const scenario = parseScenario(`

@@ -1,7 +1,7 @@
 // Races that real clusters decide within milliseconds. test/recordings/races/strategies has the real runs.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parseScenario } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 function runSeeds(count: number, fault: string, { rabbitmq = '3.13', via = 'mq1' } = {}) {
   const scenario = parseScenario(`

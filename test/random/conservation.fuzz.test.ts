@@ -5,7 +5,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkSum } from '../../bench/checker/check-sum.ts';
 import { RunRecording } from '../../bench/checker/recording.ts';
 import {
@@ -20,6 +19,7 @@ import { checkMemberStates } from '../../bench/random/member-states.ts';
 import { randomScenario43 } from '../../bench/random/random-scenario-4.3.ts';
 import { randomScenario, type RandomScenario } from '../../bench/random/random-scenario.ts';
 import { randomSystem } from '../../bench/systems/draw-system.ts';
+import { loadText } from '../simulation.ts';
 import { randomSurroundings } from './random-surroundings.ts';
 import { isWhole } from '../share.ts';
 

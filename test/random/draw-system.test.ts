@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RunRecording } from '../../bench/checker/recording.ts';
 import { drawSystem } from '../../bench/systems/draw-system.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 test('drawn systems have every fault, and a partition under each strategy and under Khepri', () => {
   const systems = Array.from({ length: 100 }, (_, seed) => drawSystem(seed));

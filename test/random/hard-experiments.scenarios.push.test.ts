@@ -5,8 +5,7 @@
 import { expect, test } from 'vitest';
 import { expectCauses, expectSums } from './accounting.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { simulateResult, listTimes } from '../language/one-run.ts';
 
 const mirrored = (definition: string): string =>

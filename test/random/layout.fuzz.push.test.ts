@@ -2,9 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { randomScenario } from '../../bench/random/random-scenario.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 /** Each scenario gets two, which share a line in JSON. */
 const NEMESES = [

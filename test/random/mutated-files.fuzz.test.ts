@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { fileWith, perform } from '../app/cli/captured.ts';
 import { isWhole } from '../share.ts';
 

@@ -3,8 +3,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { shrinkData } from '../../bench/random/shrink-data.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { randomExperiment } from '../../bench/random/random-experiment.ts';
+import { loadText } from '../simulation.ts';
 
 test('random experiments are valid scenarios', () => {
   for (const scenario of fc.sample(randomExperiment, { numRuns: 200, seed: 1 }))

@@ -2,10 +2,9 @@
 // a real cluster. None is a race, so every seed must count exactly what every real run did.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { asRecording } from '../../sim/tools/conform/conformance/recording.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const FOLDER = 'test/recordings/clauses';
 const SEEDS = [1, 2, 3];

@@ -5,13 +5,13 @@
 import { describe, expect, test } from 'vitest';
 import { readExperiment } from '../../bench/conformance/experiments.ts';
 import { experimentNames } from '../../bench/conformance/experiment-files.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, type ConformanceRow } from '../../sim/tools/conform/conformance/judge.ts';
 import { sumPublishingRate } from '../../sim/tools/conform/conformance/tolerance.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
 import { claimsNotHeld } from '../../bench/rules/claims.ts';
+import { simulate } from '../simulation.ts';
 import { isWhole } from '../share.ts';
 
 /**

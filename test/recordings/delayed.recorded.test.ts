@@ -3,9 +3,8 @@
 // counts the confirmed messages that were never delivered, and `bootSeconds` is how long the step `start` took.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import { loadText, simulate } from '../simulation.ts';
 import runs from './delayed/runs.json' with { type: 'json' };
 
 const SEEDS = 20;

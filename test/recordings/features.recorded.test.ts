@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { findDifferingQueues, hidesLoss } from '../../bench/features/compare.ts';
 import { type FeatureCounts, readFeatureRun } from '../../bench/features/counts.ts';
 import { drawFeatureScenarios } from '../../bench/features/draw.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 const FOLDER = 'test/recordings/features';
 const drawn = drawFeatureScenarios(60413, 12);

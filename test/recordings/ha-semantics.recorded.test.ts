@@ -3,12 +3,12 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CLAIM_RECORDINGS_FOLDER, listClaimFiles, locateRecording } from '../../bench/ha-semantics/claims.ts';
 import { checkRecordedRun } from '../../bench/ha-semantics/recorded-checks.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { compareWithSeeds } from '../../sim/tools/conform/compare-with-seeds.ts';
 import { sumPublishingRate } from '../../sim/tools/conform/conformance/tolerance.ts';
 import { simulateSeeds } from '../../sim/tools/conform/simulate-seeds.ts';
 import { readRecording } from '../../sim/tools/conform/stored-recording.ts';
+import { loadFile } from '../simulation.ts';
 
 /** More seeds run only if these differ from the recording. */
 const SEEDS = 3;

@@ -4,7 +4,7 @@ import { compareSituation, listFailures, NOTED_LOSS } from '../../bench/librarie
 import { listCells } from '../../bench/libraries/messages/drivers.ts';
 import { buildCellScenario } from '../../bench/libraries/messages/scenarios.ts';
 import { LIBRARY_SITUATIONS } from '../../bench/libraries/messages/situations.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../simulation.ts';
 
 describe('each library loses, refuses, duplicates and leaves messages as recorded', () => {
   test.each(LIBRARY_SITUATIONS)('$name', (situation) => {

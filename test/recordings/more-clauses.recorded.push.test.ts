@@ -3,10 +3,9 @@
 // few messages.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { asRecording, type ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const FOLDER = 'test/recordings/clauses/more';
 const TOLERANCE_MESSAGES = 2;

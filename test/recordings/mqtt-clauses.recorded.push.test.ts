@@ -1,8 +1,7 @@
 // Each scenario in test/recordings/clauses/mqtt/ aims at one branch of the MQTT plugin. Its figures were counted by
 // MQTT.js clients of a real 4.2.5 cluster, because `conform` cannot record MQTT.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
+import { loadFile, simulate } from '../simulation.ts';
 import recorded from './clauses/mqtt/figures.json' with { type: 'json' };
 
 test.each(Object.entries(recorded))('%s has the counts of its real runs', (name, runs) => {

@@ -11,11 +11,11 @@ import { drawStreams } from '../../bench/races/draw-streams.ts';
 import { drawTraffic } from '../../bench/races/draw-traffic.ts';
 import { drawRaces, type RaceTraits } from '../../bench/races/draw.ts';
 import { appendRun, readRaces, saveCompactly, writeScenarios } from '../../bench/races/folder.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { type ComparedMetrics, matchRuns } from '../../sim/tools/conform/conformance/match.ts';
 import { compareOutcomes } from '../../sim/tools/conform/conformance/outcome.ts';
 import { showsOutcome } from '../../sim/tools/conform/recording.ts';
 import { refuseUndoable } from '../../sim/tools/conform/refusals.ts';
+import { loadText } from '../simulation.ts';
 
 test.each([1, 2, 3, 4])('draw %i covers every trait, and a real cluster can run it', (seed) => {
   const races = drawRaces(seed, 15);

@@ -2,11 +2,10 @@
 // recorded it on a real cluster. Most seeds must have the real value of the figure that this branch decides.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import { collectEvidence, type ConformanceEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import type { ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
 import { readRecording } from '../../sim/tools/conform/stored-recording.ts';
+import { loadFile, simulate } from '../simulation.ts';
 
 const FOLDER = 'test/recordings/clauses/raft';
 const TOLERANCE_MESSAGES = 2;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { compare, computeRelativeError, type MeasuredPair } from '../../bench/resources/compare.ts';
 import { measurementNames, readMeasurement, SETS } from '../../bench/resources/measurement.ts';
 import { scenarioText, removeFirstAlarm } from '../../bench/resources/scenario.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 const distance = (pair: MeasuredPair): number => Math.abs(computeRelativeError(pair));
 

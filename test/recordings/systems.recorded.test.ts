@@ -4,12 +4,12 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { compareDeliveries } from '../../bench/systems/deliveries.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
-import { loadFile, loadText } from '../../sim/scenario/load.ts';
 import { compareWithSeeds } from '../../sim/tools/conform/compare-with-seeds.ts';
 import { pairTimelines } from '../../sim/tools/conform/compared-lanes.ts';
 import { simulateSeeds } from '../../sim/tools/conform/simulate-seeds.ts';
 import { readRecording } from '../../sim/tools/conform/stored-recording.ts';
 import { describeTimelines, summariseTimelines } from '../../sim/tools/conform/timelines-document.ts';
+import { loadFile, loadText } from '../simulation.ts';
 
 const FOLDER = 'test/recordings/systems';
 const SPLIT_BRAIN = 'y1-mirrored-partition';

@@ -1,8 +1,8 @@
 // NET-28. A real node with one scheduler was frozen five times for each row. Meanwhile amqplib wrote `backlog`
 // persistent publishes with confirms, and closed its socket fully or by half. `enqueued` is what the queue then got.
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parseScenario } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 import thaws from './thaws.json' with { type: 'json' };
 
 /** The real counts of one row differ by a factor of up to 29. */

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { readRace } from '../../bench/races/folder.ts';
 import { compareTimelines } from '../../bench/races/timelines.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../simulation.ts';
 
 const compare = (name: string) =>
   compareTimelines(readRace('test/recordings/traffic-48271', `t48271-${name}`)).real;

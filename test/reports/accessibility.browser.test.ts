@@ -30,7 +30,6 @@ import { diagnosedIncident, sampleIncident } from '../tools/incident/answer/inci
 import { readPackageVersion } from '../../sim/engine/package.ts';
 import { renderPlay } from '../../sim/tools/play/write-page.ts';
 import { capacity } from '../../sim/tools/capacity/capacity.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { buildAlertsAnswer } from '../../sim/tools/alerts/answer.ts';
 import { readRuleGroups } from '../../sim/tools/alerts/rule-file.ts';
 import { summariseTriedRules } from '../../sim/tools/alerts/tried-rules.ts';
@@ -44,6 +43,7 @@ import { sampleReport } from './sample.ts';
 import { sampleSweep } from './sweep-sample.ts';
 import { kinds, upgraded } from '../tools/upgrade/every-kind.ts';
 import { drawRunView } from '../../reports/sketch/run-view.ts';
+import { loadText } from '../simulation.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

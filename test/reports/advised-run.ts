@@ -2,12 +2,11 @@
 import type { Advice } from '../../sim/analysis/result/answer.ts';
 import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
 import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { offerFixedRun } from '../../sim/commands/run/fixed-run.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { StepTable } from '../../sim/analysis/result/advice-steps.ts';
 import type { ProblemChange } from '../../sim/analysis/result/problems.ts';
 import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { createRuns } from '../analysis/scorecard/create-runs.ts';
 
 export const TRANSIENT = `name: transient

@@ -6,9 +6,8 @@ import { listLegs } from '../../reports/trace/legs.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import { MessageSteps } from '../../sim/output/report-data/steps/message-steps.ts';
 import { selectWithSuccessors } from '../../sim/output/report-data/steps/step-log.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const [scenario] = loadText(
   'chain.yaml',

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { answered, follow, Opener, waitForLife } from '../../bench/shared/opened.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { barriers } from './accessible.ts';
 import { checkCounts, type FindHome } from './counted-page.ts';
@@ -11,6 +10,7 @@ import { CALLS, DEAD_LETTERS, FAN_OUT, REDELIVERIES, STREAM_READERS } from './se
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { renderReport } from '../../reports/write-report.ts';
+import { simulate } from '../simulation.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

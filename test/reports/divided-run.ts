@@ -1,7 +1,6 @@
 /** The report of a run in which a consumer waits, with two invented parts for that wait. */
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const TEXT = `name: slow-return
 nodes: [oak]

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { rankCourses, groupFates } from '../../reports/fates/groups.ts';
-import { loadText } from '../../sim/scenario/load.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { sampleReport } from './sample.ts';
 
 describe('groups of messages with the same fate', () => {

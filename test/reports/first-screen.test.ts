@@ -8,9 +8,9 @@ import { layOutBands, NARROW } from '../../reports/sweep/chart-style.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { buildMessageViews } from '../../reports/views/message-rows.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { flatten } from '../../sim/output/document/blocks.ts';
+import { simulate } from '../simulation.ts';
 import { TWO_FAULTS } from './services.ts';
 
 const report = simulate(parse(TWO_FAULTS)[0]!, { forReport: true }).report!('');

@@ -8,8 +8,7 @@ import { findIncident } from '../../reports/views/incident.ts';
 import { buildSummaryViews } from '../../reports/views/rows.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
 import { PublishClock } from '../../sim/analysis/facts/jobs/publish-clock.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { makeLongReport } from './long-run.ts';
 
 const S = 1_000_000;

@@ -3,8 +3,8 @@ import { afterAll, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { follow, Opener } from '../../bench/shared/opened.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

@@ -1,6 +1,5 @@
 /** A run of over twenty minutes with one short incident, for tests of reports. */
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 /** The only node is down from 16:41 to 16:46. */
 export function makeLongReport() {

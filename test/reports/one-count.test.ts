@@ -5,12 +5,11 @@ import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { formatNumber } from '../../sim/output/words/phrases.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { renderHtml } from '../../reports/page/render-html.ts';
 import { flatten } from '../../sim/output/document/blocks.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
 import { describeReasons } from '../../sim/output/document/run-answer.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('shop.yaml', `name: shop\n${text}`);

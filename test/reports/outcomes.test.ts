@@ -2,7 +2,6 @@
  * Promise: filters, lists and their limits keep to the table of outcomes. `counts.browser.test.ts` clicks through them.
  */
 import { expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import {
   RowListings,
@@ -20,6 +19,7 @@ import { selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
 import { packIdRanges, unpackIdRanges } from '../../reports/data/flow.ts';
 import { countRows } from '../../reports/outcomes/select.ts';
+import { simulate } from '../simulation.ts';
 
 const run = simulate(parse(FAN_OUT)[0]!, { forReport: true });
 const report = run.report!('');

@@ -14,11 +14,10 @@ import { renderReport } from '../../reports/write-report.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { stripStyles } from '../../sim/output/document/blocks.ts';
 import { drawLanes } from '../../sim/output/document/terminal/draw-lanes.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { idPattern } from '../../sim/catalog/rules/registry.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { makeAdvisedRun } from './advised-run.ts';
 import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const SPLIT = '{ at: 2s, partition: [[mq1], [mq2, mq3]], for: 20s }';
 

@@ -8,13 +8,13 @@ import { drawSweepPicture } from '../../reports/sweep/sweep-picture.ts';
 import { drawSketch } from '../../reports/sketch/sketch.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { findUsualPeak } from '../../reports/views/scale.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { measureScorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { openTrace } from '../../bench/checker/page.ts';
 import { sampleSweep } from './sweep-sample.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';
+import { simulate } from '../simulation.ts';
 
 function report(rest: string): RunReport {
   const text = `name: small\nrabbitmq: "3.13"\nnodes: [a, b, c]\nnet_ticktime: 4s\nseed: 7\n${rest}`;

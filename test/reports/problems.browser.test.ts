@@ -6,8 +6,8 @@ import { answered, follow, Opener, readFragment } from '../../bench/shared/opene
 import { comparePageProblems } from './listed-problems.ts';
 import { drawSystem } from '../../bench/systems/draw-system.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 import { barriers } from './accessible.ts';
 import { TRANSIENT } from './advised-run.ts';
 import {

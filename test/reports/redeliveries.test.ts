@@ -5,12 +5,11 @@ import { expect, test } from 'vitest';
 import { countRedeliveries, selectCells, selectRanges } from '../../reports/outcomes/ranges.ts';
 import { sumCells } from '../../reports/views/bursts.ts';
 import { REPEATED_REDELIVERIES_MAX, RowListings } from '../../sim/output/report-data/format/row-listings.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { SECOND_US } from '../../sim/time.ts';
 import { delivered } from '../../sim/world/records/messages.ts';
 import { REDELIVERIES } from './services.ts';
 import { groupByCause } from '../../sim/output/report-data/format/fate-events.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const recorded: { timeUs: number; sequence: number; queue: string }[] = [];
 const report = simulate(loadText('redeliveries.yaml', REDELIVERIES)[0]!, {

@@ -6,9 +6,8 @@ import { drawFrame } from '../../reports/replay/frame.ts';
 import { drawAnimation } from '../../bench/docs/animation.ts';
 import { inlineColours } from '../../reports/picture/colours.ts';
 import { drawPictureFile } from '../../reports/picture/picture-of-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { HOSTILE, reportWithText } from './variants.ts';
 
 const SPLIT = `name: split

@@ -5,8 +5,7 @@ import { toPrintableLabel } from '../../reports/page/markup.ts';
 import { renderJsonBlock } from '../../reports/page/script.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { loadText } from '../../sim/scenario/load.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { sampleReport } from './sample.ts';
 import { HOSTILE, largestReport, reportWithText } from './variants.ts';
 

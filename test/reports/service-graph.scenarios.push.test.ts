@@ -16,10 +16,10 @@ import {
 import { describeInBrief } from '../../reports/sections/in-brief.ts';
 import { html } from '../../reports/page/markup.ts';
 import { buildPageLanes, matchLanes } from '../../reports/views/page-lanes.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { buildServiceTree } from '../../sim/analysis/result/service-tree.ts';
 import { listSubscribers, type ServiceGraph } from '../../sim/analysis/result/services.ts';
+import { simulate } from '../simulation.ts';
 import { ORDER_CHAIN } from './services.ts';
 
 const runScenario = (text: string) => simulate(parse(text)[0]!, { forReport: true });

@@ -8,7 +8,7 @@ import { byName, hostile, scenario } from '../app/cli/test/setting.ts';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
 import { Opener } from '../../bench/shared/opened.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../simulation.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

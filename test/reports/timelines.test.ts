@@ -8,10 +8,9 @@ import { buildChartData } from '../../reports/views/chart-data.ts';
 import { listAffectedNames, filterChartData } from '../../reports/views/filter.ts';
 import { buildSummaryViews } from '../../reports/views/rows.ts';
 import { frameEventfulPart, frameWholeRun } from '../../reports/views/scene.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { listRows } from '../../sim/analysis/result/outcome-rows.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 const S = 1_000_000;
 

@@ -10,12 +10,11 @@ import { buildChartData } from '../../reports/views/chart-data.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { countMessages } from '../../sim/analysis/result/job-outcomes.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { checkPage, openTrace } from '../../bench/checker/page.ts';
 import { checkViews } from '../../bench/checker/check-bursts.ts';
 import { selectRanges } from '../../reports/outcomes/ranges.ts';
 import { joinIds } from '../../reports/outcomes/join-ids.ts';
+import { loadText, simulate } from '../simulation.ts';
 
 function simulateReport(text: string): RunReport {
   const [scenario] = loadText('trace.yaml', `name: trace\nnodes: [mq1, mq2, mq3]\n${text}`);

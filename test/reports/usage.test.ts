@@ -4,8 +4,8 @@ import { renderTimelinesFigure } from '../../reports/sections/timelines.ts';
 import { buildChartData } from '../../reports/views/chart-data.ts';
 import { buildAllRows, buildSummaryViews } from '../../reports/views/rows.ts';
 import { frameWholeRun } from '../../reports/views/scene.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
+import { simulate } from '../simulation.ts';
 
 function runScenario(rest: string) {
   const [scenario] = parse(`

@@ -5,7 +5,6 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { launchChromium } from '../../bench/shared/chromium.ts';
 import { answered, follow, Opener, readFragment, waitForLife } from '../../bench/shared/opened.ts';
 import { renderReport } from '../../reports/write-report.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { load } from '../../sim/inputs/load.ts';
 import { runScenarios } from '../../sim/commands/run/run.ts';
 import { fileWith, inFolder, perform } from '../app/cli/captured.ts';
@@ -15,6 +14,7 @@ import { makeAdvisedRun } from './advised-run.ts';
 import { renderSweep } from './pages.ts';
 import { sampleSweep, STRATEGIES } from './sweep-sample.ts';
 import { tabulateOtherRuns } from '../../sim/output/scorecard/other-runs-table.ts';
+import { simulate } from '../simulation.ts';
 
 const browser = await launchChromium();
 const opener = browser && new Opener(browser);

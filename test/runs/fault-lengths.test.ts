@@ -6,7 +6,7 @@ import { aimEnds, listReactionGaps } from '../../sim/runs/reactions.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { countPlannedMessages } from '../../sim/scenario/queries/planned-size.ts';
 import { applyVariation, planVariations } from '../../sim/fixes/trials/try-variations.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 function load(chaos: string, { rate = '10/s' } = {}) {
   const text = `name: lengths

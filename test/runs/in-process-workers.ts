@@ -4,7 +4,7 @@ import { toErrorReply, type WorkerReply } from '../../sim/runs/job.ts';
 import { runProbe } from '../../sim/runs/probe.ts';
 import type { StartWorker } from '../../sim/runs/worker.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../simulation.ts';
 
 const context = {
   nowMs: () => 0,

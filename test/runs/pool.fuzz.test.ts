@@ -5,9 +5,9 @@ import { describe, expect, test } from 'vitest';
 import type { WorkerReply, RunJob, JobEnd } from '../../sim/runs/job.ts';
 import { Pool } from '../../sim/runs/pool.ts';
 import { createWorkerStarter, type StartWorker, type WorkerListener } from '../../sim/runs/worker.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { watership } from '../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../sim/app/cli/terminal.ts';
+import { loadText } from '../simulation.ts';
 import { engine, fileWith, perform, scenarioText, terminalTo } from '../app/cli/captured.ts';
 
 const [scenario] = loadText('quiet.yaml', scenarioText);

@@ -1,7 +1,7 @@
 /** Helpers for tests of the scenario language: a small valid file to extend, and functions that load a text. */
-import { loadText, type TextLoadOptions } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { ScenarioError, type Problem } from '../../sim/scenario/problem.ts';
+import { loadText, type TextLoadOptions } from '../simulation.ts';
 
 /** A file with three nodes and a queue `q`. Tests add their own lines below. */
 export const base = `name: test

@@ -1,7 +1,7 @@
 // `expect.when` gives each cell of a matrix its own expectations.
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { Override } from '../../sim/scenario/settings/overrides.ts';
+import { loadText } from '../simulation.ts';
 
 const SETUP = `name: cells
 nodes: [a, b]

@@ -3,9 +3,9 @@ import { assert, expect, test } from 'vitest';
 import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
 import { notModelledYet } from '../../sim/scenario/checks/not-modelled.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { type BROKER_SETTINGS, settingRows } from '../../sim/catalog/versions/settings/rows.ts';
 import { settingRead } from '../../sim/world/records/reasons.ts';
+import { loadText } from '../simulation.ts';
 
 type SettingKey = keyof typeof BROKER_SETTINGS;
 

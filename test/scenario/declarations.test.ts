@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { z } from 'zod';
 import { exchangeArguments, policyKeyNames, queueArguments } from '../../sim/scenario/checks/arguments.ts';
 import { modelledSettings } from '../../sim/scenario/build/config.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { getElementSchema, getShape, unwrap } from '../../sim/scenario/checks/schema-keys.ts';
 import { scenario } from '../../sim/scenario/schema/scenario.ts';
 import { confSettings } from '../../sim/scenario/settings/conf-keys.ts';
@@ -12,6 +11,7 @@ import {
   queueArgumentSettings,
 } from '../../sim/scenario/settings/queue-keys.ts';
 import { findDeclaration, UNSET } from '../../sim/scenario/settings/setting.ts';
+import { loadText } from '../simulation.ts';
 
 function listMaps(schema: z.core.$ZodType): readonly z.core.$ZodType[] {
   return unwrap(schema).flatMap((branch) => {

@@ -4,9 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
+import { loadFile, simulate } from '../simulation.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watership-versions-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

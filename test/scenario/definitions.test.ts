@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSy
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { loadFile, type TextLoadOptions } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { printScenarioError, ScenarioError } from '../../sim/scenario/problem.ts';
 import { execFileSync } from '../../bench/shared/processes.ts';
+import { loadFile, type TextLoadOptions } from '../simulation.ts';
 import { createLink, needPosix } from '../posix.ts';
 
 const root = mkdtempSync(path.join(tmpdir(), 'watership-definitions-'));

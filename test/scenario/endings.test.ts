@@ -1,7 +1,7 @@
 /** A step and the steps that end it are one outage when a reader drags it. */
 import { expect, test } from 'vitest';
 import { findEndings } from '../../sim/scenario/chaos/endings.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 function endings(...steps: readonly string[]): readonly (readonly number[])[] {
   const rows = steps.map((step) => `  - { ${step} }\n`).join('');

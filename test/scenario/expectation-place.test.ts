@@ -5,7 +5,7 @@ import { createRuns } from '../analysis/scorecard/create-runs.ts';
 import { judge } from '../../sim/analysis/checks/expectations.ts';
 import { ExpectationPlaces } from '../../sim/scenario/queries/expectation-place.ts';
 import type { ObservedQueue } from '../../sim/world/records/observation.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { NO_WORK } from '../analysis/facts/jobs/sample-work.ts';
 
 const text = `name: places

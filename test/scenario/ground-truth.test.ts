@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { loadFile } from '../../sim/scenario/load.ts';
 import { ScenarioError } from '../../sim/scenario/problem.ts';
+import { loadFile } from '../simulation.ts';
 
 /**
  * The experiments that ran on a real cluster. Their folder lies beside the repository, and the test is skipped without

@@ -1,12 +1,12 @@
 // Each keyword of haproxy.cfg takes effect, is known to have none, or is reported.
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import {
   FORMER_KEYWORDS,
   OTHER_SECTIONS,
   PROXY_KEYWORDS,
   SERVER_OPTIONS,
 } from '../../sim/scenario/schema/haproxy-keywords.ts';
+import { loadText } from '../simulation.ts';
 import { reported } from './a-file.ts';
 
 const LISTEN = 'listen mq; server a a:5672 check';

@@ -1,7 +1,7 @@
 // Promise: a file names its hazard, the cells of its matrix that show the hazard, and the number of affected
 // messages. Contradictions are reported with their place.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { base, loaded, reported } from './a-file.ts';
 
 const matrix = `matrix:

@@ -5,9 +5,9 @@ import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { generateJsonSchema } from '../../sim/scenario/generators/json-schema.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { STEP_SPELLINGS } from '../../sim/scenario/values/spellings.ts';
+import { loadText } from '../simulation.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const validate = new Ajv({ strictTypes: false, strictTuples: false, allowMatchingProperties: true }).compile(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readTraits } from '../../sim/runs/read-traits.ts';
 import { findSetupRisks } from '../../sim/tools/rules/setup-risks.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 const MIRRORS = '{ name: ha, pattern: orders, definition: { ha-mode: all, ha-sync-mode: automatic } }';
 const PAUSING = 'cluster_partition_handling: pause_minority';

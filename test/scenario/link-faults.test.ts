@@ -1,15 +1,14 @@
 // Links have directions, steps can repeat, and a partition can isolate a node or a whole site.
 import { describe, expect, test } from 'vitest';
 import { createLinkLookup } from '../../sim/engine/run/topology.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
 import { separateOwnFaults } from '../../sim/commands/find/own-faults.ts';
 import { reread } from '../../sim/fixes/edits/reread.ts';
 import { listVariations, moveToOtherNodes } from '../../sim/fixes/trials/variations.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { fillRoles } from '../../sim/scenario/chaos/action-nodes.ts';
 import type { ChaosTarget, DirectedLink, RunningStep } from '../../sim/scenario/chaos/target.ts';
 import { getVerb } from '../../sim/scenario/chaos/verbs.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { loaded, reported } from './a-file.ts';
 
 const head = `name: t

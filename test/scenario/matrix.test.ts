@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { base, loaded, problems, reported } from './a-file.ts';
 
 test('a matrix gives one scenario for each combination, and its last path varies fastest', () => {

@@ -1,6 +1,6 @@
 // A name that is valid, but probably means something else than its author thinks, gets a warning.
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 
 const ZONED = 'nodes:\n  a: { zone: west }';
 const PODS = 'nodes:\n  { kind: StatefulSet, name: mq, replicas: 1, machines: { m: { zone: west } } }';

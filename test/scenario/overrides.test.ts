@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
+import { loadText } from '../simulation.ts';
 
 const text = 'name: lists\nnodes: [rabbit1]\nqueues: [{ name: a }, { name: b }]\n';
 

@@ -1,8 +1,8 @@
 // Promise: a text is parsed once, and no change of one reader reaches the next.
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import { readDocument, toData } from '../../sim/scenario/text/document.ts';
 import { readOwnCopy } from '../../sim/scenario/text/own-copy.ts';
+import { loadText } from '../simulation.ts';
 
 const text = `name: copies
 nodes: [mq1, mq2]

@@ -4,10 +4,10 @@ import { maskExcerpt, maskPasswords } from '../../sim/scenario/redaction/passwor
 import { redactScenarioText, redactSetOptions } from '../../sim/scenario/redaction/scenario-text.ts';
 import { readYaml } from '../../sim/scenario/text/document.ts';
 import { formatCell } from '../../sim/runs/plan.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { loadChosenCell } from '../../sim/tools/adapters/playground/experiment.ts';
 import { migrateExperiment } from '../../sim/tools/adapters/playground/migrate-experiment.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';
+import { loadText } from '../simulation.ts';
 
 test.each([
   ['add_user ops ops', 'add_user ops ***'],

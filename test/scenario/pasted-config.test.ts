@@ -1,10 +1,10 @@
 // Lines of rabbitmq.conf and haproxy.cfg load as they are, or their refusal says what to write.
 import { expect, test } from 'vitest';
 import { rewriteScenario } from '../../sim/fixes/patch-file/rewrite-scenario.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { redactScenarioText } from '../../sim/scenario/redaction/scenario-text.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { replacePath } from '../../sim/scenario/text/data-paths.ts';
+import { loadText } from '../simulation.ts';
 import { reported } from './a-file.ts';
 
 const HEAD = 'name: t\nnodes: [a, b]\nqueues: [{ name: q }]\n';

@@ -2,10 +2,9 @@
 import { expect, test } from 'vitest';
 import { toExperiment } from '../../reports/page/experiment.ts';
 import { loadChosenCell, type PlayExperiment } from '../../sim/tools/adapters/playground/experiment.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { redactCell } from '../../sim/scenario/redaction/scenario-text.ts';
+import { loadFile, simulate } from '../simulation.ts';
 import { fileWith } from '../app/cli/captured.ts';
 import { BROKERS, PODS } from '../app/cli/planted-secrets.ts';
 

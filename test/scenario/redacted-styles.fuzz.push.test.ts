@@ -4,10 +4,9 @@ import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Document, isCollection, isScalar, type Node, Scalar, visit } from 'yaml';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { loadText } from '../../sim/scenario/load.ts';
 import { redactScenarioText } from '../../sim/scenario/redaction/scenario-text.ts';
 import { type Data, readYaml, tryReadYaml } from '../../sim/scenario/text/document.ts';
+import { loadText, simulate } from '../simulation.ts';
 import { BROKERS, LOST_QUORUM, PODS } from '../app/cli/planted-secrets.ts';
 
 const SEED = Number(process.env['WATERSHIP_SEED'] ?? 1);

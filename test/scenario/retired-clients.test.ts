@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import { findRetiredClients } from '../../sim/scenario/queries/retired-clients.ts';
+import { loadText } from '../simulation.ts';
 
 const publish = (name: string, queue: string, times: string): string =>
   `{ name: ${name}, publish: { routing_key: ${queue}, rate: 1/s, ${times} } }`;

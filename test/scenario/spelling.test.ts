@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { removeRow, setValue } from '../../sim/tools/adapters/playground/rewrite.ts';
 import { createPatch } from '../../sim/fixes/patch-file/patch.ts';
-import { inspectText } from '../../sim/scenario/load.ts';
 import { findTopLevelLine } from '../../sim/scenario/queries/row-place.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { LanguageSection } from '../../sim/scenario/spelling/section.ts';
@@ -12,6 +11,7 @@ import { buildManualStep } from '../../sim/scenario/reading/manual-step.ts';
 import { loaded, reported } from './a-file.ts';
 import { redactScenarioText } from '../../sim/scenario/redaction/scenario-text.ts';
 import { readScenarioYaml } from '../../sim/scenario/spelling/normalise.ts';
+import { inspectText } from '../simulation.ts';
 
 function complete(lines: string): string {
   const usual = ['nodes: [a, b]', 'queues: [{ name: q }]'].filter(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../sim/scenario/load.ts';
 import type { StatefulSet } from '../../sim/kubernetes/stateful-set.ts';
+import { loadText } from '../simulation.ts';
 
 function loadSet(lines: string): StatefulSet {
   const text = `name: pods\nnodes:\n  kind: StatefulSet\n${lines}`;

@@ -1,8 +1,8 @@
 // RabbitMQ's values and pasted text can break YAML. The error explains the mistake where it stands, not where YAML
 // notices it.
 import { expect, test } from 'vitest';
-import { loadFile } from '../../sim/scenario/load.ts';
 import { readYaml } from '../../sim/scenario/text/document.ts';
+import { loadFile } from '../simulation.ts';
 import { base, loaded, reported } from './a-file.ts';
 
 const cases: readonly (readonly [what: string, addition: string, reported: RegExp])[] = [

@@ -1,7 +1,7 @@
 // An error quotes what was typed, and its hint keeps the meaning of the line.
 import { expect, test } from 'vitest';
 import { listScenarioVersionCaveats } from '../../sim/output/caveats/version-caveats.ts';
-import { loadText } from '../../sim/scenario/load.ts';
+import { loadText } from '../simulation.ts';
 import { reported } from './a-file.ts';
 
 const BASE = 'name: t\nnodes: [mq1, mq2]\nqueues: [{ name: lab.pager }]\n';

@@ -9,10 +9,9 @@ import {
   measureScorecard,
   type Scorecard,
 } from '../../../sim/analysis/scorecard/scorecard.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { ScenarioError } from '../../../sim/scenario/problem.ts';
 import { expectedCounts } from '../../../sim/scenario/results.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../scorecard/create-runs.ts';
 
 const load = (expected: string) =>

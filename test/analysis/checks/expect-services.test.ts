@@ -2,10 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { ServiceNode } from '../../../sim/analysis/result/services.ts';
 import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
 import { checkServices } from '../../../sim/analysis/checks/expect-services.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { keepUpperLimits } from '../../../sim/commands/run/varied-expectations.ts';
 import { describeCheck } from '../../../sim/output/checks/describe-check.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { CRASHES, TWO_PIPELINES } from '../../language/two-pipelines.ts';
 import { formatAcceptingLine } from './accepting-line.ts';
 

@@ -1,7 +1,7 @@
 // Promise: a run passes only if a further message would get from each publisher to each of its subscribers.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 const runText = (text: string) => simulate(parseScenario(text));
 

@@ -1,9 +1,9 @@
 // A limit fails on the damage that its name suggests, also if that happens after the delivery or would happen later.
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { defineScenario } from '../../../sim/inputs/define-scenario.ts';
 import type { ScenarioDefinition } from '../../../sim/scenario/scenario-definition.ts';
+import { simulate } from '../../simulation.ts';
 
 const NODES = 'name: omissions\nrabbitmq: "4.2"\nnodes: [mq1, mq2, mq3]\n';
 const SHOP = 'routing_key: jobs, via: [mq1, mq2, mq3], rate: 5/s, stop: 8s, confirms: true';

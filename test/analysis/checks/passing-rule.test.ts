@@ -1,9 +1,9 @@
 // Promise: a run passes only if it proves something, and has no damage that its scenario does not name.
 import { describe, expect, test } from 'vitest';
 import { writeResult } from '../../../sim/output/document/json/write-result.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
+import { simulate } from '../../simulation.ts';
 import { formatAcceptingLine } from './accepting-line.ts';
 
 const SOUND = `rabbitmq: "4.2"

@@ -3,12 +3,11 @@ import path from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
 import { verify } from '../../../sim/app/api/verify.ts';
 import { summariseChecks } from '../../../sim/output/checks/accepting-line.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { run } from '../../../sim/commands/run/run.ts';
 import { test as runTests } from '../../../sim/commands/test/test.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { checkSum } from '../../../bench/checker/check-sum.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { formatAcceptingLine } from './accepting-line.ts';
 
 const SOUND = `

@@ -1,8 +1,7 @@
 // A run that meets the condition of a known gap has it among its gaps, and a run that just misses it does not.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { isKnownGap, type KnownGapName, knownGapNames } from '../../../sim/scenario/results.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const SHOP = '{ name: shop, publish: { routing_key: jobs, via: a, rate: 2/s, stop: 10s, confirms: true } }';
 const consume = (keys: string): string => `

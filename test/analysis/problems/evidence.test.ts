@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { rankFindings, createSkippedFinding } from '../../../sim/analysis/result/finding.ts';
 import { countDropped } from '../../../sim/analysis/result/counts.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { listCausesToRemedy } from '../../../sim/fixes/candidates/causes-to-remedy.ts';
+import { simulate } from '../../simulation.ts';
 import { parseScenario } from './sample-runs.ts';
 
 test('a loss has its size, queue, publisher and cause', () => {

@@ -17,13 +17,13 @@ import { compareRuns, rankRun } from '../../../sim/analysis/sweep/ranked-run.ts'
 import { computeStatistics } from '../../../sim/analysis/sweep/statistics.ts';
 import { compareWithBaseline } from '../../../sim/commands/test/baseline-verdict.ts';
 import { storeScorecard } from '../../../sim/commands/test/stored-scorecard.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { ProblemJudge, rankWeakness } from '../../../sim/commands/find/problem-judge.ts';
 import { isWorseRun } from '../../../sim/fixes/search/compare.ts';
 import { measureTotals } from '../../../sim/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../sim/tools/upgrade/answer.ts';
 import { hasProblem } from '../../../sim/analysis/scorecard/scorecard.ts';
+import { simulate } from '../../simulation.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
 const PUBLISHERS = ['persistent: false', 'republish_unconfirmed: true'];

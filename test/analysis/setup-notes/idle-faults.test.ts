@@ -1,7 +1,7 @@
 // Promise: a fault is idle if no message is queued, in flight or due on what it hits, whatever else happens in the run.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 const publish = (name: string, queue: string, more: string): string =>
   `{ name: ${name}, publish: { routing_key: ${queue}, rate: 1/s, confirms: true, ${more} } }`;

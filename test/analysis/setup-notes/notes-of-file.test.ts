@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest';
 import { listFileNotes } from '../../../sim/analysis/setup-notes/of-file.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { collectWarnings } from '../../../sim/output/notes/file-warnings.ts';
+import { loadText } from '../../simulation.ts';
 
 const head = 'name: x\nnodes: [rabbit1, rabbit2]\n';
 

@@ -3,8 +3,8 @@
  * circles, and settings that an operator overrules. A run without problems has no notes.
  */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 function collectNotes(text: string): readonly { readonly kind: string; readonly sentence: string }[] {
   return simulate(parse(`name: x\n${text}`)[0]!).result.notes;

@@ -6,10 +6,10 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { JsonResult } from '../../../sim/analysis/result/json-result.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { applyAdvice } from '../../../sim/commands/run/apply-advice.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
+import { simulate } from '../../simulation.ts';
 
 const file = fileWith(
   'transient.yaml',

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { importEngine } from '../../../sim/runs/engine.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { engine, fileWith, perform, terminalTo } from './captured.ts';
 import { createPaceEstimator } from '../../../sim/runs/progress.ts';
+import { loadFile } from '../../simulation.ts';
 
 const publishing = (publish: string, more = ''): string =>
   fileWith(

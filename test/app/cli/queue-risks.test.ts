@@ -8,12 +8,11 @@ import type { QueueSurvey } from '../../../sim/analysis/result/queue-risks.ts';
 import { describeExposedQueues, describeQueueClasses } from '../../../sim/output/document/queue-risks.ts';
 import type { Blocks } from '../../../sim/output/document/blocks.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { addQueueRisks } from '../../../sim/commands/run/with-queue-risks.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import { fileWith, perform } from './captured.ts';
 import { surveyQueues } from '../../../sim/runs/setup-risks.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const SCENARIO = `name: mixed
 rabbitmq: "4.2"

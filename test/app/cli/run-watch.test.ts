@@ -5,7 +5,7 @@ import { fileWith, inFolder, perform, terminalTo } from './captured.ts';
 import { watchRuns } from '../../../sim/app/cli/run/watch-runs.ts';
 import { runOnce } from '../../../sim/app/cli/run/run-command.ts';
 import { readRunOptions } from '../../../sim/app/cli/run/run-options.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { simulate } from '../../simulation.ts';
 
 const write = (name: string, more = ''): string =>
   fileWith('watched.yaml', `name: ${name}\nnodes: [a]\n${more}`);

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { redactCommand } from '../../../sim/inputs/manifests/allowed-commands.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
 import { redactUri } from '../../../sim/scenario/redaction/values.ts';
+import { loadFile } from '../../simulation.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
 
 /** It looks like a keyword, so only the key beside it can keep it out. */

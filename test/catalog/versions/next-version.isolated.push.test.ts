@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { buildControls } from '../../../sim/tools/play/state/controls.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { brings } from '../../../sim/catalog/versions/changes.ts';
 import type { Version } from '../../../sim/catalog/versions/version.ts';
+import { loadText } from '../../simulation.ts';
 import { complaintsAbout, simulateResult } from '../../language/one-run.ts';
 import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 

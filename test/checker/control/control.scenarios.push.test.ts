@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { checkAgainstControl } from '../../../bench/checker/control/check-against-control.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
 import { type ControlPair, recordControl } from '../../../bench/checker/control/pair.ts';
+import { loadText } from '../../simulation.ts';
 
 const folder = path.join(import.meta.dirname, 'cases');
 

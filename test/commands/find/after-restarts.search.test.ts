@@ -5,8 +5,8 @@ import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { planAfterRestarts } from '../../../sim/commands/find/space.ts';
 import { computeSettledUs, Stage } from '../../../sim/commands/find/stage.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { clusterWith } from './find-in.ts';
 
 test('the search finds that unsynchronised mirrors cannot replace a lost leader after a rolling restart', () => {

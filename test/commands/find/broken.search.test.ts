@@ -4,8 +4,8 @@ import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runs/host.ts';
 import { findInShard } from '../../../sim/commands/find/find.ts';
 import type { Weakness } from '../../../sim/commands/find/weaknesses.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { clusterWith } from './find-in.ts';
 import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 

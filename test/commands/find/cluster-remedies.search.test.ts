@@ -5,8 +5,8 @@ import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { Weaknesses } from '../../../sim/commands/find/weaknesses.ts';
 import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { Stage } from '../../../sim/commands/find/stage.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { runAll } from './find-in.ts';
 
 /**

@@ -1,6 +1,5 @@
 /** A restart of the only node loses a message, and also fails two expectations, of which no fix can meet the first. */
 import { beforeAll, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import {
   examine,
@@ -8,6 +7,7 @@ import {
   type SearchOptions,
   type SearchResult,
 } from '../../../sim/commands/find/search.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { runAll } from './find-in.ts';
 

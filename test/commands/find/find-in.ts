@@ -1,8 +1,8 @@
 /** Runs a search in this process, and makes clusters to search. */
 import type { Rounds } from '../../../sim/runs/rounds.ts';
 import { explore, type Exploration, type SearchOptions } from '../../../sim/commands/find/search.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 /** Searches a cluster for weaknesses with at most this many experiments. */
 export function findIn(text: string, experiments: number, options: Partial<SearchOptions> = {}): Exploration {

@@ -1,7 +1,6 @@
 // Promise: a search on one queue of each kind reports what a search on all of them would, or does not group.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { groupQueues } from '../../../sim/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../sim/fixes/edits/representatives.ts';
@@ -10,8 +9,8 @@ import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
 import { changePolicy } from '../../../sim/fixes/edits/policies.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import type { Weakness } from '../../../sim/commands/find/weaknesses.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 import { findIn } from './find-in.ts';
 

@@ -4,8 +4,8 @@ import type { Disruption } from '../../../sim/analysis/result/wait-cause.ts';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import { Stage } from '../../../sim/commands/find/stage.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 
 test('nodes that stay down count as a weakness after one fault, but not after two overlapping faults', () => {

@@ -4,8 +4,8 @@ import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
 import type { Racks } from '../../../sim/faults/racks.ts';
 import { computeSettledUs, Stage } from '../../../sim/commands/find/stage.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
 
 const plain = clusterWith({ queues: quorumQueue });

@@ -1,6 +1,6 @@
 /** What job-problems.test.ts shares with affected-jobs.test.ts. */
 import { parse } from '../../../sim/inputs/load.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { simulate } from '../../simulation.ts';
 
 export function run(queueArguments: string, consumer: string, more = '') {
   const [scenario] = parse(`

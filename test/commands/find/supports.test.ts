@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
 import { computeSettledUs, Stage } from '../../../sim/commands/find/stage.ts';
 import { Supports } from '../../../sim/commands/find/supports.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { clusterWith } from './find-in.ts';
 
 test('a message that rabbit1 takes in and rabbit2 keeps relies on both and on the link between them', () => {

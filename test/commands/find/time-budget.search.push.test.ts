@@ -1,11 +1,11 @@
 // Promise: a time budget covers the work on the findings too, and the answer says what did not fit.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { TimedCall } from '../../../sim/runs/deadline.ts';
 import { getDefaultHost } from '../../../sim/runs/host.ts';
 import type { StartWorker } from '../../../sim/runs/worker.ts';
 import { describeSearch } from '../../../sim/commands/find/document.ts';
 import { find } from '../../../sim/commands/find/find.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 import { hostWithWorkers } from '../../runs/in-process-workers.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';

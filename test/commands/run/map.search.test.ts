@@ -5,9 +5,9 @@ import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
 import { drawSvg } from '../../../reports/sweep/vega.ts';
 import { isResult } from '../../../sim/app/shared/result-signatures.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runs/host.ts';
+import { simulate } from '../../simulation.ts';
 
 function writeScenario(length: string, axis: string): string {
   return fileWith(

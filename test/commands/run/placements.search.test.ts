@@ -1,7 +1,6 @@
 // Promise: the choice of a matrix does not rest on where its fault strikes, or on where its clients happen to connect.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fileWith, perform } from '../../app/cli/captured.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runs/host.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
@@ -9,6 +8,7 @@ import { SetRunner } from '../../../sim/commands/run/run-sets.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { isCleanRow } from '../../../sim/output/sweep/map-outcomes.ts';
 import { listHitNodes } from '../../../sim/scenario/chaos/hit-nodes.ts';
+import { simulate } from '../../simulation.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

@@ -2,9 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { drawIndependentSetup, drawPairs } from '../../../bench/checks/draw-setups.ts';
 import { checkJoinedSurvival, compareRates, judgeAlone } from '../../../bench/checks/survival.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { judgeCellRun, SurvivalGrid } from '../../../sim/commands/survival/index.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { inFolder } from '../../file-folder.ts';
 
 const ALL = 'via: [mq2, mq3, mq1]';

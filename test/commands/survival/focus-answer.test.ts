@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { arrangeWhy } from '../../../sim/output/words/why-blocks.ts';
 import { focusAnswer } from '../../../sim/commands/survival/focus-answer.ts';
 import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
 import type { CellFailure } from '../../../sim/commands/survival/judge-cell.ts';
+import { simulate } from '../../simulation.ts';
 
 const MILL = `name: mill
 rabbitmq: "3.13"

@@ -1,9 +1,8 @@
 // An upper limit in `expect` also covers the faults that `survives` adds, unless `under_faults` replaces it.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { formatAcceptance, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { keepUpperLimits } from '../../../sim/commands/run/varied-expectations.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const load = (expected: string) =>
   loadText(

@@ -6,8 +6,8 @@ import {
   joinSetups,
   setPublishRate,
 } from '../../../bench/checks/draw-setups.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { getWorkloadQueues } from '../../../sim/scenario/workload-clients.ts';
+import { loadText } from '../../simulation.ts';
 
 const load = (setup: object) => loadText('setup.yaml', JSON.stringify(setup))[0]!;
 

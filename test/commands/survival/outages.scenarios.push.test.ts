@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { drawServiceSetup } from '../../../bench/edits/service-setups.ts';
 import { SetupDice } from '../../../bench/planted/dice.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { pickLongerOutage } from '../../../sim/analysis/result/key-metrics.ts';
 import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
 import { measureWorkloadOutage } from '../../../sim/analysis/result/workload-outage.ts';
+import { simulate } from '../../simulation.ts';
 
 const PUBLISHERS = [
   {},

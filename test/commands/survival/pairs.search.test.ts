@@ -4,11 +4,10 @@ import { buildPairCase, drawPairCases } from '../../../bench/pairs/cases.ts';
 import { measurePairCoverage } from '../../../bench/pairs/cover.ts';
 import type { Features } from '../../../bench/pairs/features.ts';
 import { scorePairCase } from '../../../bench/pairs/score.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
 import { findColumnHazards } from '../../../sim/analysis/problems/unavoidable-hazards.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 
 const PLAIN: Features = {

@@ -1,8 +1,7 @@
 /** Promise: the run of one cell cites the line of `survives`, from which its expectations come. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { planCell } from '../../../sim/commands/survival/single-cell.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 test('a failed cell cites the line of survives', () => {
   const [written] = loadText(

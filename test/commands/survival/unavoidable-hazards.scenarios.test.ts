@@ -1,11 +1,10 @@
 // A name of `accept` covers the damage of its own recorded cause, and no other.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { formatAcceptance } from '../../../sim/commands/survival/acceptance.ts';
 import { formatFaultId, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { findColumnHazards } from '../../../sim/analysis/problems/unavoidable-hazards.ts';
-import { loadFile, loadText } from '../../../sim/scenario/load.ts';
 import { readFileSync } from 'node:fs';
+import { loadFile, loadText, simulate } from '../../simulation.ts';
 
 const DUPLICATE_LINK = 'scenarios/hazards/HAZ-93-two-nodes-run-one-federation-link.yaml';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findMainFault } from '../../../sim/runs/fault-lengths.ts';
 import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 test.each(['[a, b, c]', '{ kind: StatefulSet, replicas: 3 }'])(
   'no cell varies the pause, with nodes %s',

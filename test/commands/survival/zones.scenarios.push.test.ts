@@ -1,8 +1,7 @@
 // The cells of `any_zone` and `any_proxy`, and the check's own probes.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { formatFaultId, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { PODS, SAFE, TWO_SITES, writeZonedSetup, type ZonedParts } from './zoned-setup.ts';
 
 function openCheck(parts: ZonedParts): SurvivalCheck {

@@ -6,7 +6,7 @@ import {
   listChangedSettings,
   locateChangedSettings,
 } from '../../../sim/commands/test/settings.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
+import { loadFile } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 
 const collect = (text: string) =>

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { collectSettings } from '../../../sim/commands/test/settings.ts';
 import { describeWeakening, listWeakenings } from '../../../sim/commands/test/weakened-check.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { expect as expectSchema } from '../../../sim/scenario/schema/expect.ts';
+import { loadText } from '../../simulation.ts';
 
 function load(limits: string, consumer = 'packer') {
   const text = `name: check

@@ -1,10 +1,10 @@
 // Promise: scrapes give each node's samples at regular times, and change nothing about the run.
 import { expect, test } from 'vitest';
 import { collectMetrics, type Scrape } from '../../../sim/engine/metrics/collect.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { readPackageVersion } from '../../../sim/engine/package.ts';
 import { OpenRun } from '../../../sim/engine/run-to-verdict.ts';
+import { simulate } from '../../simulation.ts';
 
 const [killed] = parse(`
 name: killed

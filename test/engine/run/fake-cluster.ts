@@ -10,7 +10,7 @@ import { runExperiment } from '../../../sim/engine/run/experiment.ts';
 import type { ClusterOptions, CreateCluster, World, WorldNode } from '../../../sim/engine/run/world.ts';
 import type { TargetHost, SimulatedTargetNode } from '../../../sim/scenario/chaos/target.ts';
 import type { NodeCommands } from '../../../sim/rabbitmq/node/rabbit-node-commands.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 import { FakeSession } from '../../clients/fake-broker.ts';
 import { runningAccount } from '../../world/erlang/account.ts';
 import { healthyMaintenance } from '../../rabbitmq/node/operator/healthy-maintenance.ts';

@@ -1,7 +1,6 @@
 // A run treats the `durationMs` of a handler module as it treats `processing_time`.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function run(publish: string, consume: string, seconds: number, more = '') {
   const text = `name: surveys

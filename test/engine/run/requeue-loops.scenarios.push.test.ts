@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { bulkRedelivered } from '../../../sim/world/records/bulk.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 /** A length limit that is never reached keeps every round simulated. */
 const EXACT = 'x-max-length: 1000000';

@@ -3,10 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { findExternalObstacle } from '../../../sim/tools/adapters/clients/external-target.ts';
 import { missesFault } from '../../../sim/analysis/result/skipped-steps.ts';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { ScenarioError } from '../../../sim/scenario/problem.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const QUORUM = 'rabbitmq: "4.2"\nqueues: [{ name: orders, type: quorum, declare_on: mq2 }]';
 const STREAM = 'rabbitmq: "4.2"\nqueues: [{ name: orders, type: stream, declare_on: mq2 }]';

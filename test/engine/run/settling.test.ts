@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
 
 function run(text: string, release = '3.13') {

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { RandomStreams } from '../../../sim/kernel/random.ts';
 import { TimingDraws } from '../../../sim/engine/run/timings.ts';
 import { createLinkLookup } from '../../../sim/engine/run/topology.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Timings } from '../../../sim/scenario/model.ts';
 import { getVersion } from '../../../sim/catalog/versions/versions.ts';
+import { loadText } from '../../simulation.ts';
 
 function median(draw: () => number): number {
   return Array.from({ length: 1001 }, draw).toSorted((a, b) => a - b)[500]! / 1e6;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
+import { simulate } from '../../simulation.ts';
 import { offerSettings } from '../offered-edits.ts';
 
 const read = (text: string) => parse(`name: a\n${text}`)[0]!;

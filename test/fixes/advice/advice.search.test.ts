@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { writePodLines } from '../../../sim/fixes/candidates/pod-lines.ts';
 import { restart } from './advised-runs.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import type { BeforeAndAfter } from '../../../sim/analysis/result/claim.ts';
+import { simulate } from '../../simulation.ts';
 
 function simulateAnswer(text: string): Answer {
   const [scenario] = parse(`name: advice\n${text}`);

@@ -1,9 +1,8 @@
 import { expect } from 'vitest';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 /** The advice for a scenario, after fresh runs have confirmed each of its rows. */
 export function adviseInSteps(text: string): Advice {

@@ -1,9 +1,9 @@
 // The advice names the default client's connection timeout where its figures depend on it, and nowhere else.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { listAssumedLines } from '../../../sim/fixes/advice/assumed-settings.ts';
+import { simulate } from '../../simulation.ts';
 
 function load(fault: string, keys: string) {
   return parse(`name: timeouts

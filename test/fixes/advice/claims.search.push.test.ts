@@ -3,14 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
 import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
 import type { Claim } from '../../../sim/analysis/result/claim.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { MadeTrials } from '../../../sim/fixes/trials/trials.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { checkAcceptance } from '../../../bench/checker/check-acceptance.ts';
 import { checkClaims } from '../../../bench/checker/check-claims.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
 import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import type { AdviceStep } from '../../../sim/analysis/result/advice-steps.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function advise(text: string, madeTrials?: MadeTrials) {
   const scenario = loadText('claims.yaml', `name: claims\n${text}`)[0]!;

@@ -1,9 +1,9 @@
 // A deciding setting that no tested change removes gets the catalog's instruction.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { describeOpenFactor } from '../../../sim/fixes/advice/untested-advice.ts';
 import { factorInstructions } from '../../../sim/catalog/rules/instructions.ts';
+import { simulate } from '../../simulation.ts';
 
 function run(queue: string, consumer: string, step: string) {
   const [scenario] = parse(`name: factors

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { type DataMap, toMap } from '../../../sim/scenario/text/document.ts';
+import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
 import { noteMissing, preparePair } from '../../real-pair.ts';
 

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { listMigrations } from '../../../sim/fixes/advice/migrations.ts';
+import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
 
 const load = (text: string) => loadText('a.yaml', `name: a\nrabbitmq: "4.3"\nnodes: [a]\n${text}`)[0]!;

@@ -1,12 +1,11 @@
 // What a setting expresses is tested. Anything else is one instruction that applies, or nothing.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { describeInstruction } from '../../../sim/fixes/advice/untested-advice.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { practices, standardPractices } from '../../../sim/catalog/rules/practices.ts';
+import { loadFile, simulate } from '../../simulation.ts';
 
 const read = (text: string): Scenario => parse(`name: advice\n${text}`)[0]!;
 const findSettings = (scenario: Scenario) =>

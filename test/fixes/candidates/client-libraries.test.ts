@@ -5,10 +5,9 @@ import { toRereadOptions } from '../../../sim/fixes/edits/change.ts';
 import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
 import { listSites } from '../../../sim/fixes/edits/sites.ts';
 import { frameworkNames, isFrameworkName } from '../../../sim/scenario/frameworks/frameworks.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { client as clientKeys } from '../../../sim/scenario/schema/workloads/client.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { selectEvents } from '../../language/one-run.ts';
 
 const libraries = clientKeys.client.unwrap().options.filter((name) => !isFrameworkName(name));

@@ -1,11 +1,11 @@
 // Advice follows from the recorded cause. It leaves intent alone, gives a leak no room, and never reassures on luck.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
 import { countEvaded } from '../../../sim/fixes/measures/run-metrics.ts';
 import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 
 function advise(text: string): Answer {

@@ -1,13 +1,13 @@
 // Advice for a failover is what the scenario lacks of the standard setup, measured over many runs and shown as a table.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
 import { measureScorecard } from '../../../sim/analysis/scorecard/scorecard.ts';
 import { describeVerdict } from '../../../sim/output/document/answer.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
+import { simulate } from '../../simulation.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
 
 function advise(text: string): Answer {

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { parsePathValue, setValues } from '../../../sim/tools/adapters/playground/rewrite.ts';
 import { listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { formatChange } from '../../../sim/fixes/edits/change.ts';
 import { createPatch } from '../../../sim/fixes/patch-file/patch.ts';
 import { describeUnconvertible } from '../../../sim/fixes/candidates/to-quorum.ts';
+import { loadText } from '../../simulation.ts';
 import { offerSettings } from '../offered-edits.ts';
 
 function offerConversions(text: string) {

@@ -6,9 +6,9 @@ import { expandLines } from '../../../sim/fixes/edits/representatives.ts';
 import { createPatch } from '../../../sim/fixes/patch-file/patch.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { listUpgrades } from '../../../sim/fixes/candidates/upgrade-edits.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { findPolicy } from '../../../sim/scenario/queries/queue-policy.ts';
+import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerRecipeWith, offerSettings } from '../offered-edits.ts';
 
 const MAIL = '{ name: mail }';

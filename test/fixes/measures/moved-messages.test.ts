@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { movesMessages } from '../../../sim/fixes/measures/moved-messages.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 
 const { result } = simulate(loadText('a.yaml', 'name: a\nnodes: [mq]\n')[0]!);

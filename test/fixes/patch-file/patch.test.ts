@@ -9,11 +9,11 @@ import { showPatch } from '../../../sim/fixes/patch-file/show-patch.ts';
 import { execFileSync } from '../../../bench/shared/processes.ts';
 import { listMigrations } from '../../../sim/fixes/advice/migrations.ts';
 import { rewriteYaml } from '../../../sim/fixes/patch-file/rewrite-yaml.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { applyOverride, parseOverride } from '../../../sim/scenario/settings/overrides.ts';
 import { toData } from '../../../sim/scenario/text/document.ts';
 import { readScenarioDocument } from '../../../sim/scenario/spelling/normalise.ts';
+import { loadText } from '../../simulation.ts';
 
 function apply(text: string, ...set: readonly string[]): string {
   const document = readScenarioDocument('', text);

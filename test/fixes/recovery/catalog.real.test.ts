@@ -25,10 +25,10 @@ import {
 } from '../../../sim/fixes/recovery/moves/replicas.ts';
 import { listRescues } from '../../../sim/fixes/recovery/moves/rescues.ts';
 import { toRecoveryStep } from '../../../sim/fixes/recovery/recover.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { noteMissing } from '../../real-pair.ts';
 import { NODES, prepareOperator, shareShells, showsDone, VHOST } from './real-operator.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
+import { loadText } from '../../simulation.ts';
 
 /** By release, the moves that do not apply to it. */
 const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {

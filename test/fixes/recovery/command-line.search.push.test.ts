@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { Simulate } from '../../../sim/runs/engine-types.ts';
 import { splitWords } from '../../../sim/scenario/text/shell-words.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 
 const file = fileWith(

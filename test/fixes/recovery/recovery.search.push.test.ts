@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RecoveryPlan } from '../../../sim/analysis/result/recovery.ts';
 import { renderHtmlReport } from '../../../sim/engine/html-report.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { applyAdvice } from '../../../sim/commands/run/apply-advice.ts';
 import { offerFixedRun } from '../../../sim/commands/run/fixed-run.ts';
 import { replaceResult } from '../../../sim/commands/run/known-answers.ts';
@@ -13,12 +12,12 @@ import { identifyMoves, type RecoveryMove } from '../../../sim/fixes/recovery/mo
 import type { PlanRun } from '../../../sim/fixes/recovery/rehearsal.ts';
 import { shortenTexts } from '../../../reports/data/short-names.ts';
 import { recoverRun } from '../../../sim/fixes/cure-run.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../bench/recovery/oracle.ts';
 import { addRecovery, listSacrifices, planRecovery } from '../../../sim/fixes/recovery/recover.ts';
 import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const read = (text: string, version = '3.13') =>
   loadText('a.yaml', `name: a\nrabbitmq: "${version}"\nnet_ticktime: 8s\n${text}`)[0]!;

@@ -1,11 +1,10 @@
 /** What safety-gate.test.ts shares with critical-findings.search.push.test.ts. */
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import type { Change } from '../../../sim/fixes/edits/change.ts';
 import { createEdit } from '../../../sim/fixes/edits/edit.ts';
 import { SafetyGate } from '../../../sim/fixes/safety/safety-gate.ts';
 import { type Steps, Trials } from '../../../sim/fixes/trials/trials.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 export const text = `name: mirrored
 rabbitmq: "3.13"

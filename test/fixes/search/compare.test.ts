@@ -2,10 +2,9 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
 import type { Measure } from '../../../sim/analysis/result/problem-order.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { isWorseRun, isSmaller, spoilsFix } from '../../../sim/fixes/search/compare.ts';
 import { measureTotals } from '../../../sim/fixes/search/sizes.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 
 type Metrics = Partial<Scorecard>;

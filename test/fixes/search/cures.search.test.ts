@@ -4,13 +4,12 @@ import { checkClaims } from '../../../bench/checker/check-claims.ts';
 import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { planRuns } from '../../../sim/runs/plan.ts';
 import { findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { listEarlierValues } from '../../../sim/commands/test/settings.ts';
 import type { RemedyOptions } from '../../../sim/fixes/with-remedies.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function load(text: string) {
   return loadText('cure.yaml', `name: cure\n${text}`)[0]!;

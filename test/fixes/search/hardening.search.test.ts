@@ -1,9 +1,9 @@
 // Against the failure of a node or a link, the advice has the parts of the standard setup that some run needs.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
+import { simulate } from '../../simulation.ts';
 
 function advise(text: string): Advice {
   const [scenario] = parse(`name: standard\nrabbitmq: "3.13"\n${text}`);

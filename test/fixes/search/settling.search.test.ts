@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { drawTextbookCase } from '../../../bench/textbook/draw.ts';
 import { AdviceAsker, applyAdvice, scoreSettling } from '../../../bench/textbook/score-settling.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { countEvaded } from '../../../sim/fixes/measures/run-metrics.ts';
 import { listRemains } from '../../../sim/output/document/comparison.ts';
+import { simulate } from '../../simulation.ts';
 
 const advise = (text: string) => new AdviceAsker().ask(`name: settling\n${text}`).result.answer.do_this!;
 

@@ -1,8 +1,7 @@
 // Advice for systems of several services: a setting covers everyone who is exposed, and code goes where damage began.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
-import { loadFile, loadText } from '../../../sim/scenario/load.ts';
+import { loadFile, loadText, simulate } from '../../simulation.ts';
 
 function advise(text: string) {
   const scenario = loadText('system.yaml', text, {})[0]!;

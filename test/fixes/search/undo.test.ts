@@ -7,7 +7,7 @@ import {
 import { listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { listUndoMoves } from '../../../sim/fixes/search/undo.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 const load = (text: string) =>
   loadText('undo.yaml', `name: undo\nrabbitmq: "3.13"\nnodes: [a, b]\n${text}`)[0]!;

@@ -2,10 +2,9 @@
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { type Edit, createEdit } from '../../../sim/fixes/edits/edit.ts';
 import { admitMove, type OfferedMove, vetoes } from '../../../sim/fixes/search/vetoes.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 
 type Situation = Partial<

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findWindow, limitToWindow } from '../../../sim/fixes/trials/outage-alone.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { simulate } from '../../simulation.ts';
 
 const S = 1_000_000;
 const LENGTH_US = 560 * S;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { moveToOtherNodes } from '../../../sim/fixes/trials/variations.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 const ALL = '[a, b, c]';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listVariations } from '../../../sim/fixes/trials/variations.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 test('a fault moves to the start of a backlog, but stays behind the steps that set the scene', () => {
   const [scenario] = loadText(

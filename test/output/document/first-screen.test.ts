@@ -11,9 +11,8 @@ import { buildScorecardTable } from '../../../sim/output/scorecard/scorecard-tab
 import { describeTable } from '../../../sim/output/document/tried-changes.ts';
 import { renderMarkdown } from '../../../sim/output/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { describeRun } from '../../../sim/commands/run/documents/run.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 import { createChange, createEffect, createSteps } from './create-steps.ts';
 

@@ -7,7 +7,7 @@ import { ClusterMoments } from '../../../sim/output/report-data/cluster-moments.
 import type { Observation } from '../../../sim/world/records/observation.ts';
 import { createCluster } from '../../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../../sim/engine/run/experiment.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 function seen(leader: string, ready = 0): Observation {
   const queue = {

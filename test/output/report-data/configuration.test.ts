@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { tabulateConfiguration } from '../../../sim/output/report-data/configuration.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 const [scenario] = loadText(
   'configuration.yaml',

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 test.each([18, 19, 20, 21])('a queue that is idle from %i s on stays empty in a thinned pile', (stopS) => {
   const [scenario] = loadText(

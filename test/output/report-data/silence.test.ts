@@ -1,7 +1,7 @@
 /** Promise: the timeline also shows outages of consumers, but not of a queue that only has little traffic. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 function silences(rate: string, cut: string): string[] {
   return listKeyEvents(rate, cut).filter((sentence) => sentence.startsWith('No new messages arrive'));

@@ -1,7 +1,6 @@
 // Promise: the timeline and the replay tell a step and its effects as they were at that moment.
 import { expect, test } from 'vitest';
-import { loadFile, loadText } from '../../../sim/scenario/load.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { loadFile, loadText, simulate } from '../../simulation.ts';
 
 test('the story calls a leader frozen at the promotion of its mirror, although it wakes up later', () => {
   const { story: keyEvents, history } = simulate(loadFile('scenarios/failover/freeze.yaml')[0]!);

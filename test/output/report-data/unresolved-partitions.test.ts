@@ -1,8 +1,8 @@
 /** Promise: if nodes are still partitioned at the end, the timeline says so. */
 import { describe, expect, test } from 'vitest';
 import { describeOpenPartitions } from '../../../sim/output/report-data/key-events/timeline-builder.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 
 const sentences = (partitions: Record<string, string[]>): string[] =>
   describeOpenPartitions(0, partitions).map(({ sentence }) => sentence);

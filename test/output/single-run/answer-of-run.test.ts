@@ -1,9 +1,8 @@
 // Promise: the answer of a run says what happened and why, in sentences that are true in this run.
 import { expect, test } from 'vitest';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
 import { parseOverride } from '../../../sim/scenario/settings/overrides.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { loadFile, simulate } from '../../simulation.ts';
 import { simulateResult } from '../../language/one-run.ts';
 
 function simulateAnswer(file: string, cell = 0, set: readonly string[] = []): Answer {

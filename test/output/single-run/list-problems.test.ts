@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { needsAttention } from '../../../sim/analysis/result/problems.ts';
+import { simulate } from '../../simulation.ts';
 
 /** "shop" feeds "billing", which feeds "mailer". "audit" has a publisher and a queue of its own. */
 function listProblems(chaos: string, billing = '') {

@@ -1,9 +1,9 @@
 // The headline names the impact that matters most, with the figures of the scorecard.
 import { expect, test } from 'vitest';
 import { listWhyLines } from '../../../sim/output/words/why-lines.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { checkAnswer } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
+import { loadText } from '../../simulation.ts';
 
 const QUORUM =
   'rabbitmq: "4.2"\nnodes: [oak, elm, ash]\nqueues: [{ name: jobs, type: quorum, declare_on: oak }]';

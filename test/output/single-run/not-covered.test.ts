@@ -3,8 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { TopicBlock } from '../../../sim/output/document/document.ts';
 import { describeOutcome } from '../../../sim/output/document/run-answer.ts';
 import { flatten, selectBlocks } from '../../../sim/output/document/blocks.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { inspectText, loadText } from '../../../sim/scenario/load.ts';
+import { inspectText, loadText, simulate } from '../../simulation.ts';
 
 const HEAD = 'name: case\nrabbitmq: "3.13"\nnodes: [oak, elm, ash]';
 const run = (text: string) =>

@@ -1,9 +1,9 @@
 /** Promise: troubles that operators of real clusters report get their true cause, and a remedy that prevents them. */
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
+import { simulate } from '../../simulation.ts';
 
 interface DescribedRun {
   readonly kind: string;

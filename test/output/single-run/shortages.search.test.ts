@@ -1,11 +1,10 @@
 /** The answers of runs in which the workload fills a node's memory or disk, and the fixes that are found for them. */
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
-import { loadFile, loadText } from '../../../sim/scenario/load.ts';
 import { checkAnswer, checkRun } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
+import { loadFile, loadText, simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { summariseWaitCauses } from '../../analysis/summarise-wait-causes.ts';
 

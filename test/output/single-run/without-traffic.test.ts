@@ -1,7 +1,6 @@
 /** A run without messages still shows what happened to the cluster. */
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const cluster = 'name: t\nrabbitmq: "3.13"\nnodes: [mq1, mq2, mq3]\nsettle: 20s\n';
 const run = (keys: string) => simulate(loadText('t.yaml', cluster + keys)[0]!).result;

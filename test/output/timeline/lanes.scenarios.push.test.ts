@@ -4,10 +4,9 @@ import { renderMarkdown } from '../../../sim/output/document/render-markdown.ts'
 import { drawLanes } from '../../../sim/output/document/terminal/draw-lanes.ts';
 import { measureText } from '../../../sim/output/document/terminal/lines.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { describeRun } from '../../../sim/commands/run/documents/run.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { listScreenFaults } from '../../../bench/checker/check-screen.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const publisher = { routing_key: 'mail', via: ['a', 'b'], rate: '2/s', stop: '40s', confirms: true };
 const consumer = { queue: 'mail', via: ['a', 'b'], prefetch: 5, processing_time: '400ms' };

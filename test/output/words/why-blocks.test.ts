@@ -1,11 +1,11 @@
 // "Why" has a block for each cause, which begins with the problems that it explains.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { isSystem } from '../../../sim/analysis/result/service-tree.ts';
 import { shortenWhy } from '../../../sim/output/words/shorten-why.ts';
 import { describeWaitParts } from '../../../sim/output/words/wait-lines.ts';
 import { arrangeWhy, type WhyBlock } from '../../../sim/output/words/why-blocks.ts';
+import { simulate } from '../../simulation.ts';
 
 function run(text: string, most = 5) {
   const { result } = simulate(parse(`name: blocks\nnodes: [mq1]\n${text}`)[0]!);

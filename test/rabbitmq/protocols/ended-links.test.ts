@@ -1,7 +1,6 @@
 // Promise: a failed STOMP subscription, and an AMQP 1.0 link that loses its target, end as on real nodes.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function run(rabbitmq: string, text: string) {
   const scenario = loadText('test.yaml', `name: test\nrabbitmq: "${rabbitmq}"\n${text}`)[0]!;

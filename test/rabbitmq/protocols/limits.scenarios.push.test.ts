@@ -1,9 +1,8 @@
 // Promise: the limits of MQTT, STOMP and AMQP 1.0, and of their libraries, are those that real brokers have.
 import { expect, test } from 'vitest';
 import { countJobOutcomes } from '../../../sim/analysis/result/job-outcomes.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { predictHeartbeatSeconds } from '../../../sim/scenario/predictions/clients.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function run(version: string, publisher: string, consumer: string, more = '', nodes = 'mq1') {
   const text = `name: limits

@@ -1,8 +1,7 @@
 // Promise: MQTT follows its rules, and what is not modelled of it is refused.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadFile, loadText } from '../../../sim/scenario/load.ts';
 import { requireAmqp091 } from '../../../sim/scenario/protocol-support.ts';
+import { loadFile, loadText, simulate } from '../../simulation.ts';
 
 function load(name: string) {
   return loadFile(`test/recordings/protocols/${name}.yaml`)[0]!;

@@ -1,7 +1,6 @@
 // Promise: STOMP and AMQP 1.0 clients behave as their rules say, and what they lack is refused.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const CLUSTER = 'name: test\nnodes: [rabbit1, rabbit2, rabbit3]\nnet_ticktime: 10s';
 

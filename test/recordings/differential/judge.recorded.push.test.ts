@@ -10,7 +10,7 @@ import { ProgramJudge } from '../../../bench/differential/judge.ts';
 import { type Program, sortUnique } from '../../../bench/differential/program.ts';
 import { simulateProgram } from '../../../bench/differential/simulated-broker.ts';
 import { refuseUndoable } from '../../../sim/tools/conform/refusals.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 test.for([
   { kind: undefined, other: { 'deliver a1': [{ body: 'm1' }, { body: 'm2' }] } },

@@ -1,9 +1,8 @@
 // Promise: MQTT, STOMP and AMQP 1.0 clients fare as in real runs of random scenarios, and of hazards with their advice.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { parseOverride } from '../../../sim/scenario/settings/overrides.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { isWhole } from '../../share.ts';
 import { listMisses, measureCounts, type ProtocolCounts } from './figures.ts';
 

@@ -1,8 +1,7 @@
 // Promise: clients of MQTT, STOMP and AMQP 1.0 fare as they did on real clusters.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { listMisses, measureCounts } from './figures.ts';
 import recorded from './figures.json' with { type: 'json' };
 

@@ -4,8 +4,8 @@ import { listFrameworkCaveats } from '../../../sim/output/caveats/framework-cave
 import { createBlankContext } from '../../../sim/scenario/build/frameworks.ts';
 import { FRAMEWORKS } from '../../../sim/scenario/frameworks/frameworks.ts';
 import { readValues } from '../../../sim/scenario/frameworks/written-settings.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { hashText } from '../../../sim/kernel/digest.ts';
+import { loadText } from '../../simulation.ts';
 import { simulateResult } from '../../language/one-run.ts';
 
 const VALUES = [true, false, 2, 12, 'quorum', 'topic'];

@@ -1,10 +1,9 @@
 /** Repeats the procedure with which real frameworks were observed. A handler module plays the application's code. */
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { Journal } from '../../../sim/kernel/journal.ts';
 import { compileHandler } from '../../../sim/scenario/files/compile-handler.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import * as applications from '../../../sim/world/records/applications.ts';
 import * as messages from '../../../sim/world/records/messages.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 export interface FrameworkExperiment {
   readonly client: string;

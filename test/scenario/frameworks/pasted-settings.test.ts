@@ -1,7 +1,6 @@
 // Settings in the forms in which applications keep them, with everything that surrounds them there.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 function load(client: string, settings: string, { queue = 'jobs', key = 'jobs' } = {}) {
   const pasted = settings.replaceAll('\n', '\n        ');

@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { asRecording } from '../../../sim/tools/conform/conformance/recording.ts';
-import { loadFile } from '../../../sim/scenario/load.ts';
 import { AlertsOfBoth } from '../../../sim/app/cli/tools/conform/conform-alerts.ts';
 import { spawnSync } from '../../../bench/shared/processes.ts';
+import { loadFile } from '../../simulation.ts';
 
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 const folder = 'test/tools/alerts/real';

@@ -1,7 +1,6 @@
 // Promise: each check proves its risk with the fix that it recommends, and stays quiet without it.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { examined, getOnlyFinding, headlinesFor, provenIn, scenarioSource } from './examined.ts';
 
 const THREE = 'rabbitmq: "3.13"\nnodes: [mq1, mq2, mq3]\ncluster_partition_handling: pause_minority\n';

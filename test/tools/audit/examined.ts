@@ -6,7 +6,7 @@ import type { Cost } from '../../../sim/tools/rules/trials/measures.ts';
 import { examine, type ExamineOptions } from '../../../sim/tools/audit/examine.ts';
 import type { AuditSources } from '../../../sim/tools/readers/audit-sources.ts';
 import type { Sources } from '../../../sim/tools/readers/sources.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 export function scenarioSource(text: string): Sources {
   const scenario = loadText('cluster.yaml', `name: test\n${text}`)[0]!;

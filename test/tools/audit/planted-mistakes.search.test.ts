@@ -1,10 +1,9 @@
 // Promise: the mistakes that were planted in two real clusters are found, and each proof can be rerun.
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { AuditExamination } from '../../../sim/tools/audit/audit-finding.ts';
 import { readSources } from '../../../sim/tools/readers/sources.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { snapshotFolder } from '../readers/management/snapshots.ts';
 import { examined, getOnlyFinding, headlinesFor, provenIn } from './examined.ts';
 

@@ -3,12 +3,12 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { RecordedProblem } from '../../../sim/analysis/problems/problem.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { init } from '../../../sim/tools/init/init.ts';
 import { FACTS_FILE, QUEUE_TYPES } from '../../../sim/tools/readers/cluster-answers.ts';
 import { auditStatically } from '../readers/application/audited.ts';
 import { compose, type Files, repository } from '../readers/project/repository.ts';
 import { listLeadingGuesses } from '../../../sim/commands/test/guessed-failure.ts';
+import { loadText } from '../../simulation.ts';
 
 function deploy(services: object = {}, image = 'rabbitmq:4.3'): Files {
   const lines = Object.entries(services).map(([name, keys]) => `  ${name}: ${JSON.stringify(keys)}\n`);

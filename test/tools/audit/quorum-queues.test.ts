@@ -1,8 +1,7 @@
 // What a quorum queue would be on this cluster: its size, and the arguments that it refuses.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { init } from '../../../sim/tools/init/init.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { auditStatically } from '../readers/application/audited.ts';
 import { repository } from '../readers/project/repository.ts';
 

@@ -5,7 +5,6 @@ import { SurvivalGrid } from '../../../sim/commands/survival/index.ts';
 import { tryIfValid } from '../../../sim/fixes/edits/change.ts';
 import { toScenarioData } from '../../../sim/fixes/edits/reread.ts';
 import { sampleQueues } from '../../../sim/fixes/large-clusters/sample.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { describeOutcome, isSurvived } from '../../../sim/tools/audit/failure-table.ts';
 import { judge } from '../../../sim/tools/audit/gate/gate.ts';
@@ -16,6 +15,7 @@ import { listSchemaKeys, listSchemaValues } from '../../../bench/laws/incidents/
 import { compose, repository } from '../readers/project/repository.ts';
 import { examined, getOnlyFinding, scenarioSource } from './examined.ts';
 import { compareFaults } from '../../../bench/audit/same-fault.ts';
+import { loadText } from '../../simulation.ts';
 
 const load = (data: object): Scenario =>
   loadText('mill.yaml', JSON.stringify({ name: 'mill', rabbitmq: '4.2', nodes: ['mq'], ...data }))[0]!;

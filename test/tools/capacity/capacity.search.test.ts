@@ -1,13 +1,13 @@
 // Promise: a capacity forecast agrees with a plain run of the same outage, its advice survives that run, and guesses
 // never give a confident answer.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { capacity } from '../../../sim/tools/capacity/capacity.ts';
 import type { CapacityRequest } from '../../../sim/tools/capacity/request.ts';
 import { runFeature } from '../../../sim/runs/runner.ts';
 import { listCapacityFindings } from '../../../sim/tools/capacity/findings.ts';
 import { loadCluster } from '../../../sim/tools/rules/cluster/load-cluster.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 
 const SHOP =

@@ -1,8 +1,8 @@
 // Promise: a backlog is followed through the services that pass it on.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
 import { capacity } from '../../../sim/tools/capacity/capacity.ts';
+import { simulate } from '../../simulation.ts';
 
 /** As written, the consumers are away for the first minute. */
 const buildChain = ({

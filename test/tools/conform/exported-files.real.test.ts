@@ -9,8 +9,8 @@ import { expect, test } from 'vitest';
 import { exportClusterFiles } from '../../../sim/tools/conform/export/cluster-files.ts';
 import { chooseDialect } from '../../../sim/tools/conform/dialects.ts';
 import { checkComputer, thisComputer } from '../../../sim/tools/conform/this-computer.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { spawnSync } from '../../../bench/shared/processes.ts';
+import { loadText } from '../../simulation.ts';
 
 const isWanted = process.env['CI'] !== undefined || process.env['WATERSHIP_REAL'] === '1';
 const skipped = isWanted ? '' : ' (skipped: it starts a real broker; set WATERSHIP_REAL=1)';

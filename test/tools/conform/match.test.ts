@@ -1,7 +1,6 @@
 // When a seed matches a real run, and that both are measured alike.
 import { expect, test } from 'vitest';
 import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
 import {
   type ComparedMetric,
@@ -11,6 +10,7 @@ import {
 } from '../../../sim/tools/conform/conformance/match.ts';
 import { measureRealRun } from '../../../sim/tools/conform/real-metrics.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
+import { simulate } from '../../simulation.ts';
 import { scenarioWith } from './scenario.ts';
 
 test.each<[ComparedMetrics, ComparedMetrics, boolean]>([

@@ -1,12 +1,12 @@
 // What clients can tell of the losses of each queue. The run's own table of outcomes has the right answer.
 import { expect, test } from 'vitest';
 import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { measureTimelines } from '../../../sim/tools/conform/client-timelines.ts';
 import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
 import { addQueueLosses } from '../../../sim/tools/conform/conformance/outcome.ts';
 import { sumCounts } from '../../../sim/tools/conform/conformance/timelines.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
+import { simulate } from '../../simulation.ts';
 import { scenarioWith } from './scenario.ts';
 
 const CRASH = '{ at: 3s, kill: rabbit2, for: 1s }';

@@ -1,6 +1,6 @@
 /** Scenarios for the laboratory's tests, from a few lines of the language. */
-import { loadText } from '../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
+import { loadText } from '../../simulation.ts';
 
 /** A scenario with three nodes and the lines that a test adds. */
 export function scenarioWith(more = '', nodes = '[rabbit1, rabbit2, rabbit3]'): Scenario {

@@ -1,7 +1,6 @@
 // What clients see of a run over time, and when two such timelines are near.
 import { expect, test } from 'vitest';
 import { watchWorkloads } from '../../../sim/tools/adapters/events/workload-events.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { measureTimelines } from '../../../sim/tools/conform/client-timelines.ts';
 import { measureSimulatedRun } from '../../../sim/tools/conform/conformance/evidence.ts';
 import {
@@ -13,6 +12,7 @@ import {
   sumCounts,
 } from '../../../sim/tools/conform/conformance/timelines.ts';
 import { MessageTally } from '../../../sim/tools/conform/tally.ts';
+import { simulate } from '../../simulation.ts';
 import { scenarioWith } from './scenario.ts';
 
 const NONE = { lost: [], duplicated: [], redelivered: [] };

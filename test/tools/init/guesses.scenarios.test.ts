@@ -1,7 +1,7 @@
 // Promise: the check that `init` writes accepts no damage on the strength of a guess.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { init } from '../../../sim/tools/init/init.ts';
+import { loadText } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { repository } from '../readers/project/repository.ts';
 

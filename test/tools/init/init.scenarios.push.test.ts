@@ -2,11 +2,11 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
 import { check } from '../../../sim/tools/check/check.ts';
 import { init } from '../../../sim/tools/init/init.ts';
 import { upgrade } from '../../../sim/tools/upgrade/upgrade.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { auditStatically } from '../readers/application/audited.ts';
 import { type Files, repository } from '../readers/project/repository.ts';

@@ -4,16 +4,15 @@ import path from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { createPatch } from '../../../sim/fixes/patch-file/patch.ts';
 import { listUnusedBindings } from '../../../sim/analysis/setup-notes/setup-coverage.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { UsageError } from '../../../sim/inputs/usage-error.ts';
 import { BindingGraph } from '../../../sim/scenario/queries/binding-graph.ts';
 import { confRows } from '../../../sim/catalog/versions/settings/rows.ts';
 import { compareVersions, DEFAULT_VERSION } from '../../../sim/catalog/versions/versions.ts';
 import { check } from '../../../sim/tools/check/check.ts';
 import { init } from '../../../sim/tools/init/init.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { repository } from '../readers/project/repository.ts';
 
 const queue = (name: string, table: object = { 'x-queue-type': 'quorum' }) => ({

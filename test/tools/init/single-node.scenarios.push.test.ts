@@ -1,7 +1,7 @@
 // Promise: a sound single node passes the check that `init` writes, which says that failover is not checked.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { init } from '../../../sim/tools/init/init.ts';
+import { loadText } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 import { compose, repository } from '../readers/project/repository.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { buildControls } from '../../../sim/tools/play/state/controls.ts';
+import { loadText } from '../../simulation.ts';
 
 test.each([
   ['3.5', false],

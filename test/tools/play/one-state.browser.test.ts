@@ -9,9 +9,9 @@ import { launchChromium } from '../../../bench/shared/chromium.ts';
 import { Opener } from '../../../bench/shared/opened.ts';
 import { listBundledScenarios } from '../../../sim/app/cli/tools/live/play-scenario.ts';
 import { readPackageVersion } from '../../../sim/engine/package.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { renderPlay } from '../../../sim/tools/play/write-page.ts';
+import { simulate } from '../../simulation.ts';
 import { inFolder, perform } from '../../app/cli/captured.ts';
 import { drag, settle } from './random-actions.ts';
 

@@ -1,7 +1,6 @@
 // The rules of audit as a part of the gate for fixes.
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { describeScenario } from '../../../sim/tools/rules/index.ts';
 import { listChanges } from '../../../sim/fixes/edits/edit.ts';
@@ -10,6 +9,7 @@ import { text, scenario, findObjection } from '../../fixes/safety/gate-trials.ts
 import { selectCritical } from '../../../sim/runs/setup-risks.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
+import { simulate } from '../../simulation.ts';
 
 const listCriticalFindings = (changed: Scenario) => selectCritical(findSetupRisks(changed));
 

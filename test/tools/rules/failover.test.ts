@@ -1,7 +1,7 @@
 // The rules behind `any_zone` and `any_proxy`.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
+import { loadText } from '../../simulation.ts';
 import { PODS, TWO_SITES, writeZonedSetup, type ZonedParts } from '../../commands/survival/zoned-setup.ts';
 
 function listRisks(parts: ZonedParts): readonly string[] {

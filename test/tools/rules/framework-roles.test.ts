@@ -1,10 +1,10 @@
 // Promise: the risks of a client follow from the settings that its run uses.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
 import { type FrameworkName, frameworkNames } from '../../../sim/scenario/frameworks/frameworks.ts';
 import { acked, confirmed } from '../../../sim/world/records/messages.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
+import { simulate } from '../../simulation.ts';
 
 /** Settings that reverse a default for confirms or acknowledgements. */
 const REVERSED: Readonly<Record<FrameworkName, object>> = {

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { audit as auditSources } from '../../../sim/tools/audit/audit.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
+import { loadText } from '../../simulation.ts';
 import { kindsIn, repository } from '../readers/project/repository.ts';
 
 const HEAD = 'name: mill\nrabbitmq: "4.3"\nnodes: [oak]\n';

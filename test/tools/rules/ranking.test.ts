@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { audit } from '../../../sim/tools/audit/audit.ts';
 import { check } from '../../../sim/tools/check/check.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { judge } from '../../../sim/tools/audit/gate/gate.ts';
 import { RISK_IMPACTS } from '../../../sim/tools/rules/catalog/define.ts';
 import { RISK_RULES, type RiskRuleId } from '../../../sim/tools/rules/catalog/index.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import { temper } from '../../../sim/tools/rules/registry.ts';
+import { loadText } from '../../simulation.ts';
 import { observed, openGate, proven, sampleAudit } from '../audit/sample-audit.ts';
 import { repository } from '../readers/project/repository.ts';
 

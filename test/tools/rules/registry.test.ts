@@ -14,7 +14,7 @@ import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import { setTarget } from '../../../sim/tools/rules/upgrade/obstacles.ts';
 import { createQueueInspector } from '../../../sim/scenario/predictions/effective-settings.ts';
 import { createUnknownOrigin } from '../../../sim/tools/readers/value-origin.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 import { compose, repository } from '../readers/project/repository.ts';
 
 function describeText(version: string, lines: string, nodes = '[a, b, c]') {

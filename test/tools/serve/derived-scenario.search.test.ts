@@ -1,12 +1,12 @@
 // A served scenario, read through its management API, gives a scenario that behaves alike.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { audit } from '../../../sim/tools/audit/audit.ts';
 import type { HttpPorts } from '../../../sim/tools/serve/http-ports.ts';
 import { LiveCluster } from '../../../sim/tools/serve/live-cluster.ts';
 import { openManagement } from '../../../sim/tools/serve/management/management-ports.ts';
 import { init } from '../../../sim/tools/init/init.ts';
 import { parse } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 
 const SCENARIO = `name: served

@@ -3,7 +3,7 @@
 import { connect } from 'amqplib';
 import { expect, test } from 'vitest';
 import { rehearse, type RehearsalCluster } from '../../../sim/tools/serve/rehearse.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
+import { loadText } from '../../simulation.ts';
 
 const TEXT = 'name: waiting\nnodes: [rabbit1, rabbit2]\nqueues: [{ name: orders, declare_on: rabbit2 }]\n';
 

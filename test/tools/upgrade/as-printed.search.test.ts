@@ -1,6 +1,5 @@
 // Promise: a plan fits the cluster's own files, and claims no more than its rehearsals show.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import type { ModelledCluster } from '../../../sim/tools/rules/index.ts';
 import { buildAnswer, isSafe } from '../../../sim/tools/upgrade/answer.ts';
@@ -9,6 +8,7 @@ import { planUpgrade } from '../../../sim/tools/upgrade/plan.ts';
 import { prepareRehearsal } from '../../../sim/tools/upgrade/rehearsal.ts';
 import { isBlueGreen } from '../../../sim/tools/upgrade/strategies.ts';
 import { upgrade } from '../../../sim/tools/upgrade/upgrade.ts';
+import { loadText } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 import { kinds, upgraded } from './every-kind.ts';
 import { followPlan } from './follow-plan.ts';

@@ -1,7 +1,7 @@
 // Promise: `upgrade` names all the damage of its rehearsal, and its plan keeps the policies of migrated queues.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
+import { simulate } from '../../simulation.ts';
 import { upgraded } from './every-kind.ts';
 
 const describeShop = (definition: string, more = ''): string => `

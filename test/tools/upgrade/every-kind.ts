@@ -1,6 +1,4 @@
 // Clusters with one kind of queue each, under load, for trials of their upgrades.
-import { loadText } from '../../../sim/scenario/load.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { buildAnswer, type UpgradeAnswer } from '../../../sim/tools/upgrade/answer.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
@@ -8,6 +6,7 @@ import { needsControlRun } from '../../../sim/tools/upgrade/affected-jobs.ts';
 import { planUpgrade } from '../../../sim/tools/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../sim/tools/upgrade/rehearsal.ts';
 import { listNodeUptimes } from '../../../sim/tools/adapters/measurements/node-uptimes.ts';
+import { loadText, simulate } from '../../simulation.ts';
 
 const via = 'via: [rabbit1, rabbit2, rabbit3]';
 const publisher = `{ name: shop, publish: { routing_key: orders, ${via}, rate: 5/s, confirms: true, republish_unconfirmed: true } }`;

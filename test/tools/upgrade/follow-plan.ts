@@ -1,11 +1,11 @@
 // An operator who knows nothing but the printed steps, and types them into a simulated cluster.
 import { computeSettledUs } from '../../../sim/commands/find/index.ts';
 import { stageProcedure } from '../../../sim/tools/adapters/procedures/stage-procedure.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import type { DataMap } from '../../../sim/scenario/text/document.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { operator } from '../../../sim/world/records/cluster.ts';
 import type { UpgradeStep } from '../../../sim/tools/upgrade/steps.ts';
+import { simulate } from '../../simulation.ts';
 
 const SECOND_US = 1_000_000;
 /** Copying definitions, plugins and questions that the simulator does not answer. */

@@ -1,9 +1,9 @@
 // Promise: `watership upgrade` reports each obstacle with its line and its fix, and reports nothing once it is fixed.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import { type UpgradeObstacle, formatWholeRemedy } from '../../../sim/tools/rules/upgrade/obstacle.ts';
 import { planUpgrade } from '../../../sim/tools/upgrade/plan.ts';
+import { loadText } from '../../simulation.ts';
 
 /** A mistake in one line of a scenario. */
 interface Mistake {

@@ -1,8 +1,8 @@
 // What an upgrade to 4.4 warns of depends on the patch release that the cluster runs, and on its settings.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import { planUpgrade } from '../../../sim/tools/upgrade/plan.ts';
+import { loadText } from '../../simulation.ts';
 
 function listKinds(release: string, lines: string): readonly string[] {
   const [scenario] = loadText('t.yaml', `name: t\nrabbitmq: "${release}"\nnodes: [mq]\n${lines}\n`);

@@ -1,14 +1,13 @@
 // Promise: the commands that `watership upgrade` prints are the ones that it rehearsed, and a blocker is never ignored.
 import { describe, expect, test } from 'vitest';
 import { listNodeUptimes } from '../../../sim/tools/adapters/measurements/node-uptimes.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
-import { loadText } from '../../../sim/scenario/load.ts';
 import { describeScenario } from '../../../sim/tools/rules/cluster/from-scenario.ts';
 import { buildAnswer, listCostlyMistakes } from '../../../sim/tools/upgrade/answer.ts';
 import { planUpgrade, type UpgradePlan } from '../../../sim/tools/upgrade/plan.ts';
 import { measureRehearsal, prepareRehearsal } from '../../../sim/tools/upgrade/rehearsal.ts';
 import { stripRehearsal } from '../../../sim/tools/upgrade/steps.ts';
 import type { UpgradeStrategy } from '../../../sim/tools/upgrade/strategies.ts';
+import { loadText, simulate } from '../../simulation.ts';
 import { kinds, upgraded } from './every-kind.ts';
 import { followPlan } from './follow-plan.ts';
 

@@ -1,8 +1,8 @@
 // What the kernels hold between a client and a broker, and what becomes of it when the connection ends.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../sim/inputs/load.ts';
 import { deliveryLost } from '../../../sim/world/records/messages.ts';
+import { simulate } from '../../simulation.ts';
 
 function run(publisher: string, consumer: string, chaos: string) {
   const scenario = parseScenario(`

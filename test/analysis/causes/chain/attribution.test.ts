@@ -5,11 +5,10 @@ import type { Chain } from '../../../../sim/analysis/result/chain.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { listSuspects } from '../../../../sim/output/single-run/attribution.ts';
 import { formatWhy } from '../../../../sim/output/words/why-lines.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { checkBlame } from '../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const load = (text: string) => loadText('shop.yaml', `name: shop\n${text}`)[0]!;
 

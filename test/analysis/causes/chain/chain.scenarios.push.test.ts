@@ -3,11 +3,10 @@ import { describe, expect, test } from 'vitest';
 import type { Chain } from '../../../../sim/analysis/result/chain.ts';
 import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Override } from '../../../../sim/scenario/settings/overrides.ts';
 import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 function load(text: string, ...overrides: readonly Override[]) {

@@ -1,12 +1,12 @@
 /** Claims that the answer checker refuted in random experiments: steps blamed wrongly, and wrong metrics. */
 import { expect, test } from 'vitest';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
 import { checkBlame } from '../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { measureLongestWait, findLongestWait } from '../../../../sim/analysis/result/waits.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import { classifyHeadline } from '../../../../sim/analysis/result/headlines.ts';
+import { loadFile, loadText } from '../../../simulation.ts';
 
 const unreachableNode = (step: string): string => `
 rabbitmq: "3.13"

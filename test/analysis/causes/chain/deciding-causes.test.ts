@@ -4,9 +4,8 @@ import { listDividedWaits } from '../../../../bench/laws/long-waits.ts';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { KNOWN_BUGS } from '../../../../sim/catalog/versions/known-bugs.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const run = (text: string, version = '3.13', nodes = 'a, b, c'): RunResult =>
   simulate(loadText('case.yaml', `name: case\nrabbitmq: "${version}"\nnodes: [${nodes}]${text}`)[0]!).result;

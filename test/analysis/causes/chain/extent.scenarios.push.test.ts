@@ -2,10 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../../sim/analysis/result/answer.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { checkBlame } from '../../../../sim/commands/run/check-blame.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { checkShare } from '../../../../bench/checker/check-chain.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 function load({
   version = '4.2',

@@ -5,9 +5,8 @@ import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-
 import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case\nnodes: [mq1, mq2, mq3]${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;

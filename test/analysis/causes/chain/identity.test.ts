@@ -1,11 +1,10 @@
 // "Why" blames only what shares a connection, queue or replica with the impact, and says only what its records hold.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import { shortenChain } from '../../../../sim/analysis/causes/chain/shorten.ts';
 import type { ChainLink } from '../../../../sim/analysis/result/chain.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 
 function explain(text: string) {
   const { answer, causes } = simulate(parse(`name: identity\n${text}`)[0]!).result;

@@ -1,8 +1,8 @@
 // Promise: "Why" has the link that decided the impact: the missing route, the deletion, the quorum or the window.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { checkAnswer } from '../../../../bench/checker/check.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
+import { loadText } from '../../../simulation.ts';
 
 /** The answer, which the checker has verified, and the kinds of its key links. */
 function explain(text: string) {

@@ -5,8 +5,7 @@ import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { explainDeliveryCounts } from '../../../../sim/output/words/delivery-counts.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const run = (text: string): RunResult =>
   simulate(loadText('case.yaml', `name: case\nrabbitmq: "3.10"${text}`)[0]!).result;

@@ -2,8 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { MessageSet } from '../../../../sim/analysis/facts/cluster/message-set.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: case${text}`)[0]!).result;

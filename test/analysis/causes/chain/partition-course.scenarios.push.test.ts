@@ -4,8 +4,7 @@ import { checkWhy } from '../../../../bench/textbook/score.ts';
 import { checkSettled } from '../../../../bench/laws/settled.ts';
 import { AnswerTrial } from '../../../../bench/laws/trial.ts';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { listHeadlines } from '../../problem-causes.ts';
 
 const run = (text: string) => simulate(loadText('orders.yaml', `name: orders\n${text}`)[0]!).result;

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { checkPlaces, checkShare } from '../../../../bench/checker/check-chain.ts';
 import type { ProblemKind } from '../../../../sim/analysis/result/problem-order.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import type { ProblemCause, RunProblem } from '../../../../sim/analysis/result/problems.ts';
 import { isLongWait, isSystem } from '../../../../sim/analysis/result/service-tree.ts';
 import { arrangeWhy, type WhyAnswer } from '../../../../sim/output/words/why-blocks.ts';
 import { formatBlock } from '../../../../sim/output/fix-text/worded-advice.ts';
+import { simulate } from '../../../simulation.ts';
 import { listCauses } from '../../problem-causes.ts';
 
 /** The blocks of "Why" beside that of the chain, each on one line. */

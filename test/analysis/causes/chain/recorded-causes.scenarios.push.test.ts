@@ -5,8 +5,7 @@ import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case${text}`)[0]!;

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 test('of several queues with two leaders, the chain names none that strands no message', () => {
   const [scenario] = loadText(

@@ -3,9 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { compileHandler } from '../../../../sim/scenario/files/compile-handler.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: case${text}`)[0]!).result;
 const listLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);

@@ -5,7 +5,7 @@ import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { describeOutcome } from '../../../../sim/output/document/run-answer.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';
 

@@ -1,9 +1,8 @@
 // Promise: a cause names the step that did the harm. test/bundled/causes.ts checks this for the bundled scenarios.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import type { CauseSummary } from '../../../../sim/analysis/result/result.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const findCauses = (scenario: Scenario): readonly CauseSummary[] =>
   simulate(scenario, { seed: 1 }).result.causes;

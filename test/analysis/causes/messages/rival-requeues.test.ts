@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 test('in a split-brain, a redelivery has the cause for which its own leader requeued it', () => {
   const [scenario] = parse(`name: rivals

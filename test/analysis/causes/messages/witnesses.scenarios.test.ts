@@ -1,11 +1,10 @@
 // Promise: each kind of cause occurs in a run, and cites a rule and a hazard that the catalog has for its version.
 import { expect, test } from 'vitest';
 import { UNEXPLAINED } from '../../../../sim/analysis/causes/messages/cause.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { getHazard, getRule, listValidVersions } from '../../../../sim/catalog/rules/registry.ts';
 import { WITNESSES } from '../../../../bench/checker/witness-table.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 import { listCauses } from '../../problem-causes.ts';
 
 /** Some causes need a race. Other seeds are only run if the scenario's own seed misses it. */

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 interface LaterFault {

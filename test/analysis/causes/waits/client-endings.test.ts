@@ -2,8 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeAnswer } from '../../../../sim/output/document/answer.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 function run({ consume = '', publish = 'via: mq1', chaos = '', expected = '' }) {
   const [scenario] = loadText(

@@ -1,7 +1,7 @@
 // A node can keep reporting a partition after autoheal. The answer only speaks of a restart loop if the run has one.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 test.each([
   ['3.10', true],

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { findFix } from '../../../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 

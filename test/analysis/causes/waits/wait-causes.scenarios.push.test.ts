@@ -5,8 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { findFix } from '../../../../sim/app/shared/find-fix.ts';
 import type { ScenarioRun } from '../../../../sim/engine/scenario-run.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';

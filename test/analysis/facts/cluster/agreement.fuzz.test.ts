@@ -3,11 +3,11 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { ScenarioError } from '../../../../sim/scenario/problem.ts';
 import { differences } from './readers.ts';
 import { randomExperiment } from '../../../../bench/random/random-experiment.ts';
+import { loadFile, loadText } from '../../../simulation.ts';
 import { isWhole, share } from '../../../share.ts';
 
 const RANDOM_EXPERIMENTS = isWhole ? 1_000 : 50;

@@ -1,7 +1,6 @@
 // An alarm is blamed on the step that raised it, whichever other steps are near it in time.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 
 const FIRST_STEP_LINE = 8;

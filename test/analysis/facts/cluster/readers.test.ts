@@ -2,7 +2,7 @@
 // second. test/analysis/facts/cluster/agreement.fuzz.test.ts does the same for bundled scenarios and for random
 // experiments.
 import { expect, test } from 'vitest';
-import { loadFile } from '../../../../sim/scenario/load.ts';
+import { loadFile } from '../../../simulation.ts';
 import { differences } from './readers.ts';
 
 test.each([

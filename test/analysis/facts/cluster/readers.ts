@@ -2,9 +2,9 @@
 import type { History } from '../../../../sim/analysis/facts/cluster/history.ts';
 import type { RunReport } from '../../../../sim/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { type LeadershipPeriod, listLeadership } from '../../../../sim/analysis/facts/cluster/states.ts';
 import { findSpanAt } from '../../../../sim/analysis/facts/cluster/spans.ts';
+import { simulate } from '../../../simulation.ts';
 
 const SECOND_US = 1_000_000;
 /** Longer lanes leave out what is too short for a picture. */

@@ -7,9 +7,8 @@ import {
 } from '../../../../sim/analysis/facts/cluster/states.ts';
 import { checkLiveStates } from '../../../../bench/laws/live/live.ts';
 import { AnswerTrial } from '../../../../bench/laws/trial.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { bundledPaths } from '../../../../bench/shared/bundled-file.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 
 const S = 1_000_000;
 const WEB = '{ name: web, publish: { routing_key: mails, via: a, rate: 1/s, stop: 60s, confirms: true } }';

@@ -1,7 +1,6 @@
 // A queue that a failure has taken away misses the messages of its routes, whoever has published them.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const handlers = {
   'sort.js': `module.exports = ({ number }) => ({

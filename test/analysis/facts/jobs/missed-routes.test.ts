@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { checkClientCounts } from '../../../../bench/laws/observed-counts.ts';
+import { loadText } from '../../../simulation.ts';
 
 test.each([
   [

@@ -2,8 +2,7 @@
 import { expect, test } from 'vitest';
 import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { formatOutcomeLine } from '../../../../sim/output/words/outcome-csv.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
+import { loadFile, loadText, simulate } from '../../../simulation.ts';
 import { listCauses } from '../../problem-causes.ts';
 
 function tabulate(text: string, release = '4.2') {

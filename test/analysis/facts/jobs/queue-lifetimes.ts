@@ -1,10 +1,9 @@
 /** Publish/subscribe with every lifetime of a queue under every fault, judged by what the clients sent and received. */
 import { classifyGroup } from '../../../../sim/analysis/result/job-outcomes.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const declaring = (declare: object) => (queue: string) => ({ queue, declare, bind: [{ exchange: 'news' }] });
 

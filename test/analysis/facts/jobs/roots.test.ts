@@ -1,7 +1,7 @@
 // Each output of a service knows the message with which its chain began.
 import { expect, test } from 'vitest';
 import { runToVerdict } from '../../../../sim/engine/run-to-verdict.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 import { run } from './run-jobs.ts';
 
 function writeChain({ clerk = '', clerks = 1, stop = '11s', post = '', more = '' }): string {

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { checkWork } from '../../../../bench/checker/check-work.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
+import { loadText } from '../../../simulation.ts';
 import { checkOnlyWritten } from '../../../language/one-run.ts';
 
 /** Runs a scenario, and has the independent checker recount its jobs. */

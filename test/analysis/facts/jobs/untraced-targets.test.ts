@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const serve = (keys: string): string =>
   `service: { queue: drafts, publish: { exchange: later, routing_key: ${keys} } }`;

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { BINS_MAX, TimeBins } from '../../../../sim/analysis/facts/messages/time-bins.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const S = 1_000_000;
 

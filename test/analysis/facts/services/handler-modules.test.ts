@@ -1,7 +1,7 @@
 // A handler module may publish anything, so what is missing behind it is unknown.
 import { expect, test } from 'vitest';
 import { runToVerdict } from '../../../../sim/engine/run-to-verdict.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 
 const FORWARD = `module.exports = () => ({ publish: [{ routingKey: 'bills' }] })`;
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { compileHandler } from '../../../../sim/scenario/files/compile-handler.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 
 /** Each retry waits 3 s longer than the one before. */
 const BACKOFF = `export default ({ attempt }, { failure }) =>

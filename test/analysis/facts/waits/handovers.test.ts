@@ -1,7 +1,6 @@
 /** The messages that a consumer leaves behind at its `stop`, and which successor should have received them. */
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import { checkOnlyWritten } from '../../../language/one-run.ts';
 

@@ -1,9 +1,9 @@
 /** The outage includes the time in which consumers got nothing new although messages were due. */
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { drawPairCases } from '../../../../bench/pairs/cases.ts';
+import { simulate } from '../../../simulation.ts';
 import { listWaits } from '../../list-waits.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 

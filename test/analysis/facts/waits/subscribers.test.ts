@@ -1,10 +1,10 @@
 /** Each reader of a stream waits alone. Competing consumers share the wait of their queue. */
 import { describe, expect, test } from 'vitest';
 import { listScreenFaults } from '../../../../bench/checker/check-screen.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
+import { simulate } from '../../../simulation.ts';
 import { listWaits } from '../../list-waits.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 

@@ -2,9 +2,8 @@
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { frameworkNames } from '../../../../sim/scenario/frameworks/frameworks.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 import { inFolder } from '../../../file-folder.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 

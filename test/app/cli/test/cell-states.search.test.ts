@@ -1,12 +1,11 @@
 // The states of cells: faults that really happen, also on Kubernetes, and damage that is accepted.
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { formatFaultId, SurvivalCheck } from '../../../../sim/commands/survival/index.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
 import { fileWith, perform } from '../captured.ts';
 import { testOne, writeShop } from './shop.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 
 interface DepotSetup {
   readonly cluster: string;

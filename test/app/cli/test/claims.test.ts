@@ -1,7 +1,7 @@
 // Promise: `--reporter claims` states each file's claim with what it expected and observed, and a required loss reads
 // as expected.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { simulate } from '../../../simulation.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const restart = fileWith(

@@ -1,8 +1,8 @@
 // A failed check names the edit and its harm on its first screen, and every output explains the same cell.
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { testReport } from '../../../../sim/commands/test/report.ts';
+import { simulate } from '../../../simulation.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const SETUP = `name: orders

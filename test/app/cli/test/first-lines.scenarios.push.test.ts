@@ -1,7 +1,7 @@
 // Promise: a failure begins with its problem, its cause and the line that accepts it. A pass is one line.
 import { describe, expect, test } from 'vitest';
 import { verify } from '../../../../sim/app/api/verify.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { simulate } from '../../../simulation.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const SETUP = `name: slips

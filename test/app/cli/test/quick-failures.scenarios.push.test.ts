@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { watership } from '../../../../sim/app/cli/watership.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import type { Simulate } from '../../../../sim/runs/engine-types.ts';
 import type { TestReport } from '../../../../sim/commands/test/report.ts';
+import { simulate } from '../../../simulation.ts';
 import { engine, inFolder, perform, terminalTo } from '../captured.ts';
 import { byName, isTrial, scenario } from './setting.ts';
 

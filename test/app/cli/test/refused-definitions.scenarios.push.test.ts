@@ -1,7 +1,7 @@
 /** What RabbitMQ refuses in imported definitions fails a strict check. What only lacks a model does not. */
 import { expect, test } from 'vitest';
 import { policyKeyNames } from '../../../../sim/scenario/checks/arguments.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
+import { loadFile } from '../../../simulation.ts';
 import { fileWith, perform } from '../captured.ts';
 
 function writeScenario(definitions: object, expected = '{ strict: true }', version = '4.3'): string {

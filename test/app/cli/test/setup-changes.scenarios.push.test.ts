@@ -4,10 +4,10 @@ import { SurvivalCheck } from '../../../../sim/commands/survival/index.ts';
 import { GridTally } from '../../../../sim/commands/test/grid-tally.ts';
 import { listResilienceShortfalls } from '../../../../sim/commands/test/resilience-changes.ts';
 import { reportSurvival } from '../../../../sim/commands/test/survival-report.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/rules/setup-risks.ts';
 import { listLostSafeguards } from '../../../../sim/commands/test/lost-safeguards.ts';
 import { listSafeguards } from '../../../../sim/commands/survival/safeguards.ts';
+import { loadText } from '../../../simulation.ts';
 
 const PRINT_SHOP = `name: print-shop
 rabbitmq: "4.2"

@@ -1,13 +1,12 @@
 // What `survives` concludes from a setup before any fault: the steps of its cells, and the gaps.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { formatFaultId } from '../../../../sim/faults/selections/survives.ts';
 import { assessCoverage, toSetupEvidence } from '../../../../sim/commands/survival/coverage.ts';
 import { SurvivalGrid } from '../../../../sim/commands/survival/grid.ts';
 import { SurvivalCheck } from '../../../../sim/commands/survival/survival-check.ts';
 import { listSites } from '../../../../sim/fixes/edits/sites.ts';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
 import { findSetupRisks } from '../../../../sim/tools/rules/setup-risks.ts';
+import { loadFile, loadText, simulate } from '../../../simulation.ts';
 import { edits, type TextEdit, writeShop } from './shop.ts';
 
 const load = (expected: string, ...changes: readonly TextEdit[]) =>

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SurvivalGrid } from '../../../../sim/commands/survival/grid.ts';
 import { testReport } from '../../../../sim/commands/test/report.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 import { CRASHES, TWO_PIPELINES } from '../../../language/two-pipelines.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 

@@ -7,7 +7,7 @@ import {
 } from '../../../../sim/tools/conform/conformance/recording.ts';
 import { hashScenario } from '../../../../sim/tools/conform/scenario-hash.ts';
 import { readRecording } from '../../../../sim/tools/conform/stored-recording.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 import { scenarioWith } from '../../../tools/conform/scenario.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 

@@ -9,8 +9,8 @@ import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
 import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
 import { parseVersion } from '../../../../sim/tools/readers/cluster/broker-version.ts';
 import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
+import { loadFile, loadText } from '../../../simulation.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const rich = `name: rich

@@ -5,14 +5,13 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { asEdn, asJson } from '../../../../sim/tools/conform/export/jepsen-operation.ts';
 import { JepsenHistory } from '../../../../sim/tools/conform/export/jepsen.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { loadFile, loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { inFolder, perform } from '../captured.ts';
 import { totalQueue, type HistoryOperation } from './total-queue.ts';
 import { watchRun } from '../../../../sim/tools/adapters/events/watch-run.ts';
 import { ENGINE } from '../../../../sim/runs/engine-key.ts';
+import { loadFile, loadText, simulate } from '../../../simulation.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../../scenarios');
 

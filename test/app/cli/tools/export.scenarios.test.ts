@@ -4,8 +4,7 @@ import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SequenceDiagram } from '../../../../sim/tools/conform/export/mermaid-text.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 import { engine, fileWith, inFolder, perform } from '../captured.ts';
 
 const splitBrain = path.join(

@@ -5,9 +5,8 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
 import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { formatDisplayName } from '../../../../sim/world/records/resource-name.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const realExport = path.join(import.meta.dirname, '../../../scenario/definitions/rabbitmq-3.10.8.json');
 

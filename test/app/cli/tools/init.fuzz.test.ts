@@ -8,9 +8,8 @@ import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
 import { readDefinitions } from '../../../../sim/tools/readers/cluster/definitions.ts';
 import { formatScalar } from '../../../../sim/scenario/text/flow-text.ts';
 import { writeFirstScenario } from '../../../../sim/tools/readers/cluster/write-scenario.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const realExport = path.join(import.meta.dirname, '../../../scenario/definitions/rabbitmq-3.10.8.json');

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listBundledScenarios } from '../../../../sim/app/cli/tools/live/play-scenario.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
 import { loadAllCells } from '../../../../sim/tools/adapters/playground/experiment.ts';
+import { loadFile } from '../../../simulation.ts';
 import { unpackFirstOutcome } from '../../../tools/play/first-outcome.ts';
 import { fileWith, inFolder, perform, scenarioText } from '../captured.ts';
 

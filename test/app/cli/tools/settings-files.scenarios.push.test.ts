@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { exportClusterFiles } from '../../../../sim/tools/conform/export/cluster-files.ts';
 import { readConf } from '../../../../sim/tools/readers/cluster/conf-file.ts';
 import { readTerms, type Term } from '../../../../sim/tools/readers/cluster/erlang-terms.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
+import { loadText } from '../../../simulation.ts';
 import { fileWith, perform } from '../captured.ts';
 
 const definitions = (version: string): string =>

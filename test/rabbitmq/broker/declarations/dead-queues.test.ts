@@ -1,8 +1,8 @@
 // Promise: a node stops, and clients declare their transient queues again at once. Such a queue can vanish (BRK-57).
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 /**
  * A run with services that have a queue each on the first node. The node stops, and long after each queue gets a

@@ -1,8 +1,8 @@
 // Promise: a node of 4.3 neither starts nor stops while another node is silent (K-38). A killed node delays no other
 // node.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 /** The time of rabbit2's first event with this name. */
 function first(event: string, chaos: string): number {

@@ -2,8 +2,8 @@
 // lost (CLU-29). No other application hangs.
 import { expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 const SECOND_CUT_S = 50;
 

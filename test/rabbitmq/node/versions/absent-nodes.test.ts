@@ -1,9 +1,8 @@
 // What a cluster with Khepri does while nodes are stopped, silent or partitioned.
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { queueDeclared, queueDeleted } from '../../../../sim/world/records/cluster.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { listWaits } from '../../../analysis/list-waits.ts';
 import { summariseWaitCauses } from '../../../analysis/summarise-wait-causes.ts';
 import { listTimes } from '../../../language/one-run.ts';

@@ -1,9 +1,9 @@
 // Promise: a scenario names the version of RabbitMQ, in any usual spelling. Without a version, 3.10 is used.
 import { describe, expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { getVersion } from '../../../../sim/catalog/versions/versions.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { collectWarnings } from '../../../../sim/output/notes/file-warnings.ts';
+import { loadText } from '../../../simulation.ts';
 
 const base = 'name: test\nnodes: [rabbit1, rabbit2]\n';
 

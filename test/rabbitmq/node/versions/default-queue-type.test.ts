@@ -1,8 +1,8 @@
 // Promise: the type of a queue can be given beside its name, in its arguments, or not at all. The result is the same
 // as in RabbitMQ.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Override } from '../../../../sim/scenario/settings/overrides.ts';
+import { loadText } from '../../../simulation.ts';
 import { complaintsAbout, selectEvents, simulateResult } from '../../../language/one-run.ts';
 
 const typesIn = (text: string, ...overrides: Override[]): readonly unknown[] =>

@@ -4,10 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { listIncludedFiles } from '../../../../sim/inputs/included-files.ts';
-import { loadFile } from '../../../../sim/scenario/load.ts';
 import { ScenarioError } from '../../../../sim/scenario/problem.ts';
+import { loadFile, simulate } from '../../../simulation.ts';
 import { selectEvents } from '../../../language/one-run.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'watership-imports-'));

@@ -1,8 +1,8 @@
 // After a partial partition, a stale leader can share a ring with its rival. The delays are those in real logs of
 // 3.13.7.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parseScenario } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 
 test.each(['ignore', 'pause_minority'])(
   'MIR-26, CLU-28, %s: a stale leader stops its rival at once, or after waiting 15 s for a new mirror',

@@ -1,7 +1,6 @@
 /** Runs a scenario with three nodes and a quorum queue `q`, for tests of members and channels together. */
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 export interface QuorumExperiment {
   readonly [key: string]: unknown;

@@ -2,9 +2,8 @@
 // K-22).
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { consumer, elections, publisher, run, type QuorumExperiment } from '../quorum/run.ts';
 
 const stream = (size: number) => ({

@@ -1,8 +1,8 @@
 // The advice for a run with real clients.
 import { expect, test } from 'vitest';
 import { findServedAdvice } from '../../../../sim/tools/adapters/broker/served-advice.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
+import { simulate } from '../../../simulation.ts';
 import { restart } from '../../../fixes/advice/advised-runs.ts';
 
 test('a served run that its scenario reproduces gets the same advice', () => {

@@ -4,7 +4,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { ClientSession } from '../../../../sim/tools/adapters/clients/client-session.ts';
 import type { ExternalCluster } from '../../../../sim/tools/adapters/clients/external-target.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 
 const TICK_US = 100_000;
 

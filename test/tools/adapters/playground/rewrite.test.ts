@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { removeRow, setValue, setValues } from '../../../../sim/tools/adapters/playground/rewrite.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 
 const text = `name: small # a name
 nodes: [a, b]

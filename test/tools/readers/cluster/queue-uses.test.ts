@@ -1,8 +1,7 @@
 // The traffic that `init` invents puts every queue at the risk that it has in production, and fails no sound cluster.
 import { expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { assembleScenario } from '../../../../sim/tools/readers/cluster-scenario.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const queue = (name: string, table: object = {}) => ({ name, vhost: '/', durable: true, arguments: table });
 const into = (key: string | undefined, ttlMs?: number, exchange = '') => ({

@@ -1,8 +1,7 @@
 // Defaults of Bitnami's chart and the cluster operator, zones, and what commands say about guesses.
 import { describe, expect, test } from 'vitest';
 import { computeHookWaitSeconds } from '../../../../sim/scenario/predictions/probes.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 const json = (...documents: object[]): string =>

@@ -1,7 +1,7 @@
 // `watership init` makes the pods of a scenario from the files that a team has for Kubernetes.
 import { expect, test } from 'vitest';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { StatefulSet } from '../../../../sim/kubernetes/stateful-set.ts';
+import { loadText } from '../../../simulation.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 interface Read {

@@ -1,6 +1,5 @@
 // The scenario derived from a cluster has its real replicas, backlogs and clients, and says what it could not see.
 import { describe, expect, test } from 'vitest';
-import { simulate } from '../../../../sim/engine/simulate.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import { readSnapshot } from '../../../../sim/tools/readers/management/snapshot-folder.ts';
 import {
@@ -10,6 +9,7 @@ import {
 import type { DerivedScenario } from '../../../../sim/tools/readers/management/derived-data.ts';
 import { formatScenarioData } from '../../../../sim/tools/readers/management/format-scenario-data.ts';
 import { deriveScenario } from '../../../../sim/tools/readers/management/derive-scenario.ts';
+import { simulate } from '../../../simulation.ts';
 import {
   binding,
   exchange,

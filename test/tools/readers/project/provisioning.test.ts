@@ -3,8 +3,8 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { listStaticFindings } from '../../../../sim/tools/check/static-findings.ts';
 import { readProject } from '../../../../sim/tools/readers/project/read-project.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { computeNodeSizes } from '../../../../sim/scenario/predictions/node-sizes.ts';
+import { loadText } from '../../../simulation.ts';
 import { compose, type Files, findingsIn, kindsIn, repository } from './repository.ts';
 
 const clustersIn = (files: Files) => readProject([repository(files)]).clusters;

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import { init } from '../../../../sim/tools/init/init.ts';
 import { check } from '../../../../sim/tools/check/check.ts';
 import { listStaticFindings } from '../../../../sim/tools/check/static-findings.ts';
@@ -15,6 +14,7 @@ import {
   type SetOption,
 } from '../../../../sim/tools/readers/project/wrappers/set-values.ts';
 import { createValueMaker, UNKNOWN } from '../../../../sim/tools/readers/project/wrappers/unknown-values.ts';
+import { loadText } from '../../../simulation.ts';
 import { perform } from '../../../app/cli/captured.ts';
 import { auditStatically } from '../application/audited.ts';
 import { compose, type Files, findingsIn, kindsIn, repository } from './repository.ts';

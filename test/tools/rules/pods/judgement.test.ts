@@ -1,7 +1,7 @@
 // `watership check` finds the weaknesses of a cluster of pods without a run. Sound clusters get no warning.
 import { describe, expect, test } from 'vitest';
 import { findWeaknesses } from '../../../../sim/tools/rules/pods/judge.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText } from '../../../simulation.ts';
 import { fileWith, perform } from '../../../app/cli/captured.ts';
 
 function listHazards(nodes: string, rest = 'rabbitmq: "4.2"'): readonly string[] {

@@ -4,10 +4,9 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { checkManifests } from '../../../../sim/tools/check/check-manifests.ts';
 import { findWeaknesses } from '../../../../sim/tools/rules/pods/judge.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { importClusterFiles } from '../../../../sim/tools/readers/cluster-scenario.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 
 const folder = path.join(import.meta.dirname, 'clusters');
 

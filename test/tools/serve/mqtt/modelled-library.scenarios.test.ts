@@ -4,8 +4,7 @@ import { Duplex } from 'node:stream';
 import { type IClientOptions, MqttClient } from 'mqtt';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { countJobOutcomes } from '../../../../sim/analysis/result/job-outcomes.ts';
-import { simulate } from '../../../../sim/engine/simulate.ts';
-import { loadText } from '../../../../sim/scenario/load.ts';
+import { loadText, simulate } from '../../../simulation.ts';
 import { HostedCluster } from './hosted-cluster.ts';
 
 const STEP_MS = 20;
