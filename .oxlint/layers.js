@@ -81,6 +81,7 @@ const STATELESS = [
   'kernel/digest.ts',
   'kernel/get-or-insert.ts',
   'kernel/invariant.ts',
+  'kernel/record-values.ts',
   'kernel/ring-queue.ts',
   'world/records',
   'rabbitmq/broker/amqp',

@@ -13,6 +13,7 @@ import {
   type ServerMethod,
 } from '../rabbitmq/broker/amqp/methods.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
+import { NO_RECORD } from '../kernel/record-values.ts';
 import type { HeartbeatRhythm } from '../world/network/heartbeat-rhythm.ts';
 import { LibrarySocket } from './library-socket.ts';
 import type { ClientConnection, ClientContext, ConnectionOptions, ConnectionOwner } from './connection.ts';
@@ -84,7 +85,7 @@ export class AmqpConnection extends LibrarySocket<ServerMethod> implements Clien
   protected handle(method: ServerMethod): void {
     if (this.state === 'open') {
       const isClose = method.type === 'connection.close' || method.type === 'channel.close';
-      if (isClose && this.owner.missesClose?.(this.because || (method.because ?? 0)) === true) return;
+      if (isClose && this.owner.missesClose?.(this.because || (method.because ?? NO_RECORD)) === true) return;
       if ('channel' in method) this.owner.channelMethod(method);
       else this.handleOpen(method);
     } else if (this.state === 'handshake') this.handshake(method);
@@ -101,7 +102,7 @@ export class AmqpConnection extends LibrarySocket<ServerMethod> implements Clien
     if (method.type === 'connection.close') {
       this.send({ type: 'connection.close-ok' });
       this.leave('fin');
-      this.owner.connectionLost(method.code, method.text, this.because || (method.because ?? 0));
+      this.owner.connectionLost(method.code, method.text, this.because || (method.because ?? NO_RECORD));
     } else if (method.type === 'connection.blocked') this.owner.blocked?.(method.reason, method.because);
     else if (method.type === 'connection.unblocked') this.owner.unblocked?.();
   }
@@ -124,7 +125,10 @@ export class AmqpConnection extends LibrarySocket<ServerMethod> implements Clien
       this.owner.connected();
     } else if (method.type === 'connection.close') {
       this.send({ type: 'connection.close-ok' });
-      this.owner.connectionRefused?.(method.text, method.code === ACCESS_REFUSED ? method.because : 0);
+      this.owner.connectionRefused?.(
+        method.text,
+        method.code === ACCESS_REFUSED ? method.because : NO_RECORD,
+      );
       this.failConnecting(method.text);
     }
   }

@@ -4,6 +4,7 @@
  */
 import { rulesByName } from '../catalog/rules/registry.ts';
 import { invariant } from '../kernel/invariant.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import { consumerDied, handlerFailed, handlerInterrupted } from '../world/records/applications.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import { type Deduplicator, remembersOnArrival } from './deduplicator.ts';
@@ -37,8 +38,8 @@ const SHORTEST_REST_US = 1_000;
 export class HandlerAttempts implements HandlingContext {
   /** The number of handlers that each lane may run at once. */
   readonly concurrency: number;
-  /** The record of the present outage of the application's dependency, or 0. */
-  outage = 0;
+  /** The record of the present outage of the application's dependency, or `NO_RECORD`. */
+  outage = NO_RECORD;
   private readonly failures: InjectedFailures;
   /** Draws apart, so that detached handlers do not change which other attempts fail. */
   private readonly detachedFailures: InjectedFailures;
@@ -89,17 +90,17 @@ export class HandlerAttempts implements HandlingContext {
 
   private begin(job: Job): void {
     // A retry in process starts nothing, unless the dependency that it waited for is back.
-    const hasWaited = job.outage !== 0 || this.occupancy.resumeWait(job);
-    if (hasWaited ? this.outage === 0 : job.startedUs === -1) this.occupancy.start(job);
+    const hasWaited = job.outage !== NO_RECORD || this.occupancy.resumeWait(job);
+    if (hasWaited ? this.outage === NO_RECORD : job.startedUs === -1) this.occupancy.start(job);
     job.startedUs = this.owner.simulation.nowUs;
     job.isRepeat ||=
-      !remembersOnArrival(this.spec) && job.failedRecord === 0 && this.deduplicator.isRepeat(job);
+      !remembersOnArrival(this.spec) && job.failedRecord === NO_RECORD && this.deduplicator.isRepeat(job);
     if (job.isRepeat) return;
     if (this.spec.acksEarly === true && !job.isAcked) {
       this.settler.acknowledge(job, 'early');
       job.isAcked = true;
     }
-    if (this.outage !== 0 && job.outage === 0) this.occupancy.stop(job);
+    if (this.outage !== NO_RECORD && job.outage === NO_RECORD) this.occupancy.stop(job);
     job.outage = this.outage;
     job.failure = undefined;
     job.handling = this.adjustDuration(job, this.spec.handle?.(job, this) ?? NO_WORK);
@@ -179,7 +180,7 @@ export class HandlerAttempts implements HandlingContext {
     job.failedRecord = this.owner.simulation.journal.record(handlerFailed, {
       ...this.settler.identify(job),
       poison: kind === 'poison',
-      because: because || (job.handling.because ?? 0),
+      because: because || (job.handling.because ?? NO_RECORD),
     });
     if (job.isTimedOut)
       this.owner.citeOnce(job.failedRecord, { time_limit: { us: this.spec.timeLimit!.us } });
@@ -188,7 +189,7 @@ export class HandlerAttempts implements HandlingContext {
   }
 
   /** Waits for the next attempt in process. The task keeps its handler. */
-  private rest(lane: Lane, task: HandlerTask, restUs: number, because: number): void {
+  private rest(lane: Lane, task: HandlerTask, restUs: number, because: RecordNumber): void {
     for (const job of task.jobs) job.number += 1;
     task.isResting = true;
     this.occupy(lane, task, Math.max(restUs, SHORTEST_REST_US));
@@ -244,7 +245,7 @@ export class HandlerAttempts implements HandlingContext {
       return this.settler.end(job, giveUp(timeLimit.settle, { time_limit: { us: timeLimit.us } }));
     const ending = this.policy.decide(job, this.owner.simulation.nowUs);
     if (ending === 'crash') return this.die(job);
-    if (ending.outcome === 'set_aside' && errorsNeedDependency === true && this.outage !== 0)
+    if (ending.outcome === 'set_aside' && errorsNeedDependency === true && this.outage !== NO_RECORD)
       return this.failToSetAside(job);
     if (this.owner.library.name === 'spring' && !job.isAcked && ending.settle !== 'none')
       this.owner.markRule(CLI_10);
@@ -280,7 +281,7 @@ export class HandlerAttempts implements HandlingContext {
   }
 
   /** Lets a handler run on without its channel. With a shared store, one that cannot publish its output rolls back. */
-  detach(lane: Lane, task: HandlerTask, because: number): void {
+  detach(lane: Lane, task: HandlerTask, because: RecordNumber): void {
     const { finishesAfterDisconnect, sharesDedupeStore } = this.spec;
     const canCommit = task.jobs.every(({ handling }) => !handling.publish?.length);
     const goesOn = finishesAfterDisconnect === undefined && (sharesDedupeStore !== true || canCommit);
@@ -302,14 +303,14 @@ export class HandlerAttempts implements HandlingContext {
       if (job.handling.publish?.length || this.commit(job)) this.settler.succeedDetached(job);
   }
 
-  interruptDetached(because: number): void {
+  interruptDetached(because: RecordNumber): void {
     for (const { detached } of this.lanes) {
       for (const task of detached) this.interrupt(task, because);
       detached.clear();
     }
   }
 
-  interrupt({ jobs, timer, isResting }: HandlerTask, because: number): readonly Job[] {
+  interrupt({ jobs, timer, isResting }: HandlerTask, because: RecordNumber): readonly Job[] {
     this.owner.simulation.cancel(timer);
     this.occupancy.interrupt(jobs[0]!.lane);
     for (const job of jobs) this.occupancy.stop(job);

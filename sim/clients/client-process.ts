@@ -13,6 +13,7 @@ import type { ClientId, WorkloadId } from '../world/records/names.ts';
 import type { HandlingQuestion, MessageHandling } from '../catalog/clients/handling-questions.ts';
 import { MESSAGE_HANDLING } from '../catalog/clients/message-handling.ts';
 import type { Rule } from '../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { ClientConnection, ClientContext, ConnectionOptions } from './connection.ts';
 import { LIBRARIES, type Library } from './library.ts';
 import type { ProcessOptions } from './workload-options.ts';
@@ -159,7 +160,7 @@ export abstract class ClientProcess {
   powerOn(): void {
     const { host } = this;
     if (host.powered) return;
-    host.circumstances.outage = 0;
+    host.circumstances.outage = NO_RECORD;
     host.powerOn();
     if (!this.isLive) return;
     this.recovery.end();
@@ -173,10 +174,10 @@ export abstract class ClientProcess {
   }
 
   /**
-   * Makes all handlers fail that start from now on. `because` is the record of the fault, or 0 at its end. False if the
-   * client runs no handlers.
+   * Makes all handlers fail that start from now on. `because` is the record of the fault, or `NO_RECORD` at its end.
+   * False if the client runs no handlers.
    */
-  setDependencyDown(_because: number): boolean {
+  setDependencyDown(_because: RecordNumber): boolean {
     return false;
   }
 
@@ -211,10 +212,10 @@ export abstract class ClientProcess {
   }
 
   /** Called when the process has ended. Whatever it had in memory is gone. */
-  protected processEnded(_because: number): void {}
+  protected processEnded(_because: RecordNumber): void {}
 
   /** Ends the process at once. Without a supervisor or `restartUs`, it is back when it would have reconnected. */
-  protected crash(text: string, because: number): void {
+  protected crash(text: string, because: RecordNumber): void {
     const { supervisor, restartUs } = this.options;
     if (supervisor === undefined && restartUs === undefined) {
       this.processEnded(because);
@@ -227,7 +228,7 @@ export abstract class ClientProcess {
   }
 
   /** Ends the process on its own decision, after the work that it finishes first. */
-  protected exit(reason: string, settings: CitedSettings, because: number): void {
+  protected exit(reason: string, settings: CitedSettings, because: RecordNumber): void {
     if (this.isTerminating) return;
     const { lives } = this;
     this.isTerminating = true;
@@ -239,7 +240,7 @@ export abstract class ClientProcess {
   }
 
   /** Starts a process again that has ended, if there is a supervisor that still tries. */
-  private supervise(reason: string, settings: CitedSettings, because: number): void {
+  private supervise(reason: string, settings: CitedSettings, because: RecordNumber): void {
     const { supervisor } = this.options;
     if (supervisor === undefined) return this.giveUp(reason, { supervisor: 'none', ...settings }, because);
     if (this.restarts === supervisor.maxRestarts)
@@ -256,7 +257,7 @@ export abstract class ClientProcess {
     });
   }
 
-  private endProcess(how: 'close' | 'abort', text: string, because: number): void {
+  private endProcess(how: 'close' | 'abort', text: string, because: RecordNumber): void {
     this.lives += 1;
     this.isDown = true;
     this.processEnded(because);
@@ -264,7 +265,7 @@ export abstract class ClientProcess {
     this.dropConnection(how === 'close' && !this.isBusy ? 'close' : 'abort', text, because);
   }
 
-  private startLater(delayUs: number, because: number, settings: CitedSettings): void {
+  private startLater(delayUs: number, because: RecordNumber, settings: CitedSettings): void {
     const { lives } = this;
     this.resumesAtUs = this.simulation.nowUs + delayUs;
     this.cite(this.recovery.begin('process_restart', because), settings);
@@ -302,7 +303,7 @@ export abstract class ClientProcess {
   freeze(frozen: boolean): void {
     if (this.isFrozen === frozen) return;
     this.isFrozen = frozen;
-    this.circumstances.outage = frozen ? this.simulation.because : 0;
+    this.circumstances.outage = frozen ? this.simulation.because : NO_RECORD;
     if (frozen) this.cite(this.frozen.begin('frozen', this.simulation.because), this.detection);
     else this.frozen.end();
     this.connection?.freeze(frozen || this.isBusy);
@@ -317,7 +318,7 @@ export abstract class ClientProcess {
   protected setBusy(busy: boolean): void {
     if (this.isBusy === busy) return;
     this.isBusy = busy;
-    if (!busy) this.circumstances.blockingHandler = 0;
+    if (!busy) this.circumstances.blockingHandler = NO_RECORD;
     this.connection?.freeze(busy || this.isFrozen);
   }
 
@@ -345,7 +346,7 @@ export abstract class ClientProcess {
   }
 
   /** Names the settings of this workload that led to a record. Returns the record. */
-  protected cite(record: number, settings: CitedSettings): number {
+  protected cite(record: RecordNumber, settings: CitedSettings): RecordNumber {
     const { citedAs } = this.options;
     const named = Object.entries(settings).flatMap(([key, value]) =>
       Object.entries((value === undefined ? undefined : citedAs?.[key]) ?? { [key]: value }),
@@ -359,7 +360,7 @@ export abstract class ClientProcess {
   }
 
   /** The same for records of single messages, of which only the first needs to name a setting. */
-  protected citeOnce(record: number, settings: CitedSettings): void {
+  protected citeOnce(record: RecordNumber, settings: CitedSettings): void {
     const keys = Object.keys(settings).join();
     if (!this.cited.has(keys)) this.cite(record, settings);
     this.cited.add(keys);
@@ -396,7 +397,7 @@ export abstract class ClientProcess {
   /** Closes the connection in order and for good. */
   protected abstract closeConnection(): void;
   /** Ends the connection together with the process. */
-  protected abstract dropConnection(how: 'close' | 'abort', text: string, because: number): void;
+  protected abstract dropConnection(how: 'close' | 'abort', text: string, because: RecordNumber): void;
   /** Aborts the connection of a process that goes on. */
-  protected abstract breakOff(text: string, because: number): void;
+  protected abstract breakOff(text: string, because: RecordNumber): void;
 }

@@ -11,7 +11,7 @@ import { clientMoved, clientRefused } from '../world/records/applications.ts';
 import { addCause, watchdogFired } from '../world/records/reasons.ts';
 import { SCRIPTED_LOSSES } from '../world/records/scripted-losses.ts';
 import type { NodeId, QueueId, ClientId, NodeName } from '../world/records/names.ts';
-import type { RecordNumber } from '../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import { AddressList } from './address-list.ts';
 import { LIBRARIES } from './library.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
@@ -50,11 +50,11 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   protected nodeId = 0 as NodeId;
   protected readonly channels: readonly ClientChannel[];
   /** The latest loss of the channel. It has a cause only if the connection was lost with the channel. */
-  protected readonly channelLoss = { because: 0 };
-  /** The record of the lost connection from which the client has not recovered; 0 if there is none. */
-  protected loss = 0;
+  protected readonly channelLoss = { because: NO_RECORD };
+  /** The record of the lost connection from which the client has not recovered; `NO_RECORD` if there is none. */
+  protected loss = NO_RECORD;
   /** The latest cause that kept the client from each host during the present wait. */
-  private readonly obstacles = new Map<string, number>();
+  private readonly obstacles = new Map<string, RecordNumber>();
   /** The number of attempts to reconnect since the last connection. */
   private reconnects = 0;
   private watchdog: EventHandle = 0;
@@ -66,13 +66,13 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
   private readonly failuresUs = new Map<string, number>();
   private dialled = '';
   /** The latest wait for which the limit of an attempt was cited. */
-  private citedAttempt = 0;
+  private citedAttempt = NO_RECORD;
   /** The journal's number for the text of the broker's latest refusal. 0 after a successful connection. */
   private refusal = 0;
   /** The record of the latest error that closed the channel. */
-  protected channelError = 0;
-  /** The broker's record of its reason for that error, or 0. */
-  protected channelErrorCause = 0;
+  protected channelError = NO_RECORD;
+  /** The broker's record of its reason for that error, or `NO_RECORD`. */
+  protected channelErrorCause = NO_RECORD;
   private isBlocked = false;
 
   constructor(context: ClientContext, options: ClientOptions, channels = 1) {
@@ -180,7 +180,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     else this.retry(SCRIPTED_LOSSES.moved);
   }
 
-  protected override breakOff(text: string, because = 0): void {
+  protected override breakOff(text: string, because = NO_RECORD): void {
     const { connection } = this;
     if (connection?.isOpen !== true) return;
     connection.abort(because);
@@ -304,7 +304,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     return resolveQueueId(this.context, this.addresses.via[0]!, vhost, queue);
   }
 
-  silenced(wait: number): void {
+  silenced(wait: RecordNumber): void {
     this.cite(wait, this.detection);
   }
 
@@ -348,12 +348,12 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     const node = this.context.resolveEndpoint?.(name) ?? name;
     const from = this.context.internet.host(`client-${this.name}`);
     const obstacle = this.context.internet.findObstacle(from.name, node);
-    if (obstacle !== 0) this.awaitServer(node, obstacle);
+    if (obstacle !== NO_RECORD) this.awaitServer(node, obstacle);
     else if (this.recovery.kind === 'reconnect') this.recovery.end();
     this.connection = connect(this.context, { from, node, ...this.options }, this);
     this.isBusy = false;
     if (this.isFrozen) this.connection.freeze(true);
-    if (obstacle !== 0) this.watchAttempt();
+    if (obstacle !== NO_RECORD) this.watchAttempt();
   }
 
   /** Cites the limit of an attempt that hangs, if the scenario sets that limit or there is none. */
@@ -424,7 +424,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     }
   }
 
-  connectionRefused(text: string, because = 0): void {
+  connectionRefused(text: string, because = NO_RECORD): void {
     const words = this.journal.intern(text);
     if (words === this.refusal) return;
     this.refusal = words;
@@ -445,7 +445,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.awaitServer(this.connection?.node ?? '', refused);
   }
 
-  connectFailed(text: string, because = 0): void {
+  connectFailed(text: string, because = NO_RECORD): void {
     const { node = '' } = this.connection ?? {};
     this.failuresUs.set(this.dialled, this.dialledUs);
     this.hasUsedAssumedTimeout ||=
@@ -490,7 +490,7 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     this.retry(text, intervals, restartUs);
   }
 
-  blocked(_reason: string, because = 0): void {
+  blocked(_reason: string, because = NO_RECORD): void {
     this.markRule(CLI_8);
     this.isBlocked = true;
     this.announceConnection('blocked');
@@ -537,10 +537,10 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     });
   }
 
-  private serverClosedChannel(channel: ClientChannel, code: number, text: string, because = 0): void {
+  private serverClosedChannel(channel: ClientChannel, code: number, text: string, because = NO_RECORD): void {
     this.send({ type: 'channel.close-ok', channel: channel.number });
     const { state } = channel;
-    this.channelLoss.because = 0;
+    this.channelLoss.because = NO_RECORD;
     this.loseChannel(channel);
     if (this.isLive) {
       const { journal, workloadId, nodeId } = this;
@@ -562,14 +562,14 @@ export abstract class Client extends ClientProcess implements ConnectionOwner {
     else this.reopenChannel(channel, this.channelRefused(text, channel));
   }
 
-  private awaitForGood(channelError: number): void {
+  private awaitForGood(channelError: RecordNumber): void {
     const wait = this.recovery.begin('no_reopen', channelError);
     this.cite(wait, { client: this.library.name, reopen_channels: false });
   }
 
   /** Called when the client is at work again: it consumes, or a publish was confirmed. */
   protected recovered(): void {
-    this.loss = 0;
+    this.loss = NO_RECORD;
   }
 
   private loseChannels(): void {

@@ -2,6 +2,7 @@
  * A connection as applications see it. They use the methods of AMQP 0-9-1 whatever their protocol: the connection of
  * another protocol translates publishes, deliveries and their settlements, and answers the rest by itself.
  */
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { Internet } from '../world/network/dial.ts';
 import type { NetworkHost, TcpEnd } from '../world/network/tcp.ts';
 import type { ChannelMethodFromServer, ClientMethod } from '../rabbitmq/broker/amqp/methods.ts';
@@ -44,22 +45,22 @@ export function resolveQueueId(
 export interface ConnectionOwner {
   connected(): void;
   /** The server refuses the connection with this text. `connectFailed` is called afterwards. */
-  connectionRefused?(text: string, because?: number): void;
+  connectionRefused?(text: string, because?: RecordNumber): void;
   /** The proxy that has accepted the connection gets no answer from `server`. Only for journal records. */
-  serverAwaited?(server: string, because: number): void;
+  serverAwaited?(server: string, because: RecordNumber): void;
   /** The attempt to connect has failed. No further call follows. */
-  connectFailed(text: string, because?: number): void;
+  connectFailed(text: string, because?: RecordNumber): void;
   /** A method has arrived on a channel. Methods come in the order in which the server wrote them. */
   channelMethod(method: ChannelMethodFromServer): void;
-  blocked?(reason: string, because?: number): void;
+  blocked?(reason: string, because?: RecordNumber): void;
   /** A fault has silenced the connection. Only for citing settings for the record `wait`. */
   silenced?(wait: number): void;
   unblocked?(): void;
   roomMade?(): void;
   /** True if the library does not read now, and so misses that the broker closes its channel or connection. */
-  missesClose?(because: number): boolean;
+  missesClose?(because: RecordNumber): boolean;
   /** The connection has ended by itself. `code` is AMQP's reply code, or 0. `because`: the record of the cause. */
-  connectionLost(code: number, text: string, because: number): void;
+  connectionLost(code: number, text: string, because: RecordNumber): void;
 }
 
 export interface ConnectionOptions {
@@ -115,7 +116,7 @@ export interface ClientConnection {
    * Drops the connection without a word, as a killed process does. The owner gets no further calls. The kernel still
    * sends the written data. But if the process has left received data unread, the kernel sends a reset.
    */
-  abort(because?: number): void;
+  abort(because?: RecordNumber): void;
   /** Lets no packet of a real connection pass any more, so that the server misses its end. */
   cutOff?(): void;
   /** Freezes the client's process or lets it run again. Its kernel continues to answer TCP. */

@@ -1,5 +1,6 @@
 /** What the parts of a consumer need from its process and its connection. */
 import type { EventHandle } from '../kernel/virtual-clock.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { WorkloadId } from '../world/records/names.ts';
 import type { CitedSettings } from '../world/records/reasons.ts';
 import type { Lane } from './lane.ts';
@@ -18,6 +19,6 @@ export interface ConsumerHost extends SettlerOwner {
   /** Keeps the library from running for this long, until `setBusy` ends it. */
   blockHeartbeats(durationUs: number): void;
   setBusy(isBusy: boolean): void;
-  exit(reason: string, settings: CitedSettings, because: number): void;
-  crash(text: string, because: number): void;
+  exit(reason: string, settings: CitedSettings, because: RecordNumber): void;
+  crash(text: string, because: RecordNumber): void;
 }

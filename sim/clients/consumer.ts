@@ -7,6 +7,7 @@
  */
 import { rulesByName } from '../catalog/rules/registry.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { ChannelMethodFromServer } from '../rabbitmq/broker/amqp/methods.ts';
 import type { MessageRun } from '../rabbitmq/queues/shared/backlog.ts';
@@ -127,7 +128,7 @@ export class Consumer extends Subscriber {
 
   // --- faults ------------------------------------------------------------------------------------------------
 
-  override setDependencyDown(because: number): boolean {
+  override setDependencyDown(because: RecordNumber): boolean {
     this.attempting.outage = because;
     return this.isLive;
   }
@@ -138,7 +139,7 @@ export class Consumer extends Subscriber {
       const running = [...lane.running, ...lane.detached].flatMap(({ jobs }) => jobs);
       for (const job of running) {
         if (frozen) occupancy.stop(job);
-        else if (job.outage === 0) occupancy.start(job);
+        else if (job.outage === NO_RECORD) occupancy.start(job);
       }
       if (frozen) occupancy.interrupt(lane);
       else occupancy.update(lane);
@@ -240,7 +241,7 @@ export class Consumer extends Subscriber {
     lane.lossRecord = this.channelLoss.because || lane.lossRecord;
     lane.unanswered = 0;
     lane.lastHoldRecord = lane.holdRecord;
-    lane.holdRecord = 0;
+    lane.holdRecord = NO_RECORD;
     lane.pause.end();
     this.findOutbox(channel)?.reset();
     if (acksOnNewChannel === true && this.leave === null) return;
@@ -250,7 +251,7 @@ export class Consumer extends Subscriber {
     else if (this.channels.every(({ state }) => state !== 'open')) this.leave?.();
   }
 
-  protected override renewChannel(channel: ClientChannel, because: number): void {
+  protected override renewChannel(channel: ClientChannel, because: RecordNumber): void {
     this.isRenewing = true;
     super.renewChannel(channel, because);
     this.isRenewing = false;
@@ -280,7 +281,7 @@ export class Consumer extends Subscriber {
   protected override stop(): void {
     this.drain(() => {
       if (!this.isLive) return;
-      this.processEnded(0);
+      this.processEnded(NO_RECORD);
       this.close();
     });
   }
@@ -312,7 +313,7 @@ export class Consumer extends Subscriber {
     if (this.leave !== null && this.isDrained) this.leave();
   }
 
-  protected override processEnded(because: number): void {
+  protected override processEnded(because: RecordNumber): void {
     this.leave = null;
     this.attempting.interruptDetached(because);
     // This bug lives in a library that replaces its connection while the process goes on.

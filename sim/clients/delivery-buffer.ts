@@ -4,6 +4,7 @@
  * application has already taken each delivery into a queue of its own.
  */
 import type { BufferedDeliveries } from '../catalog/clients/handling-questions.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import type { Job, Lane } from './lane.ts';
 
@@ -17,7 +18,7 @@ export class DeliveryBuffer {
     private readonly owner: ConsumerHost,
     answer: BufferedDeliveries,
     isSerial: boolean,
-    private readonly discard: (job: Job, because: number) => void,
+    private readonly discard: (job: Job, because: RecordNumber) => void,
   ) {
     this.fate = isSerial || answer.kind === 'dropped' ? answer : { kind: 'handled' };
   }
@@ -67,7 +68,7 @@ export class DeliveryBuffer {
   /**
    * Discards the waiting deliveries from this place on, except those that came on a channel of `generation` or later.
    */
-  private discardFrom(lane: Lane, first: number, generation: number, because: number): void {
+  private discardFrom(lane: Lane, first: number, generation: number, because: RecordNumber): void {
     const jobs = [...lane.waiting];
     lane.waiting.clear();
     lane.taken = Math.min(lane.taken, first);

@@ -3,6 +3,7 @@
  * how the message is settled and what it publishes. The consumer does the rest: concurrency, retries, confirms and
  * shutdown. Plain consumers, services, RPC servers and handler modules are all handlers.
  */
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { BasicMessage, BasicProperties, FieldTable } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { QueueDeclaration } from './workload-options.ts';
 
@@ -24,8 +25,8 @@ export interface HandlingContext {
 
 export interface HandlerFailure {
   readonly kind: 'poison' | 'dependency_down' | 'transient';
-  /** The record of the fault behind the failure, or 0. */
-  readonly because: number;
+  /** The record of the fault behind the failure, or `NO_RECORD`. */
+  readonly because: RecordNumber;
 }
 
 /** `crash` ends the process that runs the handler, and `none` leaves the delivery unacknowledged. */
@@ -36,7 +37,7 @@ export interface Handling {
   /** True if the handler has failed of its own accord. */
   readonly failed?: boolean;
   /** The record of the exception with which it failed. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   /** Absent: a success is acknowledged, and a failure is left to the consumer's policy. */
   readonly settle?: Settlement;
   /** True if the handler's own code has made the call for `settle`. */

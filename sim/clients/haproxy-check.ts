@@ -4,6 +4,7 @@
  */
 import { HTTP_PORTS } from '../catalog/versions/ports.ts';
 import type { HttpRequest } from '../catalog/versions/probe-effects.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import { AMQP_PORT } from '../rabbitmq/broker/amqp/methods.ts';
 import type { DialFailure, Dialling, DialRequest } from '../world/network/dial.ts';
 
@@ -43,8 +44,8 @@ export interface ServerEndpoints {
   findUsualStatus(server: string, port: number, request: HttpRequest): number;
   /** A node that hangs never calls `answer`. */
   request(server: string, port: number, request: HttpRequest, answer: (status: number) => void): void;
-  /** The record of an alarm or a lost peer, which can make a page fail; 0 if none. Only for the journal. */
-  findTrouble(server: string): number;
+  /** The record of an alarm or a lost peer, which can make a page fail; `NO_RECORD` if none. Only for the journal. */
+  findTrouble(server: string): RecordNumber;
 }
 
 export interface CheckOptions {

@@ -11,6 +11,7 @@
  */
 import { estimateWireBytes, type ClientMethod, type ServerMethod } from '../rabbitmq/broker/amqp/methods.ts';
 import { RingQueue } from '../kernel/ring-queue.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { Dialling, DialFailure } from '../world/network/dial.ts';
 import { IdleLimit } from '../world/network/idle-limit.ts';
 import { CLIENT_SOCKET } from '../world/network/socket-buffer.ts';
@@ -79,7 +80,7 @@ export class ProxySession {
    * The proxy itself ends the session, because of the record `decision`. It resets the server's side, which discards
    * what the server has not received.
    */
-  shutDown(decision: number): void {
+  shutDown(decision: RecordNumber): void {
     if (this.isOver) return this.discardRest(decision);
     const { front, back } = this;
     // No discard is recorded if the server has no power, because that data is lost with or without the reset.
@@ -90,14 +91,14 @@ export class ProxySession {
     this.end('fin', 'reset');
   }
 
-  private discardRest(decision: number): void {
+  private discardRest(decision: RecordNumber): void {
     if (!this.isDelivering) return;
     this.isHalfClosed = false;
     this.back!.resetAfterClose(this.proxy.discarded(this, decision));
   }
 
   /** Ends the session with the proxy's process. The kernel closes both sides, with a reset if bytes are unread. */
-  abandon(because: number): void {
+  abandon(because: RecordNumber): void {
     for (const end of [this.front, this.back]) end?.close(end.hasUnreadData ? 'reset' : 'fin', because);
     this.isOver = true;
     this.watched.session = null;

@@ -17,7 +17,7 @@ import { type CheckOptions, type CheckSpec, findLastingFailure, runCheck } from 
 import { ProxySession, type SessionLimits } from './haproxy-session.ts';
 import { addCause, cite } from '../world/records/reasons.ts';
 import type { ProxyName, NodeName } from '../world/records/names.ts';
-import type { TextId } from '../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber, type TextId } from '../kernel/record-values.ts';
 import { PROTOCOL_PORTS } from '../world/records/protocols.ts';
 
 const { CLI_14, CLI_15, CLI_17, CLI_18, CLI_40 } = rulesByName;
@@ -73,7 +73,7 @@ export class HAProxy {
   /** Starts a process, which takes every server for up until the first check. Does nothing if a process is running. */
   start(): void {
     if (this.process !== null) return;
-    this.host.circumstances.outage = 0;
+    this.host.circumstances.outage = NO_RECORD;
     this.host.powerOn();
     this.process = new ProxyProcess(this.context, this.host, this.options, null);
     this.note(records.proxyStarted);
@@ -88,7 +88,7 @@ export class HAProxy {
   unfreeze(): void {
     if (this.process === null) return;
     this.process.freeze(false);
-    this.host.circumstances.outage = 0;
+    this.host.circumstances.outage = NO_RECORD;
   }
 
   private leave(): void {
@@ -204,7 +204,8 @@ export class ProxyProcess {
       server: server.name,
       reason,
       because:
-        this.findObstacle(server) || (check.http === undefined ? 0 : endpoints.findTrouble(server.name)),
+        this.findObstacle(server) ||
+        (check.http === undefined ? NO_RECORD : endpoints.findTrouble(server.name)),
     });
     if (check.http !== undefined) server.httpFailure = { reason, record: down };
     for (const session of this.halfClosed) if (!session.isDelivering) this.halfClosed.delete(session);
@@ -272,7 +273,7 @@ export class ProxyProcess {
   }
 
   /** Records that a client waits for a server that does not answer, and returns the record. */
-  awaited(server: ProxyServer): number {
+  awaited(server: ProxyServer): RecordNumber {
     const { journal } = this.simulation;
     const { name, limits } = this.options;
     const fields = { proxy: this.nameId, server: server.name, because: this.findObstacle(server) };
@@ -283,12 +284,12 @@ export class ProxyProcess {
   }
 
   /** Records that a client gets no server, and returns the record. */
-  turnedAway(session: ProxySession, reason: string): number {
+  turnedAway(session: ProxySession, reason: string): RecordNumber {
     const { journal } = this.simulation;
     const tried = session.server === null ? this.servers : [session.server];
-    const [because = 0, ...others] = tried
-      .map((server) => this.findObstacle(server) || (server.httpFailure?.record ?? 0))
-      .filter((each) => each !== 0);
+    const [because = NO_RECORD, ...others] = tried
+      .map((server) => this.findObstacle(server) || (server.httpFailure?.record ?? NO_RECORD))
+      .filter((each) => each !== NO_RECORD);
     const refused = journal.record(records.proxyRefused, {
       proxy: this.nameId,
       client: session.client,
@@ -308,7 +309,7 @@ export class ProxyProcess {
   }
 
   /** Records that a connection is closed for being idle, and returns the record. */
-  cutForIdleness(session: ProxySession): number {
+  cutForIdleness(session: ProxySession): RecordNumber {
     const { journal } = this.simulation;
     const { name, limits } = this.options;
     this.context.markRule(CLI_18);
@@ -321,12 +322,12 @@ export class ProxyProcess {
   }
 
   /** Records that a reset discards data which a client had sent, and returns the record. */
-  discarded({ server, client }: ProxySession, because: number): number {
+  discarded({ server, client }: ProxySession, because: RecordNumber): RecordNumber {
     const fields = { proxy: this.nameId, server: server!.name, client, because };
     return this.simulation.journal.record(records.proxyDiscarded, fields);
   }
 
-  private findObstacle(server: ProxyServer): number {
+  private findObstacle(server: ProxyServer): RecordNumber {
     return this.context.internet.findObstacle(this.host.name, server.name);
   }
 
@@ -348,7 +349,7 @@ export class ProxyServer {
   /** The connections that were assigned to the server and have not ended, accepted by the server or not. */
   sessions = 0;
   /** Why it was marked down by an HTTP check, with the record of that. Null while it is up. */
-  httpFailure: { readonly reason: string; readonly record: number } | null = null;
+  httpFailure: { readonly reason: string; readonly record: RecordNumber } | null = null;
   /**
    * The health counter. The server is up from `rise` on. A server that is down (0) needs `rise` good checks in a row to
    * be up, and a healthy server needs `fall` failed checks in a row to be down.

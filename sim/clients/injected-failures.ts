@@ -1,5 +1,6 @@
 /** The failures that a scenario holds for a client's handler: `fail`, `fail_first`, `poison` and `dependency_down`. */
 import type { RandomStream } from '../kernel/random.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { CitedSettings } from '../world/records/reasons.ts';
 import type { HandlerFailure } from './handler.ts';
@@ -7,8 +8,8 @@ import { findOrigin, formatId, type MessageId } from './job-headers.ts';
 import { isPoison } from './poison.ts';
 import type { ConsumeOptions } from './workload-options.ts';
 
-const POISON: HandlerFailure = { kind: 'poison', because: 0 };
-export const TRANSIENT: HandlerFailure = { kind: 'transient', because: 0 };
+const POISON: HandlerFailure = { kind: 'poison', because: NO_RECORD };
+export const TRANSIENT: HandlerFailure = { kind: 'transient', because: NO_RECORD };
 
 export class InjectedFailures {
   /** The number of failed attempts on each message that the application cannot handle yet. */
@@ -19,8 +20,8 @@ export class InjectedFailures {
     private readonly random: RandomStream,
   ) {}
 
-  /** Decides one attempt. `outage` is the record of the dependency's outage when the attempt began, or 0. */
-  draw(message: BasicMessage, outage: number): HandlerFailure | null {
+  /** Decides one attempt. `outage` is the record of the dependency's outage when the attempt began, or `NO_RECORD`. */
+  draw(message: BasicMessage, outage: RecordNumber): HandlerFailure | null {
     const { fail, poison = 0, diesOfFailures } = this.spec;
     const origin = findOrigin(message);
     const { sequence } = origin;
@@ -28,7 +29,7 @@ export class InjectedFailures {
     const isDeadly =
       diesOfFailures === true && Math.floor(sequence * fail) > Math.floor((sequence - 1) * fail);
     if (isDeadly || isPoison(sequence, poison)) return POISON;
-    if (outage !== 0) return { kind: 'dependency_down', because: outage };
+    if (outage !== NO_RECORD) return { kind: 'dependency_down', because: outage };
     if (this.failsAtFirst(origin)) return TRANSIENT;
     return diesOfFailures !== true && fail > 0 && this.random.chance(fail) ? TRANSIENT : null;
   }

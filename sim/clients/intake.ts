@@ -1,4 +1,5 @@
 /** Holds deliveries back from a consumer's handlers: until their countdown is over, or until a batch is complete. */
+import { NO_RECORD } from '../kernel/record-values.ts';
 import { deliveryDeferred } from '../world/records/applications.ts';
 import type { ConsumerHost } from './consumer-host.ts';
 import type { FailurePolicy } from './failure-policy.ts';
@@ -39,13 +40,13 @@ export class DeliveryIntake {
     if (leftUs <= 0) return false;
     const timer = this.owner.after(leftUs, () => {
       if (!lane.scheduled.delete(job)) return;
-      if (lane.scheduled.size + lane.unanswered === 0) lane.holdRecord = 0;
+      if (lane.scheduled.size + lane.unanswered === 0) lane.holdRecord = NO_RECORD;
       this.adjustPrefetch(lane);
       lane.waiting.push(job);
       this.owner.dispatch(lane);
     });
     lane.scheduled.set(job, timer);
-    if (lane.holdRecord === 0) {
+    if (lane.holdRecord === NO_RECORD) {
       lane.holdRecord = this.owner.simulation.journal.record(deliveryDeferred, {
         client: this.owner.nameId,
         durationUs: leftUs,
@@ -64,7 +65,7 @@ export class DeliveryIntake {
       const prefetchCount = Math.min(globalPrefetch + scheduled.size, PREFETCH_MAX);
       this.owner.send({ type: 'basic.qos', channel: channel.number, prefetchCount, global: true });
     } else if (prefetch > 0 && scheduled.size >= prefetch)
-      this.owner.cite(pause.begin('retry', 0), {
+      this.owner.cite(pause.begin('retry', NO_RECORD), {
         ...(this.spec.retry && this.policy.retrySettings),
         prefetch,
       });
@@ -88,7 +89,7 @@ export class DeliveryIntake {
       });
     const cannotFill = ack === 'manual' && lane.waiting.length === prefetch;
     if (cannotFill && lane.pause.kind !== 'batch')
-      this.owner.cite(lane.pause.begin('batch', 0), {
+      this.owner.cite(lane.pause.begin('batch', NO_RECORD), {
         prefetch,
         'batch.size': size,
         'batch.timeout': { us: timeoutUs },

@@ -1,6 +1,7 @@
 /** The work of a consumer on one channel: deliveries that wait, handlers that run, and what they publish. */
 import { RingQueue } from '../kernel/ring-queue.ts';
 import type { EventHandle } from '../kernel/virtual-clock.ts';
+import { NO_RECORD } from '../kernel/record-values.ts';
 import type { BasicMessage } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { Wait } from '../world/records/reasons.ts';
 import type { QueueId } from '../world/records/names.ts';
@@ -19,12 +20,12 @@ export class Lane {
   taken = 0;
   /** The number of channels that the lane has lost. A delivery tag is only valid on its own channel (CLI-6). */
   generation = 0;
-  /** The latest recorded cause of a lost channel, or 0. */
-  lossRecord = 0;
+  /** The latest recorded cause of a lost channel, or `NO_RECORD`. */
+  lossRecord = NO_RECORD;
   /** The record of why it keeps its oldest unsettled delivery: a failure that it ignored, or a countdown. Else 0. */
-  holdRecord = 0;
+  holdRecord = NO_RECORD;
   /** The same at the loss of its latest channel. */
-  lastHoldRecord = 0;
+  lastHoldRecord = NO_RECORD;
   /** The number of deliveries on this channel that the application will never answer. */
   unanswered = 0;
   /** The timer of an incomplete batch, and whether it has run out. */
@@ -66,14 +67,14 @@ export class Job implements Attempt {
   isLeftOver = false;
   /** True if an idempotent consumer has handled the message before. */
   isRepeat = false;
-  /** The record of the dependency's outage when the attempt began, or 0. */
-  outage = 0;
+  /** The record of the dependency's outage when the attempt began, or `NO_RECORD`. */
+  outage = NO_RECORD;
   /** Undefined until the attempt's failure has been drawn. */
   failure: HandlerFailure | null | undefined = undefined;
   /** True if the attempt ends at the time limit. */
   isTimedOut = false;
-  /** The record of the latest failed attempt, or 0. */
-  failedRecord = 0;
+  /** The record of the latest failed attempt, or `NO_RECORD`. */
+  failedRecord = NO_RECORD;
   handling: Handling = NO_WORK;
   /** When the present attempt began; -1 before the first. */
   startedUs = -1;

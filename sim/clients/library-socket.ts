@@ -4,6 +4,7 @@
  */
 import { rulesByName } from '../catalog/rules/registry.ts';
 import { Priority, type EventHandle, type Simulation } from '../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { Dialling } from '../world/network/dial.ts';
 import type { CloseReason, TcpEnd, TcpOwner } from '../world/network/tcp.ts';
 import { CLIENT_SOCKET } from '../world/network/socket-buffer.ts';
@@ -93,10 +94,10 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
   }
 
   get heldUpEnd(): TcpEnd | undefined {
-    return this.because === 0 ? this.end?.remoteHost.heldUpEnd : this.end;
+    return this.because === NO_RECORD ? this.end?.remoteHost.heldUpEnd : this.end;
   }
 
-  abort(because = 0): void {
+  abort(because = NO_RECORD): void {
     if (this.state === 'closed') return;
     this.dialling.cancel();
     this.leave(this.inbox === undefined ? 'fin' : 'reset', because);
@@ -118,7 +119,7 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
     else this.inbox.push(() => this.handle(payload as Received));
   }
 
-  serverAwaited(server: string, because: number): void {
+  serverAwaited(server: string, because: RecordNumber): void {
     if (this.state === 'handshake') this.owner.serverAwaited?.(server, because);
   }
 
@@ -182,11 +183,11 @@ export abstract class LibrarySocket<Received extends object> implements TcpOwner
     if (was === 'open') this.owner.connectionLost(0, this.library.closeTexts[reason], this.because);
   }
 
-  protected get because(): number {
-    return this.end?.because ?? 0;
+  protected get because(): RecordNumber {
+    return this.end?.because ?? NO_RECORD;
   }
 
-  protected leave(how: 'fin' | 'reset', because = 0): void {
+  protected leave(how: 'fin' | 'reset', because = NO_RECORD): void {
     this.state = 'closed';
     this.simulation.cancel(this.timer);
     if (this.end !== undefined) this.end.hasTimedOut = this.isTimerDue;

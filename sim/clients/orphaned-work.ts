@@ -4,6 +4,7 @@
  */
 import type { HandlingQuestion, MessageHandling } from '../catalog/clients/handling-questions.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import { deliveriesLeftOver } from '../world/records/messages.ts';
 import type { HandlerAttempts } from './attempts.ts';
 import type { ConsumerHost } from './consumer-host.ts';
@@ -42,13 +43,13 @@ export class OrphanedWork {
     );
   }
 
-  release(lane: Lane, end: ChannelEnd, because: number): void {
+  release(lane: Lane, end: ChannelEnd, because: RecordNumber): void {
     this.releaseWaiting(lane, end);
     this.releaseRunning(lane, end, because);
   }
 
   /** Ends the work that is left over from a lost channel, as the end of the process does. */
-  interruptLeftOvers(lane: Lane, because: number): void {
+  interruptLeftOvers(lane: Lane, because: RecordNumber): void {
     const { intake, attempting } = this.parts;
     if (lane.waiting.peek()?.isLeftOver !== true) return;
     intake.takeWaiting(lane);
@@ -85,7 +86,7 @@ export class OrphanedWork {
     simulation.journal.record(deliveriesLeftOver, { workload, messages: waiting.length, because });
   }
 
-  private releaseRunning(lane: Lane, end: ChannelEnd, because: number): void {
+  private releaseRunning(lane: Lane, end: ChannelEnd, because: RecordNumber): void {
     const { ack, acksEarly, finishesAfterDisconnect } = this.spec;
     const { handling, attempting, metQuestions } = this.parts;
     if (this.owner.isLive() && lane.running.length > 0) metQuestions.add('running');
@@ -111,7 +112,7 @@ export class OrphanedWork {
   }
 
   /** Drops a delivery unprocessed. Unless it is acknowledged, the broker has already requeued it. */
-  private discard(job: Job, because: number): void {
+  private discard(job: Job, because: RecordNumber): void {
     this.parts.attempting.occupancy.stop(job);
     if (!job.isAcked) return;
     this.owner.markRule(CLI_30);

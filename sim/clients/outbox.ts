@@ -10,6 +10,7 @@
  */
 import { rulesByName, type Rule } from '../catalog/rules/registry.ts';
 import type { Simulation } from '../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { BasicMessage, BasicProperties } from '../rabbitmq/broker/amqp/basic-message.ts';
 import { BasicPublish } from '../rabbitmq/broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ClientMethod } from '../rabbitmq/broker/amqp/methods.ts';
@@ -50,7 +51,7 @@ export interface OwnRoute extends Pick<OutboxContext, 'nodeId' | 'send'> {
   admit(isOnlyCopy: boolean): boolean;
   isWritable(): boolean;
   /** The record of why a publish fails. */
-  findCause(): number;
+  findCause(): RecordNumber;
 }
 
 interface NumberedPublish {
@@ -94,7 +95,7 @@ export class Outbox {
   >();
   private readonly returnedSequences = new Set<number>();
   /** The cause of the broker's latest `basic.nack`. */
-  private nackCause: NackCause = { because: 0 };
+  private nackCause: NackCause = { because: NO_RECORD };
   private readonly route: Pick<OutboxContext, 'nodeId' | 'send'>;
 
   constructor(

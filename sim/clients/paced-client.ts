@@ -9,6 +9,7 @@
 import type { EventHandle } from '../kernel/virtual-clock.ts';
 import * as records from '../world/records/messages.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { ClientContext } from './connection.ts';
 import type { ClientOptions } from './client-process.ts';
 import { Client } from './client.ts';
@@ -174,7 +175,7 @@ export abstract class PacedClient extends Client {
     if (buffer === undefined) return this.dropBeyondLibraryLimit();
     if (buffer === 'outbox') return;
     const kept = this.messagesKeptForRepublishing;
-    this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', 0);
+    this.dropNewest(this.turns.owed - Math.max(0, buffer - kept), 'overflow', NO_RECORD);
   }
 
   /**
@@ -188,14 +189,14 @@ export abstract class PacedClient extends Client {
     const unsendable = Math.max(0, this.sequence - this.lastSendable);
     const room = Math.max(0, fullBuffer.messages - (this.connection!.messagesHeld ?? 0) - unsendable);
     if (this.turns.owed > room) this.lastSendable = Math.min(this.lastSendable, this.sequence + room);
-    this.dropNewest(this.turns.owed - room, 'library_full', 0, CLI_32);
+    this.dropNewest(this.turns.owed - room, 'library_full', NO_RECORD, CLI_32);
   }
 
   /** Drops the latest unsent messages from the buffer. */
   protected dropNewest(
     messages: number,
     reason: records.BufferDropReason,
-    because: number,
+    because: RecordNumber,
     rule = CLI_28,
   ): void {
     if (messages <= 0) return;

@@ -15,6 +15,7 @@ import { clientExited } from '../world/records/applications.ts';
 import * as records from '../world/records/messages.ts';
 import { recordConfirmed, recordPublished } from '../world/records/message-path.ts';
 import { rulesByName } from '../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { ClientContext } from './connection.ts';
 import type { ClientOptions } from './client-process.ts';
 import type { ClientChannel } from './client.ts';
@@ -60,7 +61,7 @@ export class Publisher extends PacedClient {
   /** The refused messages that wait for their retry. Replaced when they are lost with the process. */
   private retrying = { messages: 0 };
   /** The broker's latest `basic.nack`. */
-  private nack: Pick<BasicNack, 'because'> = { because: 0 };
+  private nack: Pick<BasicNack, 'because'> = { because: NO_RECORD };
   /** The number of publishes of each message that was published more than once. */
   private readonly publishCounts = new Map<number, number>();
   /** The due times of unconfirmed messages that may be published again. */
@@ -150,7 +151,7 @@ export class Publisher extends PacedClient {
         workload: this.workloadId,
         client: nameId,
         reason,
-        because: 0,
+        because: NO_RECORD,
       });
       for (const sequence of this.unwritten.splice(0)) {
         const message = { publisher: nameId, sequence };
@@ -285,10 +286,15 @@ export class Publisher extends PacedClient {
   /** The library accepts the message, but its session sends nothing more since its buffer overflowed (CLI-32). */
   private strandInLibrary(sequence: number): void {
     const message = { publisher: this.nameId, sequence };
-    this.journal.record(records.publishDropped, { message, node: this.nodeId, rule: CLI_32, because: 0 });
+    this.journal.record(records.publishDropped, {
+      message,
+      node: this.nodeId,
+      rule: CLI_32,
+      because: NO_RECORD,
+    });
   }
 
-  protected publishAgain(sequence: number, because: number, isNacked = false): void {
+  protected publishAgain(sequence: number, because: RecordNumber, isNacked = false): void {
     const attempt = (this.publishCounts.get(sequence) ?? 1) + 1;
     this.publishCounts.set(sequence, attempt);
     this.markRule(CLI_19);
@@ -436,7 +442,7 @@ export class Publisher extends PacedClient {
       this.timeoutEvent = 0;
       const late = this.window.abandon(this.simulation.nowUs - timeoutUs);
       if (late.length > 0) this.announceTimeouts(late.length);
-      const because = this.connection?.heldUpEnd?.because ?? 0;
+      const because = this.connection?.heldUpEnd?.because ?? NO_RECORD;
       for (const sequence of this.reliable ? late : []) {
         this.journal.announce(confirmTimedOut, { workload: this.workloadId });
         this.publishAgain(sequence, because);
@@ -526,7 +532,7 @@ export class Publisher extends PacedClient {
     if (this.spec.confirmTimeoutUs !== null) this.announceTimeouts(this.window.size);
   }
 
-  missesClose(because: number): boolean {
+  missesClose(because: RecordNumber): boolean {
     const { confirms, transaction, queueDeclaration } = this.spec;
     const awaitsReplies = confirms || (transaction ?? queueDeclaration) !== undefined || !this.begun;
     if (awaitsReplies || this.handling.reading.kind !== 'for_replies') return false;
@@ -538,7 +544,7 @@ export class Publisher extends PacedClient {
   }
 
   /** Only an outbox outlives the process. Without `buffer` or a supervisor, a kill only breaks the connection. */
-  protected override processEnded(because: number): void {
+  protected override processEnded(because: RecordNumber): void {
     const { buffer } = this.spec;
     this.blockedUntilUs = 0;
     if (buffer === 'outbox') {

@@ -1,5 +1,6 @@
 /** The record of a nack that has reached its publisher. */
 import type { Journal } from '../kernel/journal.ts';
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { BasicNack } from '../rabbitmq/broker/amqp/message-methods.ts';
 import { refusedByQueue } from '../world/records/announcements.ts';
 import { nacked } from '../world/records/messages.ts';
@@ -13,7 +14,7 @@ export function recordNack(
   sequence: number,
   node: NodeId,
   { because, queueId }: NackCause,
-): number {
+): RecordNumber {
   if (queueId !== undefined) journal.announce(refusedByQueue, { queue: queueId });
   return journal.record(nacked, { workload: publisher, message: { publisher, sequence }, node, because });
 }

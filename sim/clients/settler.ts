@@ -19,7 +19,7 @@ import { deliveryLost, forgotten, rejectSent } from '../world/records/messages.t
 import { addCause, type CitedSettings } from '../world/records/reasons.ts';
 import type { ClientId, QueueId } from '../world/records/names.ts';
 import { recordAcked, recordWorked } from '../world/records/message-path.ts';
-import type { RecordedMessage } from '../kernel/record-values.ts';
+import { NO_RECORD, type RecordedMessage, type RecordNumber } from '../kernel/record-values.ts';
 import type { Publication, Settlement } from './handler.ts';
 import type { Job, Lane } from './lane.ts';
 import type { OutboxContext, PublishOutcome } from './outbox.ts';
@@ -34,8 +34,8 @@ const { CLI_38, MIR_42 } = rulesByName;
 export interface SettlerOwner extends OutboxContext {
   readonly requeuePacer: RequeuePacer | undefined;
   sendSmall(method: BasicAck): void;
-  cite(record: number, settings: CitedSettings): number;
-  citeOnce(record: number, settings: CitedSettings): void;
+  cite(record: RecordNumber, settings: CitedSettings): RecordNumber;
+  citeOnce(record: RecordNumber, settings: CitedSettings): void;
   /** Called when the application has answered a delivery, and does not want it again. */
   finished(job: Job): void;
   /** Called when the outbox has finished with a job of this lane. */
@@ -176,7 +176,7 @@ export class Settler {
   }
 
   /** Loses a message of which the broker has no copy any more. */
-  forget(job: Job, because: number, settings: CitedSettings = {}, rule: Rule = MIR_42): void {
+  forget(job: Job, because: RecordNumber, settings: CitedSettings = {}, rule: Rule = MIR_42): void {
     const { message, queueId } = job;
     const nodeId = this.owner.nodeId();
     this.journal.record(forgotten, this.identify(job));
@@ -195,7 +195,7 @@ export class Settler {
     const { prefetch, globalPrefetch, ack } = this.spec;
     const client = this.owner.nameId;
     this.holdsFirstDeliveries ||= !redelivered;
-    const isForRedelivery = !this.holdsFirstDeliveries && failedRecord === 0 && ack === 'manual';
+    const isForRedelivery = !this.holdsFirstDeliveries && failedRecord === NO_RECORD && ack === 'manual';
     lane.unanswered += 1;
     lane.holdRecord ||= this.owner.cite(
       isForRedelivery
@@ -255,7 +255,7 @@ export class Settler {
 
   /** Gives up on publishing. The broker delivers the message again, if it still has it. */
   private drop(job: Job, { reason, settings }: JobEnding): void {
-    if (job.isAcked && reason !== 'done') this.forget(job, 0, settings);
+    if (job.isAcked && reason !== 'done') this.forget(job, NO_RECORD, settings);
   }
 
   private reject(job: Job, requeue: boolean, settings: CitedSettings): void {
@@ -288,7 +288,7 @@ export class Settler {
       this.journal.record(answeredStale, { ...this.identify(job), because: job.lane.lossRecord });
   }
 
-  private explain(record: number, job: Job, settings: CitedSettings): void {
+  private explain(record: RecordNumber, job: Job, settings: CitedSettings): void {
     this.owner.citeOnce(record, settings);
     addCause(this.journal, record, job.failedRecord);
   }
@@ -309,6 +309,6 @@ export class Settler {
   }
 }
 
-function findUnsentCause({ outbox, lossRecord }: Lane): number {
+function findUnsentCause({ outbox, lossRecord }: Lane): RecordNumber {
   return outbox.ownRoute?.findCause() ?? lossRecord;
 }

@@ -8,7 +8,7 @@ import type { Journal } from '../kernel/journal.ts';
 import { streamJumped, streamResumed } from '../world/records/messages.ts';
 import { cite } from '../world/records/reasons.ts';
 import type { ClientId, NodeId, QueueId } from '../world/records/names.ts';
-import type { RecordNumber } from '../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 
 const ARGUMENT = 'x-stream-offset';
 
@@ -17,7 +17,7 @@ export class StreamPosition {
   private next: number | null = null;
   /** The offset that was asked for since the last message, and the record of the reason for subscribing again. */
   private asked = '';
-  private because = 0;
+  private because = NO_RECORD;
   private isKept = false;
   private isAsking = false;
   /** The offsets that the application has received and not finished, in ascending order. It stores none beyond them. */
@@ -36,7 +36,7 @@ export class StreamPosition {
     const table = isKept && stored !== null ? { ...given, [ARGUMENT]: stored } : given;
     this.asked = describeOffset(table[ARGUMENT]);
     // A subscription that the broker refused does not change why the consumer lost its place.
-    if (!this.isAsking || this.because === 0) this.because = because;
+    if (!this.isAsking || this.because === NO_RECORD) this.because = because;
     this.isAsking = true;
     this.isKept = isKept;
     if (this.next !== null && (isKept ? stored === this.next : this.asked === 'next'))
@@ -76,7 +76,7 @@ export class StreamPosition {
     }
     this.next = offset + 1;
     this.asked = '';
-    this.because = 0;
+    this.because = NO_RECORD;
   }
 }
 

@@ -6,6 +6,7 @@
 import { rulesByName } from '../catalog/rules/registry.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { EventHandle } from '../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { BasicMessage, FieldTable } from '../rabbitmq/broker/amqp/basic-message.ts';
 import type { BasicDeliver } from '../rabbitmq/broker/amqp/message-methods.ts';
 import type {
@@ -77,7 +78,7 @@ class ChannelSubscription {
   queue = '';
   readonly byTag = new Map<string, SourceQueue>();
   /** Tags that the server has cancelled, with the record of the cause. The library no longer knows them. */
-  readonly cancelledTags = new Map<string, number>();
+  readonly cancelledTags = new Map<string, RecordNumber>();
   isCancelled = false;
   /** True once the application has subscribed. From then on, a library with automatic recovery does it again. */
   isRecorded = false;
@@ -170,7 +171,7 @@ export abstract class Subscriber extends Client {
     this.firstQueue = this.findQueue(this.spec.queue);
   }
 
-  protected override crash(text: string, because: number): void {
+  protected override crash(text: string, because: RecordNumber): void {
     this.forgetStart();
     super.crash(text, because);
   }
@@ -325,7 +326,7 @@ export abstract class Subscriber extends Client {
   private repeatRecovery(
     { isRecorded, awaited }: ChannelSubscription,
     failure: 'channel-error' | 'timeout',
-    because: number,
+    because: RecordNumber,
   ): boolean {
     const isRecovering = isRecorded && awaited !== null;
     if (!isRecovering || this.library.repeatsRecoveryAfter?.includes(failure) !== true) return false;
@@ -474,7 +475,7 @@ export abstract class Subscriber extends Client {
 
   private cancelledByServer(
     subscription: ChannelSubscription,
-    { consumerTag, because = 0 }: BasicCancel,
+    { consumerTag, because = NO_RECORD }: BasicCancel,
   ): void {
     if (this.library.failsOnSecondCancel && subscription.cancelledTags.has(consumerTag))
       return this.breakOff(this.library.unknownConsumerText(consumerTag), because);

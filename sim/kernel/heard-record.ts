@@ -4,12 +4,13 @@
  * the object at once, and never keep the object.
  */
 import type { FieldType, RecordField } from './record-type.ts';
+import type { RecordNumber } from './record-values.ts';
 
 /** The fields of each heard record. */
 export interface Heard {
   readonly timeUs: number;
   /** The number of the record. Later records refer to it, for example in `because`. */
-  readonly number: number;
+  readonly number: RecordNumber;
   /** Eight values: those of the fields in their order, and zeros. For code that treats all types alike. */
   readonly slots: readonly number[];
 }
@@ -31,7 +32,9 @@ type HeardName<Field extends string, Type> = Type extends 'message'
 export type HeardFields<Types extends Readonly<Record<string, FieldType>>> = Heard & {
   readonly [Field in keyof Types & string as HeardName<Field, Types[Field]>]: Types[Field] extends 'flag'
     ? boolean
-    : number;
+    : Types[Field] extends 'record'
+      ? RecordNumber
+      : number;
 };
 
 /**
@@ -41,7 +44,7 @@ export type HeardFields<Types extends Readonly<Record<string, FieldType>>> = Hea
  */
 class PresentRecord {
   timeUs = 0;
-  number!: number;
+  number!: RecordNumber;
   f0!: number;
   f1!: number;
   f2!: number;
@@ -64,7 +67,7 @@ export const presentRecord: Readonly<PresentRecord> = present;
 /** Makes this record the one that all heard records show. */
 export function showRecord(
   timeUs: number,
-  number: number,
+  number: RecordNumber,
   f0: number,
   f1: number,
   f2: number,
@@ -103,7 +106,7 @@ export function buildHeardFields(fields: readonly RecordField[]): Heard {
     get timeUs(): number {
       return present.timeUs;
     },
-    get number(): number {
+    get number(): RecordNumber {
       return present.number;
     },
     get slots(): readonly number[] {

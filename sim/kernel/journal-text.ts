@@ -22,6 +22,7 @@ export function renderRecord(
     slot += 1;
     switch (field.type) {
       case 'int':
+      case 'record':
         rendered[field.name] = value;
         break;
       case 'us':

@@ -10,7 +10,13 @@ import { Digest } from './digest.ts';
 import { type Heard, showRecord } from './heard-record.ts';
 import { fail } from './invariant.ts';
 import type { RecordType } from './record-type.ts';
-import type { RecordedMessage, RecordNumber, TextId, WrittenValue } from './record-values.ts';
+import {
+  NO_RECORD,
+  type RecordedMessage,
+  type RecordNumber,
+  type TextId,
+  type WrittenValue,
+} from './record-values.ts';
 import { getOrInsert } from './get-or-insert.ts';
 
 export { recordType, RecordType } from './record-type.ts';
@@ -32,7 +38,7 @@ export class Journal {
   private readonly listeners: ((record: Heard) => void)[][] = [];
   private readonly anyListeners: AnyRecordListener[] = [];
   private readonly masks = new Map<RecordType, (text: string) => string>();
-  private written = 0;
+  private written = NO_RECORD;
   /** Simulation time at which the journal's time is 0; null before `startClock`. */
   private originUs: number | null = 0;
 
@@ -54,6 +60,11 @@ export class Journal {
    */
   get recordsWritten(): RecordNumber {
     return this.written;
+  }
+
+  /** The number that the next record will get. */
+  get nextRecord(): RecordNumber {
+    return (this.written + 1) as RecordNumber;
   }
 
   /** The number of a text in this journal, counted from 0. Equal texts get the same number. */
@@ -101,7 +112,7 @@ export class Journal {
   /**
    * Writes a record at the current time: first into the hash, then to the listeners. Texts are interned in the order of
    * the type's fields. If a listener writes a record, it comes after this one. Returns the record's number, with which
-   * later records can refer to it. The first number is 1, so 0 means no record.
+   * later records can refer to it. The first number is 1.
    */
   record<Written>(type: RecordType<Heard, Written>, fields: NoInfer<Written>): RecordNumber {
     const slots: number[] = [];
@@ -173,7 +184,7 @@ export class Journal {
     f5 = 0,
     f6 = 0,
     f7 = 0,
-  ): number {
+  ): RecordNumber {
     const timeUs = this.originUs === null ? 0 : this.clock.nowUs - this.originUs;
     const slots = type.slots;
     const digest = this.digest;
@@ -193,7 +204,7 @@ export class Journal {
     ) {
       this.digestUpperHalves(type, [f0, f1, f2, f3, f4, f5, f6, f7]);
     }
-    const number = this.written + 1;
+    const number = (this.written + 1) as RecordNumber;
     this.written = number;
 
     const listeners = this.listeners[type.id];

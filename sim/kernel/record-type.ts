@@ -8,10 +8,10 @@ import { invariant } from './invariant.ts';
 import { type Heard, buildHeardFields, type HeardFields } from './heard-record.ts';
 
 /**
- * Type of a field. `int` is any safe integer, `us` microseconds, `name` an interned text, `flag` 0 or 1, and `message`
- * two slots (publisher, sequence).
+ * Type of a field. `int` is any safe integer, `record` the number of another record, `us` microseconds, `name` an
+ * interned text, `flag` 0 or 1, and `message` two slots (publisher, sequence).
  */
-export type FieldType = 'int' | 'us' | 'name' | 'flag' | 'message';
+export type FieldType = 'int' | 'record' | 'us' | 'name' | 'flag' | 'message';
 
 export interface RecordField {
   readonly name: string;

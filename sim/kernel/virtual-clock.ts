@@ -9,6 +9,7 @@
  * An event is an operation (a handler registered before) and two 32-bit integers. That is three times cheaper than a
  * closure, and describes a run in numbers. Closures (`after`) are for rare events.
  */
+import { NO_RECORD, type RecordNumber } from './record-values.ts';
 import { EventQueue, PRIORITIES } from './event-queue.ts';
 import { fail, invariant } from './invariant.ts';
 import { Journal } from './journal.ts';
@@ -45,7 +46,7 @@ export class Simulation {
   readonly random: RandomStreams;
   readonly journal: Journal;
   /** The record of the step that acts now, for records that tell why something happens; 0: none. */
-  because = 0;
+  because = NO_RECORD;
 
   private readonly queue = new EventQueue();
   /** Tasks of `runSoon`, and the numbers of their wake-ups. */
@@ -159,7 +160,7 @@ export class Simulation {
   }
 
   /** Runs the action with this record as the current cause. */
-  runCausedBy(because: number, action: () => void): void {
+  runCausedBy(because: RecordNumber, action: () => void): void {
     const before = this.because;
     this.because = because;
     try {

@@ -6,6 +6,7 @@ import { Priority, type Simulation } from '../kernel/virtual-clock.ts';
 import { type PodDeletion, podState, type PodState } from '../world/records/pods.ts';
 import type { PodTemplate } from './stateful-set.ts';
 import type { Rule } from '../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../kernel/record-values.ts';
 import type { WorkerNodeObject, Pod, SetObject, SetSpec } from './objects.ts';
 
 /** Time from a change of an object until its watchers act. */
@@ -17,9 +18,9 @@ export class Api {
   /** Templates of the set's pods, by revision. The newest one stands last. */
   readonly templates = new Map<number, PodTemplate>();
   /** Record of the step that last changed the set; 0: none. */
-  setCause = 0;
+  setCause = NO_RECORD;
   /** The step that last changed the fate of each name. The next pod of this name continues its history. */
-  private readonly lastCauses = new Map<string, number>();
+  private readonly lastCauses = new Map<string, RecordNumber>();
   private readonly watchers: (() => void)[] = [];
   private isTold = true;
   private lastUid = 0;
@@ -72,7 +73,7 @@ export class Api {
     return revision;
   }
 
-  createPod(name: string, ordinal: number, revision: number, because: number): void {
+  createPod(name: string, ordinal: number, revision: number, because: RecordNumber): void {
     const template = this.templates.get(revision)!;
     const pod: Pod = {
       name,
@@ -85,7 +86,7 @@ export class Api {
       isReady: false,
       readySinceUs: 0,
       deletion: null,
-      because: because || (this.lastCauses.get(name) ?? 0),
+      because: because || (this.lastCauses.get(name) ?? NO_RECORD),
     };
     this.pods.set(name, pod);
     this.note(pod, 'waiting', 'created');

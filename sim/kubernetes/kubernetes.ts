@@ -3,6 +3,7 @@ import type { Simulation } from '../kernel/virtual-clock.ts';
 import { operator } from '../world/records/cluster.ts';
 import { podsNameless } from '../world/records/pods.ts';
 import { rulesByName, type Rule } from '../catalog/rules/registry.ts';
+import { NO_RECORD } from '../kernel/record-values.ts';
 import { canScaleToZero, getSilenceSeconds, updateRules } from './releases.ts';
 import { formatPodName, type PodTemplate, type StatefulSet } from './stateful-set.ts';
 import {
@@ -122,7 +123,7 @@ export class Kubernetes {
         isReady: true,
         readySinceUs: -1e12,
         deletion: null,
-        because: 0,
+        because: NO_RECORD,
       };
       const machine = this.scheduler.machineFor(pod);
       if (machine === undefined) continue;

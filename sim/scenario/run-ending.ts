@@ -1,4 +1,5 @@
 /** Declares how the run of a scenario ended, which the engine hands to the analysis. Times count from its start. */
+import type { RecordNumber } from '../kernel/record-values.ts';
 import type { MetQuestion } from '../catalog/clients/handling-questions.ts';
 import type { Coverage } from '../kernel/coverage.ts';
 import type { LinkSaturation } from '../world/records/link-saturation.ts';
@@ -14,7 +15,7 @@ export interface PerformedChaos {
   /** The rows of `chaos` that were neither unmet nor skipped, with the nodes that the run found for their roles. */
   readonly chaos: readonly ChaosRow[];
   /** The rows that have happened, by the number of their step in the history. */
-  readonly rowsOfSteps: ReadonlyMap<number, ChaosRow>;
+  readonly rowsOfSteps: ReadonlyMap<RecordNumber, ChaosRow>;
   /** The steps that have run, each with its outcome. */
   readonly steps: readonly PerformedStep[];
   /** The steps that the nemesis chose at random. */

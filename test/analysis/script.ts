@@ -7,6 +7,7 @@ import * as cluster from '../../sim/world/records/cluster.ts';
 import * as messages from '../../sim/world/records/messages.ts';
 import type { Workload } from '../../sim/scenario/model.ts';
 import { getRule } from '../../sim/catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../sim/kernel/record-values.ts';
 
 type Value = string | number | boolean;
 
@@ -18,7 +19,7 @@ export class Script {
   /** The records of the latest ends of replicas, by queue and node. */
   private readonly ends = new Map<string, number>();
   /** The record that is named as the cause when copies are destroyed next. */
-  private because = 0;
+  private because = NO_RECORD;
   /** Publisher numbers by name. */
   private readonly publishers = new Map<string, number>();
 
@@ -52,7 +53,7 @@ export class Script {
   }
 
   /** The number of the last record. */
-  get last(): number {
+  get last(): RecordNumber {
     return this.journal.recordsWritten;
   }
 

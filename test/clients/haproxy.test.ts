@@ -1,6 +1,7 @@
 // HAProxy in front of brokers, with the observed behaviour of HAProxy 2.6: balancing, health checks, and the fate of
 // established connections.
 import { describe, expect, test } from 'vitest';
+import { NO_RECORD } from '../../sim/kernel/record-values.ts';
 import { AmqpConnection } from '../../sim/clients/amqp-connection.ts';
 import type { ConnectionOwner } from '../../sim/clients/connection.ts';
 import { HAProxy, type ProxyOptions } from '../../sim/clients/haproxy.ts';
@@ -51,7 +52,12 @@ function setUp(changes: Partial<ProxyOptions> = {}) {
   const world = new ClientWorld();
   const brokers = nodes.map((node) => world.broker(node));
   const proxy = new HAProxy(world.context, {
-    endpoints: { accepts: () => false, findUsualStatus: () => 200, request: () => {}, findTrouble: () => 0 },
+    endpoints: {
+      accepts: () => false,
+      findUsualStatus: () => 200,
+      request: () => {},
+      findTrouble: () => NO_RECORD,
+    },
     name: 'lb',
     balance: 'roundrobin',
     servers: nodes,

@@ -1,6 +1,7 @@
 /** Runs recorded experiments again: the simulated controllers have to do with each pod what the real ones did. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { NO_RECORD } from '../../sim/kernel/record-values.ts';
 import {
   kubernetesExperiments,
   STOP_SECONDS,
@@ -107,7 +108,7 @@ function simulated(experiment: KubernetesExperiment): ReadonlyMap<string, readon
     markRule: () => {},
   });
   const machineOf = new Map(pods.map((pod) => [pod, kubernetes.findWorkerNode(pod)!]));
-  const ended = { because: 0, ended: () => {}, report: () => {} };
+  const ended = { because: NO_RECORD, ended: () => {}, report: () => {} };
 
   function take(step: KubernetesStep): void {
     if ('delete' in step)

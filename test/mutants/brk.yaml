@@ -173,8 +173,8 @@
 - rule: BRK-31
   breaks: 'puts a rejected message back'
   file: sim/rabbitmq/queues/classic/queue-messages.ts
-  original: 'if (requeue) this.requeue(ackTags, BRK_32, 0);'
-  replacement: 'if (requeue || !requeue) this.requeue(ackTags, BRK_32, 0);'
+  original: 'if (requeue) this.requeue(ackTags, BRK_32, NO_RECORD);'
+  replacement: 'if (requeue || !requeue) this.requeue(ackTags, BRK_32, NO_RECORD);'
   noticed_by: { file: test/rabbitmq/queues/classic/queue-process.test.ts, test: 'BRK-34, BRK-31: basic.get takes the head of the queue' }
 
 - rule: BRK-31

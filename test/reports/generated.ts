@@ -8,7 +8,7 @@ import { buildMessageFlow } from '../../sim/output/report-data/steps/message-flo
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { Journal } from '../../sim/kernel/journal.ts';
 import * as cluster from '../../sim/world/records/cluster.ts';
-import type { TextId } from '../../sim/kernel/record-values.ts';
+import { NO_RECORD, type TextId } from '../../sim/kernel/record-values.ts';
 import {
   recordAcked,
   recordConfirmed,
@@ -44,7 +44,8 @@ export function generatedReport(events: number): RunReport {
   // second half.
   for (let tick = 1; tick <= count + 50; tick += 1) {
     clock.nowUs = tick * EVERY_US;
-    if (tick % 100 === 0) journal.record(cluster.nodedown, { node: two, peer: three, reason, because: 0 });
+    if (tick % 100 === 0)
+      journal.record(cluster.nodedown, { node: two, peer: three, reason, because: NO_RECORD });
     if (tick <= count) {
       const message = { publisher: shop, sequence: tick };
       recordPublished(journal, shop, tick, one, 1);

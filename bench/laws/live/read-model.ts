@@ -2,6 +2,7 @@
 import type { OpenExperiment } from '../../../sim/engine/run/experiment.ts';
 import type { RabbitWorldNode } from '../../../sim/engine/run/world-node.ts';
 import { getOrInsert } from '../../../sim/kernel/get-or-insert.ts';
+import { NO_RECORD } from '../../../sim/kernel/record-values.ts';
 import type { ErlangProcess } from '../../../sim/world/erlang/erlang-process.ts';
 import { rabbitDurableQueue, rabbitQueue } from '../../../sim/rabbitmq/broker/queue-record.ts';
 import { QueueClientProcess } from '../../../sim/rabbitmq/broker/channels/queue-client-process.ts';
@@ -71,7 +72,7 @@ export class ModelReader {
         const behaviour = process instanceof QueueProcess ? process.behaviour : null;
         if (
           behaviour instanceof Leader &&
-          behaviour.process.leadership !== 0 &&
+          behaviour.process.leadership !== NO_RECORD &&
           behaviour.life['phase'] !== 'gone'
         )
           getOrInsert(classic, toKey(behaviour.declared.name), () => []).push(behaviour);

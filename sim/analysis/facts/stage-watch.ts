@@ -2,6 +2,7 @@
  * Times the stages of messages in a pilot run. For example, a message is published at 10.0000 s, routed at 10.0001 s
  * and committed at 10.0023 s. So a kill at 10.0005 s would meet it as `accepted`, before it is safe.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { Journal } from '../../kernel/journal.ts';
 import { faultBegan, connectionLost, outageBegan, queueDown } from '../../world/records/cluster.ts';
 import * as records from '../../world/records/messages.ts';
@@ -136,7 +137,7 @@ export class StageWatch {
   /** A command or a graceful stop takes effect when it first ends a connection or a queue, on each node anew. */
   private watchImpacts(): void {
     const { journal } = this;
-    const stepsUs = new Map<number, number>();
+    const stepsUs = new Map<RecordNumber, number>();
     let awaitedStepUs: number | undefined;
     journal.on(faultBegan, ({ fault, timeUs }) => {
       stepsUs.set(fault, timeUs);

@@ -1,4 +1,5 @@
 /** Finds what a fault hits, and for how long: until it is repaired, and nodes and clients have finished reacting. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { listActionNodes } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
 import {
@@ -46,7 +47,7 @@ export function measureReach(
     // A client reconnects. Any other change, such as a wiped disk, stays.
     return listHitClients(action).length > 0 && action.verb !== 'move_clients' ? fromUs : Infinity;
   };
-  const follows = (record: number): boolean => history.behind(record, 'step') === step;
+  const follows = (record: RecordNumber): boolean => history.behind(record, 'step') === step;
   const outages = [...history.nodes.all]
     .flatMap((node) => node.outages.all)
     .filter(({ number }) => follows(number));

@@ -1,5 +1,6 @@
 /** A connection of MQTT.js. `MqttClient` has what the library keeps from one connection to the next. */
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { pingHeldUp } from '../../world/records/applications.ts';
 import { PROTOCOL_PORTS } from '../../world/records/protocols.ts';
 import { cite } from '../../world/records/reasons.ts';
@@ -28,7 +29,7 @@ export class MqttClient {
   maxPacketBytes = Infinity;
   hasSubscribed = false;
   /** For records only: called when the broker has decided never to answer a publish of this connection. */
-  pubackWithheld: (because: number) => void = () => {};
+  pubackWithheld: (because: RecordNumber) => void = () => {};
   private wills = 0;
 
   constructor(
@@ -146,8 +147,8 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
     };
     const timeOut = unlessAnswered(() => {
       this.context.markRule(MJ_1);
-      const held = this.pingBehind === 0 ? 0 : this.recordHeldPing();
-      const because = held || (this.heldUpEnd?.because ?? 0);
+      const held = this.pingBehind === 0 ? NO_RECORD : this.recordHeldPing();
+      const because = held || (this.heldUpEnd?.because ?? NO_RECORD);
       this.leave('fin', held);
       this.owner.connectionLost(0, 'Keepalive timeout', because);
     });
@@ -158,7 +159,7 @@ class MqttJsConnection extends TranslatingConnection<PacketFromMqttServer, Packe
     this.rearm(Math.max(0, answeredAtUs + keepaliveUs - this.simulation.nowUs), ping);
   }
 
-  private recordHeldPing(): number {
+  private recordHeldPing(): RecordNumber {
     const { journal } = this.simulation;
     const { from, heartbeatUs } = this.options;
     this.context.markRule(MJ_7);

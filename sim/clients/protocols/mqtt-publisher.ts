@@ -3,6 +3,7 @@
  * acknowledged (MJ-3, MJ-4). Messages that it holds and has never sent are the turns that the publisher owes.
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { ChannelMethodFromServer } from '../../rabbitmq/broker/amqp/methods.ts';
 import { measurePublish } from '../../rabbitmq/protocols/mqtt/packets.ts';
 import type { BufferDropReason } from '../../world/records/messages.ts';
@@ -59,7 +60,7 @@ export class MqttPublisher extends Publisher {
 
   protected override pump(): void {
     if (this.violation === null) super.pump();
-    else this.dropNewest(this.turns.owed, this.violation, 0, MJ_8);
+    else this.dropNewest(this.turns.owed, this.violation, NO_RECORD, MJ_8);
   }
 
   protected override resend(): void {
@@ -102,7 +103,7 @@ export class MqttPublisher extends Publisher {
     if (this.isResending && (method.type === 'basic.ack' || method.type === 'basic.nack')) this.resendNext();
   }
 
-  private noteWithheld(because: number): void {
+  private noteWithheld(because: RecordNumber): void {
     const { maxInFlight } = this.spec;
     this.withheld += 1;
     if (this.stuck.kind !== null || !(this.isResending || this.withheld === maxInFlight)) return;

@@ -5,6 +5,7 @@
  */
 import { fail } from '../../kernel/invariant.ts';
 import { Priority } from '../../kernel/virtual-clock.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { BasicMessage } from '../../rabbitmq/broker/amqp/basic-message.ts';
 import { BasicDeliver } from '../../rabbitmq/broker/amqp/message-methods.ts';
 import type { ClientMethod } from '../../rabbitmq/broker/amqp/methods.ts';
@@ -112,7 +113,7 @@ export abstract class TranslatingConnection<Received extends Packet, Sent extend
     });
   }
 
-  protected cancelled(because: number): void {
+  protected cancelled(because: RecordNumber): void {
     this.owner.channelMethod({
       type: 'basic.cancel',
       channel: this.channel,
@@ -130,7 +131,7 @@ export abstract class TranslatingConnection<Received extends Packet, Sent extend
   }
 
   /** Handles an error with which the broker refuses or ends the connection. */
-  protected failed({ code, text, because }: { code: number; text: string; because: number }): void {
+  protected failed({ code, text, because }: { code: number; text: string; because: RecordNumber }): void {
     if (!this.isOpen) {
       this.owner.connectionRefused?.(text);
       return this.failConnecting(text);

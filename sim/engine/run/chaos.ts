@@ -6,7 +6,7 @@
 import type { Journal } from '../../kernel/journal.ts';
 import { Priority, type Simulation } from '../../kernel/virtual-clock.ts';
 import * as records from '../../world/records/cluster.ts';
-import type { RecordNumber } from '../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { type RoleProblem, RoleResolver } from './role-resolver.ts';
 import { drawNemesis, type NemesisStep } from '../../scenario/chaos/nemesis.ts';
 import { listOccurrences } from '../../scenario/chaos/repeats.ts';
@@ -46,7 +46,7 @@ export class Chaos {
   /** The command lines of all steps so far, also of drawn steps and of steps by hand. */
   readonly commandLines: CommandLine[] = [];
   /** The rows that have happened, by the number of their step in the history. The rows are those of `namedRows`. */
-  readonly rowsOfSteps = new Map<number, ChaosRow>();
+  readonly rowsOfSteps = new Map<RecordNumber, ChaosRow>();
   private readonly journal: Journal;
   private readonly nodes: readonly string[];
   private readonly originUs: number;
@@ -172,7 +172,7 @@ export class Chaos {
   }
 
   /** Returns the number of the step, and its action without roles. Null for a nemesis, and if the step is skipped. */
-  private begin(row: ChaosRow): { readonly step: number; readonly action: ChaosAction } | null {
+  private begin(row: ChaosRow): { readonly step: RecordNumber; readonly action: ChaosAction } | null {
     const { forUs } = row;
     if (row.action.verb === 'nemesis') {
       this.unleash(row.action, row);
@@ -198,7 +198,7 @@ export class Chaos {
     const steps = drawNemesis(nemesis, this.nowUs, this.nodes, random);
     if (steps.length === 0) {
       const isDue = this.nowUs + nemesis.everyUs < nemesis.untilUs;
-      const report = this.addStep(0, row, nemesis);
+      const report = this.addStep(NO_RECORD, row, nemesis);
       report(toNoEffect(isDue ? 'its faults need two nodes' : 'no fault was due before "until"'));
     }
     for (const step of steps) {
@@ -212,7 +212,7 @@ export class Chaos {
   }
 
   /** Lists a step, and returns the function by which it reports. */
-  private addStep(number: number, row: ChaosRow, action: ChaosAction): (report: StepReport) => void {
+  private addStep(number: RecordNumber, row: ChaosRow, action: ChaosAction): (report: StepReport) => void {
     const step = { number, row, action, timeUs: this.nowUs, report: TOOK_EFFECT, reportedUs: this.nowUs };
     this.steps.push(step);
     return (report) => {
@@ -227,12 +227,12 @@ export class Chaos {
     forUs: number | null,
     ending: ChaosAction | null,
     row: ChaosRow,
-  ): number {
+  ): RecordNumber {
     const line = row.action.verb === 'nemesis' ? -row.line : row.line;
     if ('words' in action) this.commandLines.push(action);
     const text = describeStep(action, forUs);
     // The number of a step is the number of its record in the journal.
-    const because: RecordNumber = this.journal.recordsWritten + 1;
+    const because = this.journal.nextRecord;
     this.journal.announce(records.stepLocated, { line });
     this.journal.record(records.faultBegan, { fault: because, label: text.began });
     const end = ending === null ? text.ended : describeStep(ending, null).began;

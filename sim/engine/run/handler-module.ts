@@ -3,6 +3,7 @@
  * no I/O. That keeps runs deterministic. It is no security boundary: the module is trusted like any code of the user.
  */
 import * as z from 'zod';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { Journal } from '../../kernel/journal.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import { longestTaskBegan } from '../../world/records/announcements.ts';
@@ -136,7 +137,7 @@ export function loadHandlerModule(
   if (run(() => new vm.Script(definition), 'while it was loaded') !== 'function')
     refuse('has no function as its default export');
   const call = new vm.Script(CALL);
-  const exceptions = new Map<string, number>();
+  const exceptions = new Map<string, RecordNumber>();
   let longestUs = 0;
   return (attempt, surroundings) => {
     const message = describeMessage(attempt, journal);
@@ -151,7 +152,7 @@ export function loadHandlerModule(
     if (thrown !== undefined) {
       if (!exceptions.has(thrown) && exceptions.size < EXCEPTIONS_MAX)
         exceptions.set(thrown, journal.record(handlerThrew, { workload, text: thrown }));
-      return { durationUs: defaults.durationUs, failed: true, because: exceptions.get(thrown) ?? 0 };
+      return { durationUs: defaults.durationUs, failed: true, because: exceptions.get(thrown) ?? NO_RECORD };
     }
     const parsed = resultSchema.safeParse(result);
     if (!parsed.success) {

@@ -4,6 +4,7 @@
  * these faults releases it (the network counts them). Clients that are added later are also cut off from a node whose
  * clients are cut off.
  */
+import { NO_RECORD } from '../../kernel/record-values.ts';
 import type { LinkParameters, Network } from '../../world/network/network.ts';
 import type { DirectedLink, Lasting, Step, TargetLinks } from '../../scenario/chaos/target.ts';
 import type { LinkProperties, NodePair } from '../../scenario/model.ts';
@@ -114,7 +115,7 @@ export class LinkFaults implements TargetLinks {
 
   private reconfigure(link: DirectedLink): void {
     let parameters = this.base(...link);
-    let because = 0;
+    let because = NO_RECORD;
     for (const { worse, links, step } of this.active) {
       if (worse === null || !links.some(([from, to]) => from === link[0] && to === link[1])) continue;
       parameters = degradeParameters(parameters, worse);

@@ -14,6 +14,7 @@ import { toDisplayName } from '../../world/records/resource-name.ts';
 import type { SimulatedTargetNode } from '../../scenario/chaos/target.ts';
 import type { Duration } from '../../scenario/model.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
+import { NO_RECORD } from '../../kernel/record-values.ts';
 import type { StepReport } from '../../world/records/step-report.ts';
 import { toBootReport } from '../../scenario/chaos/reports.ts';
 
@@ -113,7 +114,10 @@ export class NodeFaults implements SimulatedTargetNode {
   }
 
   setFsync(fsync: Duration | null): void {
-    this.rabbit.disk.setSpeed(this.drawFsync(fsync), fsync === null ? 0 : this.rabbit.simulation.because);
+    this.rabbit.disk.setSpeed(
+      this.drawFsync(fsync),
+      fsync === null ? NO_RECORD : this.rabbit.simulation.because,
+    );
   }
 
   wipeDisk(): void {

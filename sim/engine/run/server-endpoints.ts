@@ -1,4 +1,5 @@
 /** The ports and HTTP pages of the simulated nodes, as the health checks of proxies see them. */
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { findFixedStatus, HTTP_STATUS, type HttpRequest } from '../../catalog/versions/probe-effects.ts';
 import type { ServerEndpoints } from '../../clients/haproxy-check.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
@@ -37,11 +38,13 @@ export class NodeEndpoints implements ServerEndpoints {
     );
   }
 
-  findTrouble(server: string): number {
+  findTrouble(server: string): RecordNumber {
     const { internet, world } = this.parts;
     const node = world.nodes.get(server)!;
     const obstacles = (node.members() ?? []).map((peer) => internet.findObstacle(server, peer));
-    return node.commands().maintenance.findAlarm() || (obstacles.find((each) => each !== 0) ?? 0);
+    return (
+      node.commands().maintenance.findAlarm() || (obstacles.find((each) => each !== NO_RECORD) ?? NO_RECORD)
+    );
   }
 
   private findFixedStatus(server: string, port: number, request: HttpRequest): number | null {

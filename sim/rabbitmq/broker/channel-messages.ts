@@ -1,4 +1,5 @@
 /** The messages that connections and channels receive. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { Resource } from '../../world/records/resources.ts';
 import type { BasicMessage } from './amqp/basic-message.ts';
 import type { ChannelMethodFromClient } from './amqp/methods.ts';
@@ -42,7 +43,7 @@ export interface ChannelExit extends Message {
   readonly type: 'channel_exit';
   readonly error: ChannelError;
   /** The record of the step in which a tool closes the connection. Used for records only. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
 }
 
 /** Message from channel to connection: the channel has processed `MORE_CREDIT_AFTER` more publishes (BRK-46). */

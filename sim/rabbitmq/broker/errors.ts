@@ -2,6 +2,7 @@
  * Errors with which a broker refuses a request. The texts are RabbitMQ's, because applications compare them. The name
  * of the reply code is put in front when the error is sent.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { CitedSettings } from '../../world/records/reasons.ts';
 import { toPlainName, getVhost } from '../../world/records/resource-name.ts';
 import type { QueueRecord } from './queue-record.ts';
@@ -17,7 +18,7 @@ export interface ChannelError {
   /** Likewise, the exchange that is missing. */
   readonly exchange?: string;
   /** The record of its cause, for the journal. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   /** The node's settings that led to it. The channel cites them. */
   readonly settings?: CitedSettings;
   /** The method that the client is told has failed. Absent: whatever the channel is handling. */

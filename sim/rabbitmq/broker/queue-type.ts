@@ -3,6 +3,7 @@
  * recover and others. `QueueClient` is the part of a queue type inside every channel, which talks to the queue's
  * processes. The broker uses queues only through these interfaces.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { BasicMessage, FieldTable } from './amqp/basic-message.ts';
 import type { ErlangProcess } from '../../world/erlang/erlang-process.ts';
 import type { Pid } from '../../world/erlang/message.ts';
@@ -97,14 +98,14 @@ export interface ChannelPort {
   /** These publishes are safe: every replica that was asked has confirmed, or is known to be dead (MIR-30). */
   confirmed(queue: string, confirmNumbers: readonly number[]): void;
   /** The queue has refused these publishes or died with them. `because`: the end of the last replica. */
-  rejected(queue: string, confirmNumbers: readonly number[], because?: number): void;
+  rejected(queue: string, confirmNumbers: readonly number[], because?: RecordNumber): void;
   /** This queue was deleted together with these publishes. */
   deleted(queue: string, confirmNumbers: readonly number[]): void;
   /** A queue that this process has used was deleted. Called after `deleted`, also if no publish was open. */
   queueDeleted?(queue: string): void;
   deliver(noAck: boolean, deliveries: readonly QueueDelivery[]): void;
   /** The leader is gone, for the `reason` in the DOWN message. Consumers subscribe again or are notified (MIR-43). */
-  consumersLost(queue: string, reason: string, because?: number): void;
+  consumersLost(queue: string, reason: string, because?: RecordNumber): void;
   /** The queue has taken back messages that this consumer held for too long: the client is notified (Q4-30). */
   consumerTimedOut(queue: string, consumerTag: string): void;
   /** Closes the channel, because the queue cannot serve its request. Absent: the error is not reported. */

@@ -1,4 +1,5 @@
 /** Records of who removes messages, bindings or exchanges. Those who miss them later do not know. */
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../world/erlang/erlang-process.ts';
 import { bindingRemoved, exchangeLost, purgeRequested } from '../../world/records/cluster.ts';
 import { cite, type CitedSettings } from '../../world/records/reasons.ts';
@@ -36,21 +37,29 @@ export function noteLostExchanges(context: NodeContext): void {
       known.goneBy ??= recordExchangeLoss(context, name, { durable: false }, context.vm.why.now.outage);
 }
 
-/** The record of why a missing exchange is gone; 0 if it never existed. Auto-deletion is only recorded now. */
-export function explainMissingExchange(context: NodeContext, name: string): number {
+/**
+ * The record of why a missing exchange is gone; `NO_RECORD` if it never existed. Auto-deletion is only recorded now.
+ */
+export function explainMissingExchange(context: NodeContext, name: string): RecordNumber {
   const known = context.missingTopology?.exchanges.get(name);
   if (known?.autoDelete === true && known.lastBoundQueue !== undefined)
-    known.goneBy ??= recordExchangeLoss(context, name, { auto_delete: true }, 0, known.lastBoundQueue);
-  return known?.goneBy ?? 0;
+    known.goneBy ??= recordExchangeLoss(
+      context,
+      name,
+      { auto_delete: true },
+      NO_RECORD,
+      known.lastBoundQueue,
+    );
+  return known?.goneBy ?? NO_RECORD;
 }
 
 function recordExchangeLoss(
   context: NodeContext,
   name: string,
   settings: CitedSettings,
-  because: number,
+  because: RecordNumber,
   bound?: string,
-): number {
+): RecordNumber {
   const { journal } = context.vm.simulation;
   const exchange = toDisplayName(name);
   const queue = bound === undefined ? '' : context.queueId(bound);

@@ -3,6 +3,7 @@
  * and never block. Changes are transactions, which may fail. The store behind this interface (Mnesia, CLU-8, CLU-9, or
  * Khepri) decides when a transaction is over, which nodes it waits for, and what other nodes see meanwhile.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../world/erlang/erlang-process.ts';
 import type { MemberStatus } from '../../world/raft/ask-status.ts';
 
@@ -57,7 +58,7 @@ export interface NewerCopy {
   /** True: this node has no leader that could send it the changes. */
   readonly isCutOff: boolean;
   /** The record of the fault that separates the two nodes. 0: no fault separates them. */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** The group of nodes that decides about changes, by majority. A transaction gives up if none answers in time. */

@@ -1,4 +1,5 @@
 /** Commands that run inside the application of a node, each in a process of its own. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { NodeContext } from '../broker/node-context.ts';
 import { rabbitQueue, type QueueRecord } from '../broker/queue-record.ts';
 import type { QueueType } from '../broker/queue-type.ts';
@@ -23,7 +24,7 @@ export abstract class ApplicationCommands {
   constructor(
     protected readonly node: RabbitNode,
     /** The step of `chaos` that gives the commands, as numbered in its `fault_began` record. 0: no step. */
-    protected readonly because: number,
+    protected readonly because: RecordNumber,
   ) {}
 
   /**

@@ -2,6 +2,7 @@
  * The `rabbit` application on one VM, from boot to stop: the order in which its parts start and stop (CLU-15, CLU-22).
  * This file also connects the parts of the simulator that need each other on one node.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { NodeListeners } from '../broker/connections/listeners.ts';
 import { BrokerNode } from '../broker/broker-node.ts';
 import { NodeCounters } from '../broker/counters.ts';
@@ -41,7 +42,7 @@ const WORKER_WAIT_US = 300_000_000;
 export interface ApplicationOwner extends StoreOwner {
   readonly store: MetadataStore;
   readonly resources: HostResources;
-  readonly resourceGuard: { explainAlarm(resource: Resource): number };
+  readonly resourceGuard: { explainAlarm(resource: Resource): RecordNumber };
   readonly flags: ReadonlySet<string>;
   readonly delayPlugin: DelayPlugin;
   /** True: this start converts the classic queues, and their journals are lost (U-41). */

@@ -18,6 +18,7 @@ import {
   findBlockingFlag,
   listOwnFlags,
 } from '../../catalog/versions/feature-flags.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { ApplicationMaster } from './application.ts';
 import type { MetadataStore } from './metadata-store.ts';
 import type { NodeSettings } from './settings.ts';
@@ -35,7 +36,7 @@ export interface VersionedNode {
   readonly application: ApplicationMaster | null;
   readonly store: MetadataStore;
   /** The step of `chaos` that last started or stopped this node. 0: the node acted by itself. */
-  readonly because: number;
+  readonly because: RecordNumber;
   /** The enabled feature flags on the node's disk. */
   readonly flags: Set<string>;
   /** True: this disk was used by another version before. */
@@ -49,7 +50,7 @@ export interface VersionedNode {
   /** Makes this node refuse new policies with mirroring, because nodes of a newer version demand it (U-7). */
   denyMirroring(): void;
   /** Deletes all queues on the disk, and records what they had. */
-  eraseQueues(decidedBy: Rule, because: number): void;
+  eraseQueues(decidedBy: Rule, because: RecordNumber): void;
 }
 
 export interface BootRefusal {
@@ -80,7 +81,7 @@ export function listRunningPeers(node: VersionedNode): readonly VersionedNode[] 
         other !== node &&
         members.has(other.name) &&
         other.application?.isUp === true &&
-        node.vm?.why.apart(other.name) === 0,
+        node.vm?.why.apart(other.name) === NO_RECORD,
     );
 }
 
@@ -138,7 +139,7 @@ export function checkBoot(
 export function mayJoin(node: VersionedNode, target: string): boolean {
   const { version } = node.settings;
   const seed = node.everyNode().find(({ name }) => name === target);
-  const isAnswering = seed?.application?.isUp === true && node.vm?.why.apart(target) === 0;
+  const isAnswering = seed?.application?.isUp === true && node.vm?.why.apart(target) === NO_RECORD;
   if (!isAnswering || seed.settings.version.name === version.name) return true;
   const may = fits(node, seed) && (version.takesFlagsOnJoin || fits(seed, node));
   if (!may) node.vm?.markRule(U_4);
@@ -167,7 +168,7 @@ export function hasMirrorPolicy({ application }: VersionedNode): boolean {
  * have neither virtual hosts nor users any more, and their queues end. `because` is the record of the step that
  * started the new node.
  */
-function loseMetadata(nodes: readonly VersionedNode[], because: number): void {
+function loseMetadata(nodes: readonly VersionedNode[], because: RecordNumber): void {
   const running = nodes.filter(({ application }) => application?.isUp === true);
   const [first] = running;
   if (first === undefined) return;

@@ -13,6 +13,7 @@ import type { MonitorPort } from '../partitions/port.ts';
 import type { AutohealMemory } from '../partitions/outside-process.ts';
 import type { Version } from '../../catalog/versions/versions.ts';
 import type { Rule } from '../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { Answered, Done, NodeType } from './node-commands.ts';
 import type { TaskProcess } from '../../world/erlang/task-process.ts';
 import type { NodeSettings } from './settings.ts';
@@ -45,10 +46,10 @@ export interface MemberNode {
   readonly application: { readonly context: NodeContext; readonly isUp: boolean } | null;
   readonly journal: Journal;
   readonly everyNode: StoreOwner['everyNode'];
-  stopApplication(why: 'stop_app', done: () => void, because: number): void;
-  startApplication(why: 'start_app', done: () => void, because: number): void;
+  stopApplication(why: 'stop_app', done: () => void, because: RecordNumber): void;
+  startApplication(why: 'start_app', done: () => void, because: RecordNumber): void;
   /** Deletes everything on the disk, by the rule of the command that asked for it. */
-  wipe(kind: 'reset' | 'joined', decidedBy: Rule, because: number): void;
+  wipe(kind: 'reset' | 'joined', decidedBy: Rule, because: RecordNumber): void;
 }
 
 /** The node as its metadata store sees it. */
@@ -64,7 +65,7 @@ export interface StoreOwner {
   /** True: the node needs Khepri, so its boot moves the whole cluster from Mnesia (U-29). */
   readonly needsKhepri: boolean;
   /** Called when the metadata of the cluster have moved from Mnesia to Khepri. */
-  movedToKhepri(because: number): void;
+  movedToKhepri(because: RecordNumber): void;
 }
 
 /** The store while one application runs. */
@@ -106,7 +107,7 @@ export type ClusterMonitor = Pick<
 
 export interface CommandOrigin {
   /** The step of `chaos` that runs the command, as numbered in its `fault_began` record. 0: no step. */
-  readonly because: number;
+  readonly because: RecordNumber;
   markRule(rule: { readonly index: number }): void;
 }
 

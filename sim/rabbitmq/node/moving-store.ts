@@ -18,6 +18,7 @@ import { perform, wait, type Task } from '../../kernel/task.ts';
 import { addressMember, type LocalQuery } from '../../world/raft/raft-messages.ts';
 import { bootRefused } from '../../world/records/cluster.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { RaftLog } from '../../world/raft/raft-log.ts';
 import type { RaftSafety } from '../../world/raft/raft-safety.ts';
 import { createKhepriStores, type KhepriStore, type OpenKhepri } from './khepri/khepri-store.ts';
@@ -43,7 +44,7 @@ interface Migration {
   readonly steps: TaskProcess;
   readonly members: readonly string[];
   /** The record of the step that asked for it, or of the restart that needs it. */
-  readonly because: number;
+  readonly because: RecordNumber;
   /** Called if a member misses a step. No other step follows. */
   readonly giveUp: () => void;
 }
@@ -120,7 +121,7 @@ export class OpenMovingStore implements OpenStore {
   // --- the migration ---------------------------------------------------------------------------------------
 
   /** Moves the whole cluster to Khepri. `done` gets the reason if the cluster stays with Mnesia. */
-  move(steps: TaskProcess, because: number, done: (error: string | null) => void): void {
+  move(steps: TaskProcess, because: RecordNumber, done: (error: string | null) => void): void {
     const { vm } = this;
     vm.markRule(U_26);
     const members = this.database.members();
@@ -200,7 +201,7 @@ export class OpenMovingStore implements OpenStore {
   }
 
   /** Goes on with Khepri, which has the metadata by now. `running`: the nodes whose application runs. */
-  follow(running: readonly string[], because: number): void {
+  follow(running: readonly string[], because: RecordNumber): void {
     const { khepri, database, port } = this;
     if (khepri === null || this.disk.kind === 'khepri') return;
     const { mnesia, vm } = this;

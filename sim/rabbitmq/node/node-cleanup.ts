@@ -1,7 +1,10 @@
-/** `cluster_formation.node_cleanup`: a node removes the unreachable members that peer discovery does not list (CLU-39). */
+/**
+ * `cluster_formation.node_cleanup`: a node removes the unreachable members that peer discovery does not list (CLU-39).
+ */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { NODE_CLEANUP } from '../../catalog/versions/peer-listing.ts';
 import { perform, wait, type Task } from '../../kernel/task.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { TaskProcess } from '../../world/erlang/task-process.ts';
 import { cleanupBegan } from '../../world/records/cluster.ts';
 import { cite } from '../../world/records/reasons.ts';
@@ -17,11 +20,11 @@ export interface CleanupSettings {
   drawFirstDelayUs(): number;
   /** The nodes that the backend of peer discovery lists now. */
   listDiscovered(): readonly string[];
-  /** The record of the fault that keeps a peer away; 0 if there is none. Only for journal records. */
-  findObstacle(peer: string): number;
+  /** The record of the fault that keeps a peer away; `NO_RECORD` if there is none. Only for journal records. */
+  findObstacle(peer: string): RecordNumber;
 }
 
-type CreateMembership = (because: number) => MembershipCommands;
+type CreateMembership = (because: RecordNumber) => MembershipCommands;
 
 /** Checks the members at every interval, for as long as the application runs. */
 export function startNodeCleanup(
@@ -58,7 +61,11 @@ function listUnknownPeers({ context }: ApplicationMaster, settings: CleanupSetti
   return database.members().filter((member) => !spared.has(member));
 }
 
-function recordCleanup({ context }: ApplicationMaster, settings: CleanupSettings, peer: string): number {
+function recordCleanup(
+  { context }: ApplicationMaster,
+  settings: CleanupSettings,
+  peer: string,
+): RecordNumber {
   const { vm, node } = context;
   const { journal } = vm.simulation;
   const began = journal.record(cleanupBegan, { node, peer, because: settings.findObstacle(peer) });

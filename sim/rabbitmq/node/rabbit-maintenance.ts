@@ -19,6 +19,7 @@ import { askStatus, type MemberStatus } from '../../world/raft/ask-status.ts';
 import { Member } from '../../world/raft/member.ts';
 import { DEFAULT_VHOST, toPlainName, toResourceName, getVhost } from '../../world/records/resource-name.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { ApplicationCommands } from './application-commands.ts';
 import type {
   Answered,
@@ -139,9 +140,9 @@ export class RabbitMaintenance extends ApplicationCommands {
     });
   }
 
-  /** The record of the oldest alarm that this node knows; 0 if there is none. */
-  findAlarm(): number {
-    return this.node.application?.broker.alarms.oldest ?? 0;
+  /** The record of the oldest alarm that this node knows; `NO_RECORD` if there is none. */
+  findAlarm(): RecordNumber {
+    return this.node.application?.broker.alarms.oldest ?? NO_RECORD;
   }
 
   /** True if a connection to the port is accepted. */

@@ -24,6 +24,7 @@ import type { Resource } from '../../world/records/resources.ts';
 import { rulesByName, type Rule } from '../../catalog/rules/registry.ts';
 import { KHEPRI, listOwnFlags } from '../../catalog/versions/feature-flags.ts';
 import type { Version } from '../../catalog/versions/versions.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { ApplicationMaster, type ApplicationOwner } from './application.ts';
 import { checkBoot, type VersionedNode } from './boot-gate.ts';
 import type { CreateStore, MemberNode, MetadataStore } from './metadata-store.ts';
@@ -85,7 +86,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   /** The Erlang cookie for the next start of the VM. */
   cookie: string;
   /** The `fault_began` record of the step of `chaos` that last changed this node. 0: the node acted by itself. */
-  because = 0;
+  because = NO_RECORD;
   /** The storage version of the classic queues on this disk. */
   private classicStorage: 1 | 2;
   /** True: the node was killed, or it held copies of mirrored queues when it stopped (U-41). */
@@ -129,8 +130,8 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     return this.simulation.journal;
   }
 
-  /** The record of the node's present outage; 0 if it has none. */
-  get outage(): number {
+  /** The record of the node's present outage; `NO_RECORD` if it has none. */
+  get outage(): RecordNumber {
     return this.internet.host(this.name).circumstances.outage;
   }
 
@@ -211,7 +212,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     return this.hasChangedVersion && listOwnFlags(this.settings.version).includes(KHEPRI);
   }
 
-  movedToKhepri(because: number): void {
+  movedToKhepri(because: RecordNumber): void {
     this.delayPlugin.loseMnesia(because);
     this.flags.add(KHEPRI);
     this.hasKhepriOf3 ||= this.settings.version.configKeys === 3;
@@ -263,11 +264,11 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.killFor('kill', this.simulation.because);
   }
 
-  exhaustResource(resource: Resource, because: number): void {
+  exhaustResource(resource: Resource, because: RecordNumber): void {
     this.killFor(resource === 'memory' ? 'out_of_memory' : 'disk_full', because);
   }
 
-  private killFor(why: string, because: number): void {
+  private killFor(why: string, because: RecordNumber): void {
     if (this.phase !== 'down') this.outages.begin('killed', because);
     this.application?.abandon();
     this.vm?.kill();
@@ -283,7 +284,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     this.die('power_off', this.simulation.because);
   }
 
-  private die(why: string, because: number): void {
+  private die(why: string, because: RecordNumber): void {
     if (this.phase === 'down') return;
     this.because = because;
     this.markRule(NET_9);
@@ -321,7 +322,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   }
 
   /** Stops the whole VM in order: the application first (CLU-22). */
-  stop(done: () => void, because = 0): void {
+  stop(done: () => void, because = NO_RECORD): void {
     const halt = (): void => {
       const vm = this.vm;
       this.simulation.after(VM_HALT_US, Priority.world, () => {
@@ -350,7 +351,11 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   }
 
   /** Starts the application in the running VM. `done` gets the error, or null when the application is up. */
-  startApplication(why: StartReason, done: (error: string | null) => void = () => {}, because = 0): void {
+  startApplication(
+    why: StartReason,
+    done: (error: string | null) => void = () => {},
+    because = NO_RECORD,
+  ): void {
     if (this.phase === 'booting' || this.phase === 'stopping') {
       this.incarnation.settled.push(() => this.startApplication(why, done, because));
       return;
@@ -433,7 +438,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   }
 
   /** Stops the application. The VM and its connections to other nodes stay (CLU-22). */
-  stopApplication(why: StopReason, done: () => void = () => {}, because = 0): void {
+  stopApplication(why: StopReason, done: () => void = () => {}, because = NO_RECORD): void {
     if (this.phase === 'stopping' || (this.phase === 'booting' && this.application === null)) {
       this.incarnation.settled.push(() => this.stopApplication(why, done, because));
       return;
@@ -481,7 +486,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
   }
 
   /** Deletes everything on the disk, by the rule of the command. The node is then a cluster of its own. */
-  wipe(kind: 'reset' | 'joined' | 'disk_lost', decidedBy: Rule, because = 0): void {
+  wipe(kind: 'reset' | 'joined' | 'disk_lost', decidedBy: Rule, because = NO_RECORD): void {
     this.because = because;
     this.outages.begin(kind, because);
     this.eraseQueues(decidedBy, this.outage);
@@ -492,7 +497,7 @@ export class RabbitNode implements ApplicationOwner, MemberNode, VersionedNode {
     if (kind === 'joined' && this.settings.version.takesFlagsOnJoin) this.flags.clear();
   }
 
-  eraseQueues(decidedBy: Rule, because: number): void {
+  eraseQueues(decidedBy: Rule, because: RecordNumber): void {
     const end = { cluster: this.settings.cluster, node: this.name, rule: decidedBy, because };
     wipeQueues(this.disk, this.journal, end);
     wipeLogs(this.disk, this.journal, end);

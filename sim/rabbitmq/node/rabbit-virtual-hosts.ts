@@ -1,4 +1,5 @@
 /** Lists and changes virtual hosts, users, permissions and limits in the metadata of a node. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { PermissionSpec } from '../broker/access/access.ts';
 import { rabbitRoute, type BindingRecord } from '../broker/routing/binding.ts';
 import { rabbitExchange, type ExchangeRecord } from '../broker/routing/exchange.ts';
@@ -152,7 +153,11 @@ export class RabbitUsers extends ApplicationCommands {
     );
   }
 
-  private update(name: string, edit: (user: UserRecord, because: number) => UserRecord, done: Done): void {
+  private update(
+    name: string,
+    edit: (user: UserRecord, because: RecordNumber) => UserRecord,
+    done: Done,
+  ): void {
     this.change(
       done,
       ({ database, vm }, steps, over) =>

@@ -3,6 +3,7 @@
  * memory or disk. A write that finds the volume full crashes the node.
  */
 import { type Rule, rulesByName } from '../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { HostResources } from '../../world/erlang/resources.ts';
 import type { UsageLine } from '../../world/erlang/usage.ts';
 import { toQueueKey } from '../../world/records/queue-key.ts';
@@ -32,7 +33,7 @@ interface GuardedNode {
   readonly settings: NodeSettings;
   readonly application: ApplicationMaster | null;
   /** Kills the VM. `because` is the record of the shortage. */
-  exhaustResource(resource: Resource, because: number): void;
+  exhaustResource(resource: Resource, because: RecordNumber): void;
 }
 
 export class ResourceGuard {
@@ -132,7 +133,7 @@ export class ResourceGuard {
     this.node.resources.stopped(isVmAlive);
   }
 
-  explainAlarm(resource: Resource): number {
+  explainAlarm(resource: Resource): RecordNumber {
     return this.record(alarmCause, resource, this.findCause(resource));
   }
 
@@ -159,7 +160,7 @@ export class ResourceGuard {
     return cause.queue === undefined ? cause : { ...cause, queue: toQueueKey(settings.cluster, cause.queue) };
   }
 
-  private record(type: typeof alarmCause, resource: Resource, cause: ShortageCause): number {
+  private record(type: typeof alarmCause, resource: Resource, cause: ShortageCause): RecordNumber {
     const { resources, settings } = this.node;
     const { kind, queue = '', retained, is_follower: isFollower, bytes, used_bytes: usedBytes } = cause;
     for (const rule of listCauseRules(resource, cause)) this.markRule(rule);

@@ -21,6 +21,7 @@ import { perform, wait, type Task } from '../../kernel/task.ts';
 import { partitionsListed } from '../../world/records/announcements.ts';
 import * as records from '../../world/records/cluster.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, pickLaterRecord, type RecordNumber } from '../../kernel/record-values.ts';
 import { listAliveMembers, allMembersAlive, findWhoRuns, letOthersDialFirst, pingAll } from './alive.ts';
 import { Autoheal, type AutohealMessage, type MonitorStatus, type StatusCall } from './autoheal.ts';
 import { AutohealActions } from './autoheal-actions.ts';
@@ -84,8 +85,8 @@ export type MonitorMessage =
       readonly proxy: string;
       readonly creation: number;
     }
-  | { readonly type: 'partial_partition_disconnect'; readonly other: string; readonly because: number }
-  | { readonly type: 'inconsistent_database'; readonly peer: string; readonly detected: number }
+  | { readonly type: 'partial_partition_disconnect'; readonly other: string; readonly because: RecordNumber }
+  | { readonly type: 'inconsistent_database'; readonly peer: string; readonly detected: RecordNumber }
   | { readonly type: 'ping_down_nodes' }
   | { readonly type: 'autoheal'; readonly message: AutohealMessage };
 
@@ -103,7 +104,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
   /** The peers from which this node reports itself partitioned. */
   partitions: readonly string[] = [];
   /** The record of the last loss of each peer. */
-  private readonly lostPeers = new Map<string, number>();
+  private readonly lostPeers = new Map<string, RecordNumber>();
   private pingTimer = 0;
   private pinging = false;
   private isStopping = false;
@@ -287,7 +288,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
       !this.monitored.has(node) && node !== leaving && !running.includes(node);
     if (!this.partitions.every(isGone)) return;
     this.setPartitions([]);
-    this.vm.why.now.partition = 0;
+    this.vm.why.now.partition = NO_RECORD;
   }
 
   private setPartitions(peers: readonly string[]): void {
@@ -297,7 +298,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
 
   // --- connections -----------------------------------------------------------------------------------------
 
-  private nodeDown({ node, reason, because = 0 }: NodeMessage): void {
+  private nodeDown({ node, reason, because = NO_RECORD }: NodeMessage): void {
     this.vm.markRule(PAR_4);
     const lost = this.journal.record(records.nodedown, {
       node: this.vm.node,
@@ -359,7 +360,7 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
    * Disconnects a node for long enough that the Mnesias of both sides notice. This VM connects to no other node
    * meanwhile. `because` is the record of the lost connection that made the partition partial.
    */
-  private *disconnect(node: string, because: number): Task {
+  private *disconnect(node: string, because: RecordNumber): Task {
     const { netKernel } = this.vm;
     if (this.port.behaviour.skipsNeedlessDisconnect === true && !this.vm.connectedNodes().includes(node))
       return this.vm.markRule(PAR_36);
@@ -388,13 +389,14 @@ export class NodeMonitor extends ErlangProcess<MonitorMailbox, StatusCall> {
     this.vm.markRule(PAR_1);
     this.vm.markRule(NET_19);
     // If the monitor has not handled the nodedown yet, the cause of the lost connection is used instead.
-    const because = Math.max(this.lostPeers.get(peer) ?? 0, why.lost(peer)) || why.now.lostPeer;
+    const because =
+      pickLaterRecord(this.lostPeers.get(peer) ?? NO_RECORD, why.lost(peer)) || why.now.lostPeer;
     const detected = this.journal.record(records.partitionDetected, { node, peer, because });
     cite(this.journal, detected, 'node', node, { cluster_partition_handling: this.strategy.name });
     this.deliver({ type: 'inconsistent_database', peer, detected });
   }
 
-  private *listPartition(peer: string, detected: number): Task {
+  private *listPartition(peer: string, detected: RecordNumber): Task {
     this.vm.why.now.partition = detected;
     this.monitorRabbit(peer);
     const costUs = this.vm.simulation.random

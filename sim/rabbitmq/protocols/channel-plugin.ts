@@ -6,6 +6,7 @@
 import type { Rule } from '../../catalog/rules/registry.ts';
 import { IntMap } from '../../kernel/int-map.ts';
 import { invariant } from '../../kernel/invariant.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { publishDropped } from '../../world/records/messages.ts';
 import { clientDismissed, type DismissalReason } from '../../world/records/protocols.ts';
 import { toResourceName } from '../../world/records/resource-name.ts';
@@ -56,7 +57,7 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
 
   override write(method: ChannelMethodFromServer | ConnectionMethodFromServer): void {
     if (this.isEnding) return;
-    if (method.type === 'connection.close-ok') this.closeSocket(0);
+    if (method.type === 'connection.close-ok') this.closeSocket(NO_RECORD);
     else this.translate(method);
   }
 
@@ -117,7 +118,7 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
   }
 
   /** Records a refusal that the protocol cannot pass on, and that therefore ends the connection. Returns the record. */
-  protected recordRefusal(nack: BasicNack, reason: DismissalReason, rule: Rule): number {
+  protected recordRefusal(nack: BasicNack, reason: DismissalReason, rule: Rule): RecordNumber {
     const { vm, node } = this;
     const refused = this.takeAnswered(nack).map(([, message]) => message);
     const { exchange, routingKey, properties } = refused[0]!;
@@ -127,8 +128,8 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
       properties.headers,
     );
     const queues = route?.groups.flatMap((group) => group.queues) ?? [];
-    const absent = queues.find((queue) => explainQueueAbsence(vm, queue) !== 0);
-    const because = nack.because || (absent === undefined ? 0 : explainQueueAbsence(vm, absent));
+    const absent = queues.find((queue) => explainQueueAbsence(vm, queue) !== NO_RECORD);
+    const because = nack.because || (absent === undefined ? NO_RECORD : explainQueueAbsence(vm, absent));
     vm.markRule(rule);
     const dismissal = this.recordDismissal(reason, (absent ?? queues[0])?.name ?? '', because);
     for (const message of refused)
@@ -136,7 +137,12 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
     return dismissal;
   }
 
-  protected recordDismissal(reason: DismissalReason, queue: string, because: number, text = ''): number {
+  protected recordDismissal(
+    reason: DismissalReason,
+    queue: string,
+    because: RecordNumber,
+    text = '',
+  ): RecordNumber {
     const { node, client } = this;
     return this.vm.simulation.journal.record(clientDismissed, {
       node: node.nodeId,
@@ -148,10 +154,10 @@ export abstract class ChannelPlugin<Received extends Packet, Sent extends Packet
     });
   }
 
-  /** Ends the connection without waiting for the client. `because` is the record of the cause, or 0. */
-  protected closeSocket(because: number): void {
+  /** Ends the connection without waiting for the client. `because` is the record of the cause, or `NO_RECORD`. */
+  protected closeSocket(because: RecordNumber): void {
     this.isEnding = true;
     this.vm.why.noteEndUnlessKnown(this, because);
-    this.deliverUrgent(() => this.stop(because === 0 ? 'normal' : 'dismissed'));
+    this.deliverUrgent(() => this.stop(because === NO_RECORD ? 'normal' : 'dismissed'));
   }
 }

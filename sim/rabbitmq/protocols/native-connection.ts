@@ -13,7 +13,7 @@ import { clientGivenUp } from '../../world/records/cluster.ts';
 import { publishDropped } from '../../world/records/messages.ts';
 import { cite, Wait, type CitedSettings } from '../../world/records/reasons.ts';
 import { DEFAULT_VHOST } from '../../world/records/resource-name.ts';
-import type { RecordedMessage } from '../../kernel/record-values.ts';
+import { NO_RECORD, type RecordedMessage, type RecordNumber } from '../../kernel/record-values.ts';
 import type { Access } from '../broker/access/access.ts';
 import { admitConnection } from '../broker/access/admission.ts';
 import type { Resource } from '../broker/alarms/alarms.ts';
@@ -46,7 +46,7 @@ const SOCKET_READY: Message<'socket_ready'> = { type: 'socket_ready' };
 
 interface ForcedClose extends Message<'forced_close'> {
   readonly explanation: string;
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 type CommonMailbox = typeof SOCKET_READY | ForcedClose | ConserveResources;
@@ -291,15 +291,15 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
     );
   }
 
-  /** The record of what keeps this node from the process of a queue; 0 if nothing does. For records only. */
-  explainAbsence(record: QueueRecord): number {
+  /** The record of what keeps this node from the process of a queue; `NO_RECORD` if nothing does. For records only. */
+  explainAbsence(record: QueueRecord): RecordNumber {
     return explainQueueAbsence(this.vm, record);
   }
 
   /** The cause of a queue's refusal. The queue's client only knows it if the queue's process has really ended. */
-  explainRejection(queue: string, known: number): number {
+  explainRejection(queue: string, known: RecordNumber): RecordNumber {
     const record = this.context.database.read(rabbitQueue, queue);
-    return known || (record === undefined ? 0 : this.explainAbsence(record));
+    return known || (record === undefined ? NO_RECORD : this.explainAbsence(record));
   }
 
   /** Checks the user, the virtual host and the limits on connections. Returns the reason for a refusal, or null. */
@@ -333,11 +333,11 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
 
   // --- ends ---------------------------------------------------------------------------------------------------
 
-  forceClose(explanation: string, because: number): void {
+  forceClose(explanation: string, because: RecordNumber): void {
     if (this.alive) this.deliver({ type: 'forced_close', explanation, because });
   }
 
-  private closeFor(explanation: string, because: number): void {
+  private closeFor(explanation: string, because: RecordNumber): void {
     if (this.isEnding) return;
     this.announceClose(explanation);
     this.stop(because);
@@ -351,7 +351,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   }
 
   /** Closes the socket, cleans up and exits. `because` is the record of the cause, if the node decides the end. */
-  stop(because = 0): void {
+  stop(because = NO_RECORD): void {
     if (this.isEnding) return;
     this.isEnding = true;
     this.vm.why.noteEndUnlessKnown(this, because);
@@ -419,7 +419,7 @@ export abstract class NativeConnection<Received extends Packet, Sent extends Pac
   }
 
   /** Records a publish that goes no further, and for which the client gets no answer. Returns the record. */
-  drop(message: RecordedMessage, rule: Rule, because: number): number {
+  drop(message: RecordedMessage, rule: Rule, because: RecordNumber): RecordNumber {
     this.vm.markRule(rule);
     return this.vm.simulation.journal.record(publishDropped, {
       message,

@@ -3,6 +3,7 @@
  * its dependency goes down, or it gets the addresses of another cluster.
  */
 import * as z from 'zod';
+import { NO_RECORD } from '../../kernel/record-values.ts';
 import { name, oneOrMore, toShortNodeName } from '../values/values.ts';
 import { didYouMean } from '../text/suggest.ts';
 import { chooseVerbForm, joinNames, joinWithCommas, NAMES_SHOWN_MAX } from './phrases.ts';
@@ -224,7 +225,7 @@ const dependencyDown = defineVerb('dependency_down', {
     const hits = target.clients(workloads).map((client) => client.setDependencyDown(step.because));
     reportHits(step, hits);
     const restore = (workload: string): void => {
-      for (const client of target.clients([workload])) client.setDependencyDown(0);
+      for (const client of target.clients([workload])) client.setDependencyDown(NO_RECORD);
     };
     return target.inForce.begin('dependency_down', workloads, restore, step);
   },

@@ -1,4 +1,5 @@
 /** A row of `chaos` after it was checked, as the engine runs it. `row.ts` builds it from the file. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { TimelineEventName } from '../expect-model.ts';
 import type { FieldValue } from '../model-parts.ts';
 import type { ChaosAction } from './actions.ts';
@@ -29,8 +30,8 @@ export interface EventPattern {
 
 /** A step that has run. Each repetition of a row, and each fault of a nemesis, is one. */
 export interface PerformedStep {
-  /** The number of the step in the history; 0 for a nemesis that drew no fault. */
-  readonly number: number;
+  /** The number of the step in the history; `NO_RECORD` for a nemesis that drew no fault. */
+  readonly number: RecordNumber;
   readonly row: ChaosRow;
   /** With nodes in place of roles. */
   readonly action: ChaosAction;

@@ -3,6 +3,7 @@
  */
 import type { AmqpCall } from '../../rabbitmq/broker/amqp/amqp-call.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { ToolName } from '../../rabbitmq/node/operator/tools.ts';
 import type {
   DirectedLink,
@@ -79,8 +80,8 @@ export interface TargetClient {
   restart(graceUs: number, downtimeUs: number): boolean;
   powerOff(): void;
   powerOn(): void;
-  /** `because` is the record of the fault, or 0 at its end. */
-  setDependencyDown(because: number): boolean;
+  /** `because` is the record of the fault, or `NO_RECORD` at its end. */
+  setDependencyDown(because: RecordNumber): boolean;
   freeze(frozen: boolean): void;
   /** Closes the client's connection in order, and connects to these nodes or proxies from now on. */
   move(via: readonly string[]): void;

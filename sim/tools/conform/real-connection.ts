@@ -5,6 +5,7 @@
  */
 import type { Socket } from 'node:net';
 import type { ChannelModel } from 'amqplib';
+import { NO_RECORD } from '../../kernel/record-values.ts';
 import { BasicMessage, type BasicProperties } from '../../rabbitmq/broker/amqp/basic-message.ts';
 import type { BasicPublish } from '../../rabbitmq/broker/amqp/message-methods.ts';
 import type { ChannelMethodFromServer, ClientMethod } from '../../rabbitmq/broker/amqp/methods.ts';
@@ -169,7 +170,7 @@ export class RealConnection implements ExternalConnection {
     this.model.on('close', (error) => {
       this.isLost = true;
       const { code, text } = readCloseReason(reason ?? error);
-      this.leave(() => this.owner.connectionLost(code, text, 0));
+      this.leave(() => this.owner.connectionLost(code, text, NO_RECORD));
     });
     this.model.on('blocked', (why: string) => this.notify(() => this.owner.blocked?.(why)));
     this.model.on('unblocked', () => this.notify(() => this.owner.unblocked?.()));
@@ -219,7 +220,7 @@ export class RealConnection implements ExternalConnection {
     const type = id === undefined ? undefined : names.get(id);
     if (type !== undefined) {
       const { replyCode: code, replyText: text } = fields;
-      const method = { ...fields, type, channel, code, text, because: 0 };
+      const method = { ...fields, type, channel, code, text, because: NO_RECORD };
       if (withMessage.has(type)) this.arriving.set(channel, { method, missing: Infinity });
       else this.handOver(method);
       return;

@@ -4,6 +4,7 @@
  * out, and so is the page cache of the operating system: a writer that needs it keeps its own.
  */
 import { Priority, type Simulation } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { MEASURED_WAIT_MIN_US, slowSyncBegan } from '../records/measured-waits.ts';
 
 /** A file whose bytes are in the node's account. Other files are small and not counted. */
@@ -14,7 +15,7 @@ export interface SizedFile {
 export class Disk {
   private readonly files = new Map<string, unknown>();
   /** The step of `chaos` that has slowed the disk down; 0: none. */
-  private slowedBy = 0;
+  private slowedBy = NO_RECORD;
 
   constructor(
     private readonly simulation: Simulation,
@@ -23,8 +24,8 @@ export class Disk {
     private readonly host = '',
   ) {}
 
-  /** `because` is the step of `chaos` that makes the disk slower; 0 if it has no fault. */
-  setSpeed(drawFsyncUs: () => number, because: number): void {
+  /** `because` is the step of `chaos` that makes the disk slower; `NO_RECORD` if it has no fault. */
+  setSpeed(drawFsyncUs: () => number, because: RecordNumber): void {
     this.drawFsyncUs = drawFsyncUs;
     this.slowedBy = because;
   }

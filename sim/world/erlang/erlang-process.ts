@@ -28,6 +28,7 @@ import {
 } from './message.ts';
 import type { Vm } from './vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { type MeasuredWaitEnd, type WaitParties, WaitWatch } from '../records/measured-waits.ts';
 
 /** Handlers for the end of a call. One of the two is called, in the caller, before the caller does anything else. */
@@ -167,7 +168,7 @@ export abstract class ErlangProcess<
   }
 
   /** Shuts the process down for a step of `chaos`. `because` is the record of that step. */
-  shutdownFor(because: number): void {
+  shutdownFor(because: RecordNumber): void {
     this.vm.why.noteRequest(this, because);
     this.shutdown();
   }

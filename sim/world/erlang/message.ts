@@ -7,6 +7,7 @@
  * compared, but accepts nothing. The pid of a process can stand for any pid that accepts less.
  */
 import type { ProcessExecution } from '../../kernel/process-execution.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { NodeName } from '../records/names.ts';
 import type { ErlangProcess } from './erlang-process.ts';
 
@@ -134,7 +135,7 @@ export interface NodeMessage extends Message {
   /** Reason of a nodedown (`net_tick_timeout`, `connection_closed`, `disconnect` ...); empty for a nodeup. */
   readonly reason: string;
   /** Record of the event behind a nodedown. Absent in a nodeup. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   /** Number of the new connection of a nodeup. Absent in a nodedown. */
   readonly connection?: number;
 }

@@ -11,6 +11,7 @@ import { Priority, type Simulation } from '../../kernel/virtual-clock.ts';
 import type { Internet } from '../network/dial.ts';
 import type { PeerLoss } from '../records/cluster.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { NetworkHost, TcpEnd } from '../network/tcp.ts';
 import { BUSY_LIMIT_BYTES, DRAINED_BYTES, Peer, type Signal, type Suspendable } from './peer.ts';
 import { NetTicker, type TickOptions } from './net-ticktime.ts';
@@ -51,7 +52,7 @@ export interface DistributedVm {
   readonly simulation: Simulation;
   readonly machine: NetworkHost;
   readonly internet: Internet;
-  readonly why: { lost(node: string): number };
+  readonly why: { lost(node: string): RecordNumber };
   readonly isFrozen: boolean;
   /** True if the VM's processes run. */
   readonly runnable: boolean;
@@ -63,7 +64,7 @@ export interface DistributedVm {
   receiveSignal(signal: Signal, from: string): void;
   nodeUp(node: string, connection: number): void;
   /** Handles the loss of a connection. All its effects happen at one instant (NET-15). */
-  nodeDown(node: string, reason: string, because: number): void;
+  nodeDown(node: string, reason: string, because: RecordNumber): void;
   /**
    * Fails all calls, monitors and links that depend on the connection to `node`: it was lost, or could not be made. A
    * connection that never came up causes no `nodedown` (NET-10).
@@ -379,7 +380,7 @@ export class NetKernel {
     else this.giveUp(peer);
   }
 
-  private drop(peer: Peer, reason: PeerLoss, told = 0): void {
+  private drop(peer: Peer, reason: PeerLoss, told = NO_RECORD): void {
     this.peers.delete(peer.node);
     peer.state = 'gone';
     this.connectionsVersion++;

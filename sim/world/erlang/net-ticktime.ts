@@ -5,6 +5,7 @@
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
 import { type EventHandle, Priority, type Simulation } from '../../kernel/virtual-clock.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { NodeName } from '../records/names.ts';
 import { cite } from '../records/reasons.ts';
 import type { Peer } from './peer.ts';
@@ -46,7 +47,7 @@ export class NetTicker {
   }
 
   /** Names `net_ticktime` as the setting behind a record. */
-  citeTicktime(record: number): void {
+  citeTicktime(record: RecordNumber): void {
     const us = this.tickIntervalUs * LOOKS_PER_TICKTIME;
     cite(this.vm.simulation.journal, record, 'node', this.vm.node, { net_ticktime: { us } });
   }

@@ -4,6 +4,7 @@
  */
 import type { Footprint } from '../../catalog/versions/footprint.ts';
 import type { Simulation } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { toQueueKey } from '../records/queue-key.ts';
 import type { ResourceLimitMetrics, ResourceView } from '../records/resource-metrics.ts';
 import type { OwnedBytes, Resource } from '../records/resources.ts';
@@ -74,7 +75,7 @@ export class HostResources implements ResourceView {
   /** The largest size that the WAL has had on disk. */
   walPeakBytes = 0;
   /** The `fault_began` records of the steps that keep memory and disk full now; 0: none. */
-  readonly filledBy = { memory: 0, disk: 0 };
+  readonly filledBy: Record<Resource, RecordNumber> = { memory: NO_RECORD, disk: NO_RECORD };
   /** The present watermark and disk alarm, by which classic queues page out. The monitors set them. */
   watermarkBytes: number;
   hasDiskAlarm = false;
@@ -255,11 +256,11 @@ export class HostResources implements ResourceView {
 
   // --- faults ------------------------------------------------------------------------------------------------
 
-  fillMemory(full: boolean, because = 0): void {
+  fillMemory(full: boolean, because = NO_RECORD): void {
     this.fill('memory', full, because);
   }
 
-  fillDisk(full: boolean, because = 0): void {
+  fillDisk(full: boolean, because = NO_RECORD): void {
     this.fill('disk', full, because);
   }
 
@@ -269,8 +270,8 @@ export class HostResources implements ResourceView {
     return () => this.watchers.delete(watcher);
   }
 
-  private fill(resource: Resource, full: boolean, because: number): void {
-    this.filledBy[resource] = full ? because : 0;
+  private fill(resource: Resource, full: boolean, because: RecordNumber): void {
+    this.filledBy[resource] = full ? because : NO_RECORD;
     this.isFilled[resource] = full;
     this.refresh();
     for (const watcher of [...this.watchers]) watcher();

@@ -12,6 +12,7 @@ import type { NodeName } from '../records/names.ts';
 import type { Internet } from '../network/dial.ts';
 import type { NetworkHost } from '../network/tcp.ts';
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { Disk } from './disk.ts';
 import type { ErlangProcess } from './erlang-process.ts';
 import type {
@@ -359,7 +360,7 @@ export class Vm implements ProcessHost, DistributedVm {
     for (const watcher of this.nodeWatchers) watcher.execution.receive(message);
   }
 
-  nodeDown(node: string, reason: string, because: number): void {
+  nodeDown(node: string, reason: string, because: RecordNumber): void {
     this.markRule(NET_15);
     this.why.noteLoss(node, because);
     this.connectionFailed(node);

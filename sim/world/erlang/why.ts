@@ -1,14 +1,14 @@
 /**
  * `vm.why` answers why a process, a node or a connection is as it is. Each answer is a `because`: the number of the
- * record of the cause, or 0 if there is none. The answers only go into other records. No process makes decisions based
- * on them.
+ * record of the cause, or `NO_RECORD` if there is none. The answers only go into other records. No process makes
+ * decisions based on them.
  *
  * An answer comes from the network, from the circumstances of the machine, or from one of the `note…` methods at the
  * end of this file. A process stores no cause itself. Any node can be asked about any process, also about a dead one.
  */
 import type { NetworkHost, TcpEnd } from '../network/tcp.ts';
 import type { Circumstances } from '../records/circumstances.ts';
-import type { RecordNumber } from '../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { ErlangProcess } from './erlang-process.ts';
 import type { Pid } from './message.ts';
 
@@ -22,11 +22,11 @@ export class Why {
   /** The present circumstances of the machine. */
   readonly now: Circumstances;
   /** The latest request or slowdown of each process of this node. */
-  private readonly motives = new WeakMap<ErlangProcess, number>();
+  private readonly motives = new WeakMap<ErlangProcess, RecordNumber>();
   /** The end of each process of this node that has ended or is about to end. */
-  private readonly ends = new WeakMap<ErlangProcess, number>();
+  private readonly ends = new WeakMap<ErlangProcess, RecordNumber>();
   /** The latest loss of each other node. */
-  private readonly losses = new Map<string, number>();
+  private readonly losses = new Map<string, RecordNumber>();
 
   constructor(
     private readonly machine: NetworkHost,
@@ -39,12 +39,12 @@ export class Why {
 
   /** Why a process acts as it does now: the later one of `noteRequest` and `noteSlowdown`. */
   acts(process: ErlangProcess): RecordNumber {
-    return process.vm.why.motives.get(process) ?? 0;
+    return process.vm.why.motives.get(process) ?? NO_RECORD;
   }
 
   /** Why a process has ended or is about to end: the record from `noteEnd` or `noteEndUnlessKnown`. */
   ended(process: ErlangProcess): RecordNumber {
-    return process.vm.why.ends.get(process) ?? 0;
+    return process.vm.why.ends.get(process) ?? NO_RECORD;
   }
 
   /** Why a process gave up the messages that it held: its end, or else the cause of its present work. */
@@ -55,18 +55,18 @@ export class Why {
   /** Why a process is gone for this node: its own end, or else the loss of its node, which is dead or unreachable. */
   gone({ node, process }: Pid): RecordNumber {
     const wentWithNode = process.alive || !process.vm.isAlive;
-    return this.ended(process) || (wentWithNode ? (this.losses.get(node) ?? 0) : 0);
+    return this.ended(process) || (wentWithNode ? (this.losses.get(node) ?? NO_RECORD) : NO_RECORD);
   }
 
   /** Like `gone`, for a death that another of the `members` of a group may have noticed and reported. */
   goneForGroup(pid: Pid, members: readonly Pid[]): RecordNumber {
     const reports = members.map(({ process }) => process.vm.why.apart(pid.node));
-    return this.gone(pid) || (reports.find((because) => because !== 0) ?? 0);
+    return this.gone(pid) || (reports.find((because) => because !== NO_RECORD) ?? NO_RECORD);
   }
 
   /** Why the client of a connection or a channel does not answer: the end or the fault of its socket. */
   silent(process: ErlangProcess): RecordNumber {
-    return process.clientSocket?.because ?? 0;
+    return process.clientSocket?.because ?? NO_RECORD;
   }
 
   // --- answers about nodes -----------------------------------------------------------------------------------
@@ -74,23 +74,23 @@ export class Why {
   /** Why this node is separated from another node now: a fault that holds up their connection, or else its loss. */
   apart(node: string): RecordNumber {
     const socket = this.connections.socketTo(node);
-    if (socket?.isHeldUp === true && socket.because !== 0) return socket.because;
+    if (socket?.isHeldUp === true && socket.because !== NO_RECORD) return socket.because;
     const isLost = node !== this.machine.name && !this.connections.isConnected(node);
-    return isLost ? (this.losses.get(node) ?? 0) : 0;
+    return isLost ? (this.losses.get(node) ?? NO_RECORD) : NO_RECORD;
   }
 
   /** Why this node last lost its connection to another node, even if they are connected again. */
-  lost(node: string): number {
-    return this.losses.get(node) ?? 0;
+  lost(node: string): RecordNumber {
+    return this.losses.get(node) ?? NO_RECORD;
   }
 
-  /** The first answer of `apart` for these nodes that is not 0. */
+  /** The first answer of `apart` for these nodes that is not `NO_RECORD`. */
   apartFromAny(nodes: readonly string[]): RecordNumber {
     for (const node of nodes) {
       const because = this.apart(node);
-      if (because !== 0) return because;
+      if (because !== NO_RECORD) return because;
     }
-    return 0;
+    return NO_RECORD;
   }
 
   // --- notes -------------------------------------------------------------------------------------------------
@@ -115,7 +115,7 @@ export class Why {
    * of this machine, or else the separation from one of the queue's `members`.
    */
   noteSlowdown(channel: ErlangProcess, members: readonly string[] = []): void {
-    const heldUp = this.machine.heldUpEnd?.because ?? 0;
+    const heldUp = this.machine.heldUpEnd?.because ?? NO_RECORD;
     channel.vm.why.motives.set(channel, heldUp || this.apartFromAny(members));
   }
 
@@ -126,7 +126,7 @@ export class Why {
 
   /** Notes why a process ends, unless a cause of its end is known already. */
   noteEndUnlessKnown(process: ErlangProcess, because: RecordNumber): void {
-    if (this.ended(process) === 0) this.noteEnd(process, because);
+    if (this.ended(process) === NO_RECORD) this.noteEnd(process, because);
   }
 
   /** Notes why this node has lost its connection to another node. */

@@ -7,6 +7,7 @@
 import type { Rule } from '../../catalog/rules/registry.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { Priority, type EventHandle, type Simulation } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { IdleLimit } from './idle-limit.ts';
 import type { Link, LinkListener, Network } from './network.ts';
 import { TcpStack } from './tcp-stack.ts';
@@ -62,11 +63,11 @@ export class Internet {
     return getOrInsert(this.hosts, name, () => new NetworkHost(name));
   }
 
-  /** The record of the fault that keeps one host from connecting to another now; 0 if there is none. */
-  findObstacle(from: string, to: string): number {
+  /** The record of the fault that keeps one host from connecting to another now; `NO_RECORD` if there is none. */
+  findObstacle(from: string, to: string): RecordNumber {
     const links = [this.network.link(from, to), this.network.link(to, from)];
     const faulty = links.find(({ isCut }) => isCut) ?? links.find(({ isLossy }) => isLossy);
-    return this.host(to).circumstances.outage || (faulty?.because ?? 0);
+    return this.host(to).circumstances.outage || (faulty?.because ?? NO_RECORD);
   }
 
   /** True if a firewall would forget a connection without its traffic. */

@@ -1,11 +1,12 @@
 /** How a step of a scenario acts on hosts and links. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { ObservedNodeState } from '../records/observation.ts';
 import type { StepReport } from '../records/step-report.ts';
 
 /** The step of `chaos` that causes a fault. */
 export interface Step {
   /** Number of the journal record for the step. It distinguishes the faults of several steps on one link. */
-  readonly because: number;
+  readonly because: RecordNumber;
   /** Called when the effect of a lasting step has ended, for any reason. */
   readonly ended: () => void;
 }

@@ -4,24 +4,25 @@
  * never heals. Other connections on the same links are not affected.
  */
 import { Priority, type EventHandle, type Simulation } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { connectionForgotten } from '../records/cluster.ts';
 import { cite } from '../records/reasons.ts';
 import type { Link, LinkListener, PacketPath } from './network.ts';
 
 /** The connection of an entry. */
 export interface TrackedConnection {
-  /** The record of a fault that silences the connection now; 0 if there is none. */
-  findFault(): number;
+  /** The record of a fault that silences the connection now; `NO_RECORD` if there is none. */
+  findFault(): RecordNumber;
   /** The last heartbeat that has come through in a direction whose other data ended at `wroteUs`. */
   findLastHeartbeatUs(direction: number, wroteUs: number): number;
-  forgotten(record: number, lastPacketUs: number): void;
+  forgotten(record: RecordNumber, lastPacketUs: number): void;
 }
 
 export class FirewallEntry {
   /** The two directions, in the order of the links. */
   readonly paths: readonly [TrackedPath, TrackedPath];
-  /** The record of the moment at which the entry expired; 0 until then. */
-  expiredBy = 0;
+  /** The record of the moment at which the entry expired; `NO_RECORD` until then. */
+  expiredBy = NO_RECORD;
   readonly timeoutUs: number;
   private lastPacketUs: number;
   private timer: EventHandle;
@@ -93,10 +94,10 @@ class TrackedPath implements PacketPath {
   ) {}
 
   get isCut(): boolean {
-    return this.entry.expiredBy !== 0 || this.link.isCut;
+    return this.entry.expiredBy !== NO_RECORD || this.link.isCut;
   }
 
-  get because(): number {
+  get because(): RecordNumber {
     return this.entry.expiredBy || this.link.because;
   }
 

@@ -9,6 +9,7 @@ import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import type { Simulation } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { LinkSaturation } from '../records/link-saturation.ts';
 import { Wait } from '../records/reasons.ts';
 
@@ -69,8 +70,8 @@ export class Link {
   readonly saturations: LinkSaturation[] = [];
   private readonly random: RandomStream;
   /** The steps of `chaos` that cut the link now, the earliest first. The link works while there are none. */
-  private readonly cutBy: number[] = [];
-  private worsenedBy = 0;
+  private readonly cutBy: RecordNumber[] = [];
+  private worsenedBy = NO_RECORD;
   private slowdown: Wait | undefined;
   private readonly listeners = new Set<LinkListener>();
   private transmitterFreeAtUs = 0;
@@ -115,15 +116,15 @@ export class Link {
    * The step of `chaos` behind the link's present fault, as numbered in its `fault_began` record: the earliest step
    * that cuts the link, or else the last one that makes it worse. 0: none.
    */
-  get because(): number {
+  get because(): RecordNumber {
     return this.cutBy[0] ?? this.worsenedBy;
   }
 
   /** Sets new parameters. `because` is the step of `chaos` that makes the link worse; 0: the link has no fault. */
-  configure(parameters: LinkParameters, because = 0): void {
+  configure(parameters: LinkParameters, because = NO_RECORD): void {
     if (because !== this.worsenedBy) {
       this.slowdown ??= new Wait(this.simulation.journal, 'host', this.from);
-      if (because === 0) this.slowdown.end();
+      if (because === NO_RECORD) this.slowdown.end();
       else this.slowdown.begin('slow_link', because, this.to);
     }
     this.worsenedBy = because;
@@ -138,13 +139,13 @@ export class Link {
   }
 
   /** Cuts the link. `because` is the step of `chaos` that cuts it; 0: none. */
-  cut(because = 0): void {
+  cut(because = NO_RECORD): void {
     this.cutBy.push(because);
     if (this.cutBy.length === 1) for (const listener of this.listeners) listener.linkCut();
   }
 
   /** Ends the cut by the step `because`. */
-  heal(because = 0): void {
+  heal(because = NO_RECORD): void {
     const index = this.cutBy.indexOf(because);
     invariant(index >= 0, `link ${this.from} -> ${this.to} is not cut by step ${because}`);
     this.cutBy.splice(index, 1);
@@ -203,7 +204,7 @@ export class Link {
 
   /** Notes that data have waited since `fromUs` for a sender that this link's packet loss has slowed down. */
   noteCongestion(fromUs: number): void {
-    if (this.worsenedBy !== 0 || !this.isLossy) return;
+    if (this.worsenedBy !== NO_RECORD || !this.isLossy) return;
     const limit = this.backlogUs > 0 ? {} : { loss: this.parameters.loss };
     this.noteSaturation({ fromUs, untilUs: this.simulation.nowUs, ...limit });
   }

@@ -1,4 +1,5 @@
 /** What a TCP connection asks of the processes that own its ends, and what they can choose. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { HeartbeatRhythm } from './heartbeat-rhythm.ts';
 
 /** Reason for the end of a connection, as the other end sees it. */
@@ -17,9 +18,9 @@ export interface TcpOwner {
    */
   readonly hasReceiveWindow?: boolean;
   /** Called when a fault silences the connection, with the record of the wait. Only for citing settings. */
-  silenced?(wait: number): void;
+  silenced?(wait: RecordNumber): void;
   /** Called when a proxy at the other end gets no answer from `server`. Only for journal records. */
-  serverAwaited?(server: string, because: number): void;
+  serverAwaited?(server: string, because: RecordNumber): void;
   /** Time until the owner's next heartbeat. Undefined: any time within `chatterIntervalUs`. */
   untilChatterUs?(): number | undefined;
   /** Absent: `erlang`. */

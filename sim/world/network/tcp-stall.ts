@@ -1,5 +1,6 @@
 /** How the sender of a TCP stream notices that its packets get no answer, and retransmits them (NET-6, NET-8). */
 import { Priority, type EventHandle } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { PacketPath } from './network.ts';
 import { computeTimeoutUs, GIVE_UP_AFTER_US, losesPacket, RETRANSMISSION_MAX_US } from './retransmission.ts';
 import type { StreamEnd } from './tcp-owner.ts';
@@ -16,14 +17,14 @@ interface StallingStream {
   cancelArrivals(): void;
   sendAnew(): void;
   /** The step of `chaos` that has cut one of its links; 0: none. */
-  readonly cutBy: number;
+  readonly cutBy: RecordNumber;
 }
 
 export class TcpStall {
   isActive = false;
   /** The beginning of the latest stall, and the step of `chaos` that had cut a link at that time. */
   sinceUs = 0;
-  because = 0;
+  because = NO_RECORD;
   private backoffUs = 0;
   /** When the sender's user timeout expires. Infinity until it has retransmitted in vain. */
   private giveUpAtUs = Infinity;

@@ -3,6 +3,7 @@
  * links lose packets, a `PacketFlow` decides that. `tcp.ts` describes connections and what is left out.
  */
 import { Priority, type EventHandle } from '../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { announceWait, MEASURED_WAIT_MIN_US } from '../records/measured-waits.ts';
 import type { LinkListener, PacketPath } from './network.ts';
 import { PacketFlow, type FlowOwner } from './packet-flow.ts';
@@ -97,13 +98,13 @@ export class TcpStream implements LinkListener {
   }
 
   /** The step of `chaos` that has cut one of its links; 0: none. */
-  get cutBy(): number {
+  get cutBy(): RecordNumber {
     if (this.dataLink.isCut) return this.dataLink.because;
-    return this.ackLink.isCut ? this.ackLink.because : 0;
+    return this.ackLink.isCut ? this.ackLink.because : NO_RECORD;
   }
 
   /** The step of `chaos` behind the present fault of this stream; 0: none. */
-  get because(): number {
+  get because(): RecordNumber {
     const { dataLink, ackLink } = this;
     // A cut of either link matters more than a delay of the other.
     return (this.isStalled && this.stall.because) || this.cutBy || dataLink.because || ackLink.because;

@@ -9,6 +9,7 @@
  * one retransmission timeout, and either end may be the first to give up (NET-6).
  */
 import { rulesByName } from '../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { Circumstances } from '../records/circumstances.ts';
 import { FirewallEntry, type TrackedConnection } from './firewall-entry.ts';
 import {
@@ -43,12 +44,12 @@ export class NetworkHost {
   hasName = true;
   readonly ends = new Set<TcpEnd>();
   readonly circumstances: Circumstances = {
-    outage: 0,
-    lostPeer: 0,
-    partition: 0,
-    forcedBoot: 0,
-    step: 0,
-    blockingHandler: 0,
+    outage: NO_RECORD,
+    lostPeer: NO_RECORD,
+    partition: NO_RECORD,
+    forcedBoot: NO_RECORD,
+    step: NO_RECORD,
+    blockingHandler: NO_RECORD,
   };
   private readonly listeners = new Map<number, Acceptor>();
 
@@ -78,14 +79,14 @@ export class NetworkHost {
   }
 
   /** A device on the way to this machine resets all connections to it. Both ends are notified. */
-  resetConnectionsTo(machine: string, because: number): boolean {
+  resetConnectionsTo(machine: string, because: RecordNumber): boolean {
     const ends = [...this.ends].filter((end) => end.peerHost.name === machine);
     for (const end of ends) end.resetOnTheWay(because);
     return ends.length > 0;
   }
 
   /** A device on the way to this machine resets the ends here, and drops their packets from then on (NET-35). */
-  resetOwnEndsTo(machine: string, because: number): boolean {
+  resetOwnEndsTo(machine: string, because: RecordNumber): boolean {
     const ends = [...this.ends].filter((end) => end.peerHost.name === machine);
     for (const end of ends) end.resetAlone(because);
     return ends.length > 0;
@@ -126,7 +127,7 @@ export class TcpEnd implements StreamEnd {
   private onLeave: (() => void) | undefined;
   private ending: CloseReason | undefined;
   /** The end of the connection, with the cause that the closing side gave. */
-  private readonly closing = { because: 0 };
+  private readonly closing = { because: NO_RECORD };
   /** The end of a relay's other connection. The relay writes data from each of the two ends into the other. */
   private relayed: TcpEnd | undefined;
   private silence: Wait | undefined;
@@ -186,7 +187,7 @@ export class TcpEnd implements StreamEnd {
 
   /** True if a firewall might forget this connection without its traffic. */
   get dependsOnTraffic(): boolean {
-    return this.entry?.expiredBy === 0 && this.canBeSilentFor(this.entry.timeoutUs);
+    return this.entry?.expiredBy === NO_RECORD && this.canBeSilentFor(this.entry.timeoutUs);
   }
 
   canBeSilentFor(limitUs: number): boolean {
@@ -246,26 +247,27 @@ export class TcpEnd implements StreamEnd {
    * it, an outage of the other machine, or a fault of the links. If there is none, a relay's other connection is
    * asked. Only used for journal records.
    */
-  get because(): number {
+  get because(): RecordNumber {
     const { relayed = this.relayed } = this.peer;
     for (const { closing, entry, outgoing, peer } of relayed === undefined ? [this] : [this, relayed]) {
       const { outage } = peer.host.circumstances;
       // A cut hides a later outage of the other machine. Records are numbered in order.
-      const first = Math.min(outage, outgoing.cutBy || outage);
+      const first = outgoing.cutBy !== NO_RECORD && outgoing.cutBy < outage ? outgoing.cutBy : outage;
       // If this host is down, a link is only blamed if it holds data up. A process that ends closes its connections
       // over a slow link just as over a healthy one.
-      const needsLink = this.host.circumstances.outage === 0 || outgoing.isHeldUp || peer.outgoing.isHeldUp;
-      const ofLink = needsLink ? outgoing.because || peer.outgoing.because : 0;
-      const ofPeer = peer.isCutOff ? peer.closing.because : 0;
+      const needsLink =
+        this.host.circumstances.outage === NO_RECORD || outgoing.isHeldUp || peer.outgoing.isHeldUp;
+      const ofLink = needsLink ? outgoing.because || peer.outgoing.because : NO_RECORD;
+      const ofPeer = peer.isCutOff ? peer.closing.because : NO_RECORD;
       const because = closing.because || ofPeer || first || entry?.expiredBy || ofLink;
-      if (because !== 0) return because;
+      if (because !== NO_RECORD) return because;
     }
     return (relayed ?? this).peer.host.circumstances.blockingHandler;
   }
 
   /** True while the other machine is unreachable or frozen. */
   get isHeldUp(): boolean {
-    return this.peer.host.circumstances.outage !== 0 || this.peer.isCutOff || this.outgoing.isHeldUp;
+    return this.peer.host.circumstances.outage !== NO_RECORD || this.peer.isCutOff || this.outgoing.isHeldUp;
   }
 
   /** Records when a fault silences this connection and when it ends, for both ends and those behind a relay. */
@@ -275,8 +277,8 @@ export class TcpEnd implements StreamEnd {
 
   private updateSilence(): void {
     const silent = this.isOpen ? [this, this.peer.relayed].find((end) => end?.isSilent) : undefined;
-    const because = silent === undefined ? 0 : silent.peer.closing.because || silent.because;
-    if (silent === undefined || because === 0) return this.endSilence();
+    const because = silent === undefined ? NO_RECORD : silent.peer.closing.because || silent.because;
+    if (silent === undefined || because === NO_RECORD) return this.endSilence();
     this.silence ??= new Wait(this.stack.simulation.journal, 'host', this.host.name);
     if (this.silence.kind !== null) return;
     const wait = this.silence.begin('silence', because, silent.peer.host.name);
@@ -431,7 +433,7 @@ export class TcpEnd implements StreamEnd {
   }
 
   /** Closes the connection. `fin` delivers the written data first; `reset` drops it. */
-  close(reason: 'fin' | 'reset', because: number = this.because): void {
+  close(reason: 'fin' | 'reset', because: RecordNumber = this.because): void {
     if (this.state !== 'open') return;
     this.closing.because = because;
     if (reason === 'reset') this.outgoing.abort();
@@ -440,7 +442,7 @@ export class TcpEnd implements StreamEnd {
   }
 
   /** Turns an orderly close into a reset, which drops the data that has not arrived yet. */
-  resetAfterClose(because: number): void {
+  resetAfterClose(because: RecordNumber): void {
     this.closing.because = because;
     this.outgoing.abort();
     this.outgoing.send(ENDING, 40, 'reset');
@@ -456,7 +458,7 @@ export class TcpEnd implements StreamEnd {
   }
 
   /** Ends the connection for both ends, because a device between them sent each of them a reset. */
-  resetOnTheWay(because: number): void {
+  resetOnTheWay(because: RecordNumber): void {
     this.peer.closing.because ||= because;
     this.closing.because ||= because;
     this.outgoing.abort();
@@ -466,7 +468,7 @@ export class TcpEnd implements StreamEnd {
   }
 
   /** Ends the connection for this end alone. No packet passes any more, so the other end is not notified. */
-  resetAlone(because: number): void {
+  resetAlone(because: RecordNumber): void {
     this.stack.markRule(NET_35);
     this.isCutOff = true;
     this.ending = 'reset';

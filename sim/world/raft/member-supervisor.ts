@@ -8,6 +8,7 @@ import { ErlangProcess } from '../erlang/erlang-process.ts';
 import type { CallFrom, CallRequest, ExitMessage, ProcessName } from '../erlang/message.ts';
 import type { Vm } from '../erlang/vm.ts';
 import { allAtOnce } from '../../kernel/callbacks.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { AppliedIndexes } from './applied-indexes.ts';
 import { askLeader } from './leader-calls.ts';
 import { Member } from './member.ts';
@@ -37,7 +38,7 @@ export interface RaftSystem {
   readonly appliedIndexes?: AppliedIndexes;
   createMachine(member: Member): StateMachine;
   /** Erases the log of a group that has no member on this node. The entries can be recorded before. */
-  eraseLog(group: string, why: MemberEnd, because: number): void;
+  eraseLog(group: string, why: MemberEnd, because: RecordNumber): void;
 }
 
 /** The data of a group that a new member needs. */
@@ -60,10 +61,12 @@ export type RaftSupervisorCall =
   | (CallRequest<'start_member', 'ok' | 'already_started'> & { readonly spec: MemberSpec })
   /** Starts all members and lets them elect a leader. Goes to the node of the first leader. */
   | (CallRequest<'start_cluster', 'ok' | 'cluster_not_formed'> & { readonly spec: MemberSpec })
-  /** Ends the member on this node and deletes its data. `because` is the record of the event behind it, or 0. */
+  /**
+   * Ends the member on this node and deletes its data. `because` is the record of the event behind it, or `NO_RECORD`.
+   */
   | (CallRequest<'delete_member', 'ok'> &
       Pick<MemberSpec, 'group' | 'cluster'> &
-      Readonly<{ why: MemberEnd; because: number }>)
+      Readonly<{ why: MemberEnd; because: RecordNumber }>)
   /** Ends all members and the supervisor itself. */
   | CallRequest<'stop_members', 'ok'>;
 
@@ -113,7 +116,7 @@ export class MemberSupervisor extends ErlangProcess<ExitMessage, RaftSupervisorC
   }
 
   /** Ends all followers on this node, until `recover` starts them again. `because`: the step behind that. */
-  stopFollowers(because: number): void {
+  stopFollowers(because: RecordNumber): void {
     for (const { member } of this.members.values()) {
       if (!member.state.isLeader) member.shutdownFor(because);
     }
@@ -138,7 +141,7 @@ export class MemberSupervisor extends ErlangProcess<ExitMessage, RaftSupervisorC
     const { group, cluster } = spec;
     let log = RaftLog.find(this.vm.disk, group);
     if (log !== undefined && log.cluster !== cluster && !keepsFormerLog) {
-      this.system.eraseLog(group, 'deleted', 0);
+      this.system.eraseLog(group, 'deleted', NO_RECORD);
       log = undefined;
     }
     log ??= RaftLog.create(this.vm.disk, spec);
@@ -216,7 +219,13 @@ export class MemberSupervisor extends ErlangProcess<ExitMessage, RaftSupervisorC
     started: readonly string[],
     from: CallFrom<RaftSupervisorCall>,
   ): void {
-    const undo: RaftSupervisorCall = { type: 'delete_member', group, cluster, why: 'deleted', because: 0 };
+    const undo: RaftSupervisorCall = {
+      type: 'delete_member',
+      group,
+      cluster,
+      why: 'deleted',
+      because: NO_RECORD,
+    };
     for (const one of started) this.ask({ node: one, name: this.system.supervisor }, undo, IGNORED);
     this.reply(from, 'cluster_not_formed');
   }

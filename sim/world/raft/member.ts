@@ -17,6 +17,7 @@ import type {
 import { fail, invariant } from '../../kernel/invariant.ts';
 import { type EventHandle, Priority } from '../../kernel/virtual-clock.ts';
 import { perform, wait, type Task } from '../../kernel/task.ts';
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import { Applying } from './applying.ts';
 import {
   addressMember,
@@ -349,7 +350,7 @@ export class Member extends ErlangProcess<MemberMailbox, RaftCall | MachineCall>
    * Makes this member the only one of its group (`force_shrink_members_to_current_member`). Operators do this when the
    * group has lost its majority for good. The group goes on with this member's log.
    */
-  private shrinkToThis(because: number): void {
+  private shrinkToThis(because: RecordNumber): void {
     if (this.state.role !== 'follower') this.enter('follower');
     this.safety.stopChecks(this.log.cluster, { because });
     const command: MembersCommand = { kind: 'members', members: [this.node] };

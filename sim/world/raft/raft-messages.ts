@@ -1,4 +1,5 @@
 /** Messages between members, and from other processes to them. `cluster` distinguishes groups of the same name. */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import {
   defineName,
   type CallFrom,
@@ -87,7 +88,7 @@ export interface ChangeMembers extends CallRequest<'ra_join' | 'ra_leave', Comma
 /** Hands the leader's role to another member. `because` is the record of the event behind the call. */
 export interface TransferLeadership extends CallRequest<'transfer_leadership', CommandAnswer> {
   readonly to: string;
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** Calls that only the leader answers. */
@@ -104,7 +105,7 @@ export type LocalQuery =
   /** Lets the member stand for election. */
   | CallRequest<'trigger_election', 'ok'>
   /** Makes it the only member of its group. `because` is the record of the event behind the call. */
-  | (CallRequest<'force_shrink', 'ok'> & { readonly because: number });
+  | (CallRequest<'force_shrink', 'ok'> & { readonly because: RecordNumber });
 
 /** What other processes send to a member of any group. */
 export type ToRaftMember =

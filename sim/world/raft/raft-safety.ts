@@ -5,6 +5,7 @@
  * member applies an entry first, so that the journal records each entry once.
  */
 import { fail, invariant } from '../../kernel/invariant.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import type { LogEntry } from './raft-messages.ts';
 import type { RaftLog } from './raft-log.ts';
 
@@ -22,7 +23,7 @@ class Committed {
   /** True if a member has lost its disk or a change of members. Raft then promises nothing, so nothing is checked. */
   isUnchecked = false;
   /** The first call of `stopChecks` that named a step of `chaos`. Only used for journal records. */
-  readonly stopOfChecks = { because: 0 };
+  readonly stopOfChecks = { because: NO_RECORD };
 }
 
 export class RaftSafety {
@@ -113,7 +114,7 @@ export class RaftSafety {
    * in its log. Contradictions are then possible, and are not errors of the simulator. Before the first committed entry
    * the checks go on, unless `forGood` is set.
    */
-  stopChecks(cluster: number, { forGood = false, because = 0 } = {}): void {
+  stopChecks(cluster: number, { forGood = false, because = NO_RECORD } = {}): void {
     const committed = this.cluster(cluster);
     committed.stopOfChecks.because ||= because;
     if (forGood || committed.last !== undefined) committed.isUnchecked = true;
@@ -125,7 +126,7 @@ export class RaftSafety {
   }
 
   /** The event after which Raft's promises no longer hold for this group. */
-  stopOfChecks(cluster: number): { readonly because: number } {
+  stopOfChecks(cluster: number): { readonly because: RecordNumber } {
     return this.cluster(cluster).stopOfChecks;
   }
 

@@ -3,6 +3,7 @@
  * starts. All machines get the same commands in the same order. For effects other than the new state, a machine uses
  * its member, which knows whether it leads. Subclasses override the methods that they need.
  */
+import type { RecordNumber } from '../../kernel/record-values.ts';
 import type { CallFrom, ExitReason } from '../erlang/message.ts';
 import type { WaitParties } from '../records/measured-waits.ts';
 import type { LogCommand, LogEntry } from './raft-messages.ts';
@@ -68,7 +69,7 @@ export abstract class StateMachine {
   elected(_isFirstLeader: boolean): void {}
 
   /** Called when this leader has begun to wait for its successor. */
-  transferBegan(_to: string, _because: number): void {}
+  transferBegan(_to: string, _because: RecordNumber): void {}
 
   /** Called when this leader goes on after a transfer of its role has failed. */
   resumed(): void {}
@@ -121,8 +122,10 @@ export abstract class StateMachine {
   /** Called when the VM has died. `unsynced` are the entries that had not reached the disk. */
   perish(_unsynced: readonly LogEntry[]): void {}
 
-  /** Called when the member is deleted with its data. `because` is the record of the event behind it, or 0. */
-  destroyed(_why: MemberEnd, _because: number): void {}
+  /**
+   * Called when the member is deleted with its data. `because` is the record of the event behind it, or `NO_RECORD`.
+   */
+  destroyed(_why: MemberEnd, _because: RecordNumber): void {}
 
   /** Size of a command on the wire. The next two methods give the sizes of an answer and of a snapshot's state. */
   commandBytes(_command: LogCommand): number {

@@ -1,6 +1,6 @@
 /**
  * The circumstances of a host, which records use to explain why something has ended. Each value is the number of
- * another record, or 0 if there is none. No process makes decisions based on these values.
+ * another record, or `NO_RECORD` if there is none. No process makes decisions based on these values.
  */
 import type { Rule } from '../../catalog/rules/registry.ts';
 import type { NodeName } from './names.ts';

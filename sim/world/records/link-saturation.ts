@@ -1,3 +1,5 @@
+import type { RecordNumber } from '../../kernel/record-values.ts';
+
 /** A period in which a link had more to send than its bandwidth or its packet loss allows. Types only. */
 export interface LinkSaturation {
   /** The names of the two hosts. */
@@ -6,8 +8,8 @@ export interface LinkSaturation {
   readonly bandwidthBps: number;
   /** The link's packet loss, if that was the limit. Loss that a step adds has a record of its own. */
   readonly loss?: number;
-  /** The step of `chaos` that throttles the link; 0 if the link is that narrow anyway. */
-  readonly because: number;
+  /** The step of `chaos` that throttles the link; `NO_RECORD` if the link is that narrow anyway. */
+  readonly because: RecordNumber;
   readonly fromUs: number;
   untilUs: number;
 }

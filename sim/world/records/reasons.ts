@@ -9,7 +9,7 @@
  */
 import type { CitableSetting } from '../../catalog/rules/repairs.ts';
 import type { Journal } from '../../kernel/journal.ts';
-import type { RecordNumber } from '../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../kernel/record-values.ts';
 import { record, takes } from './record.ts';
 
 /**
@@ -124,7 +124,7 @@ export function cite(
 }
 
 export function addCause(journal: Journal, explains: RecordNumber, because: RecordNumber): void {
-  if (because !== 0) journal.record(causeAdded, { explains, because });
+  if (because !== NO_RECORD) journal.record(causeAdded, { explains, because });
 }
 
 function formatValue(value: SettingValue): string {
@@ -139,8 +139,8 @@ function formatValue(value: SettingValue): string {
 export class Wait {
   /** The kind of the present wait; null if there is none. */
   kind: RecordedWaitKind | null = null;
-  /** The record with which the present wait began; 0 if there is none. */
-  record = 0;
+  /** The record with which the present wait began; `NO_RECORD` if there is none. */
+  record = NO_RECORD;
 
   constructor(
     private readonly journal: Journal,
@@ -166,6 +166,6 @@ export class Wait {
     if (this.kind === null) return;
     this.journal.record(waitEnded, { explains: this.record });
     this.kind = null;
-    this.record = 0;
+    this.record = NO_RECORD;
   }
 }

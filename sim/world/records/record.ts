@@ -28,22 +28,23 @@ const fieldTypes = {
   redelivered: 'flag',
   requeue: 'flag',
   synchronised: 'flag',
+  because: 'record',
+  ended: 'record',
+  explains: 'record',
+  fault: 'record',
+  forced: 'record',
+  leadership: 'record',
+  within: 'record',
   acquired: 'int',
   attempt: 'int',
-  because: 'int',
   bytes: 'int',
   code: 'int',
   delegate: 'int',
-  ended: 'int',
   exit: 'int',
   expected: 'int',
-  explains: 'int',
   failed: 'int',
-  fault: 'int',
-  forced: 'int',
   highest: 'int',
   late: 'int',
-  leadership: 'int',
   line: 'int',
   messages: 'int',
   offset: 'int',
@@ -56,7 +57,6 @@ const fieldTypes = {
   term: 'int',
   unacknowledged: 'int',
   usedBytes: 'int',
-  within: 'int',
 } as const satisfies Readonly<Record<string, FieldType>>;
 
 type RecordFieldTypes = typeof fieldTypes;
@@ -92,19 +92,13 @@ interface ValuesByField {
   readonly resource: 'memory' | 'disk';
   /** Listeners and the trace get the rule's index in the registry. */
   readonly rule: Rule;
-  readonly because: RecordNumber;
-  readonly ended: RecordNumber;
-  readonly explains: RecordNumber;
-  readonly fault: RecordNumber;
-  readonly forced: RecordNumber;
-  readonly leadership: RecordNumber;
-  readonly within: RecordNumber;
 }
 
 interface ValuesByType {
   readonly message: RecordedMessage;
   readonly us: PlainNumber;
   readonly int: PlainNumber;
+  readonly record: RecordNumber;
   readonly flag: boolean;
   readonly name: OfKind<string, 'text'>;
 }

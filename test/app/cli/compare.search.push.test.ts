@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { RecordNumber } from '../../../sim/kernel/record-values.ts';
 import type { Comparison } from '../../../sim/commands/compare/differences.ts';
 import { compareRuns } from '../../../sim/commands/compare/parting.ts';
 import type { ScenarioRun } from '../../../sim/runs/engine-types.ts';
@@ -22,7 +23,7 @@ interface Printed {
   readonly figures: readonly { readonly path: string }[];
   readonly scenario: readonly { readonly path: string; readonly a: unknown; readonly b: unknown }[];
   readonly parting: {
-    readonly record: number;
+    readonly record: RecordNumber;
     readonly before: readonly object[];
     readonly a: object;
     readonly b: object;

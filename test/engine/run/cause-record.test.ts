@@ -2,6 +2,7 @@
 // name the step.
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/kernel/virtual-clock.ts';
+import type { RecordNumber } from '../../../sim/kernel/record-values.ts';
 import { Network, PERFECT_LINK } from '../../../sim/world/network/network.ts';
 import { LinkFaults } from '../../../sim/engine/run/link-faults.ts';
 import { runOn } from './fake-cluster.ts';
@@ -36,7 +37,7 @@ describe('the cause of a changed link', () => {
     const network = new Network(new Simulation({ seed: 'because' }), () => PERFECT_LINK);
     return { link: network.link('a', 'b'), links: new LinkFaults(network, () => PERFECT_LINK) };
   };
-  const step = (because: number) => ({ because, ended: () => {} });
+  const step = (record: number) => ({ because: record as RecordNumber, ended: () => {} });
 
   test('a cut link has the earliest cut that still lasts as its cause', () => {
     const { link, links } = setUp();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { RecordNumber } from '../../../sim/kernel/record-values.ts';
 import { Simulation } from '../../../sim/kernel/virtual-clock.ts';
 import { Network, PERFECT_LINK } from '../../../sim/world/network/network.ts';
 import { LinkFaults } from '../../../sim/engine/run/link-faults.ts';
@@ -18,7 +19,7 @@ function setUp() {
     network,
     links,
     ended,
-    note: (name: string): Step => ({ because: 1, ended: () => void ended.push(name) }),
+    note: (name: string): Step => ({ because: 1 as RecordNumber, ended: () => void ended.push(name) }),
   };
 }
 
@@ -90,7 +91,7 @@ test('no fault leaves a trace on a link, whatever the order of faults and heals'
       ];
       const faults: Lasting[] = [];
       let ended = 0;
-      const note = { because: 1, ended: () => void (ended += 1) };
+      const note = { because: 1 as RecordNumber, ended: () => void (ended += 1) };
       for (const { kind, pick } of steps) {
         const pair = pairs[pick % 3]!;
         if (kind === 'cut') faults.push(links.cut(bothWays(...pair), note));

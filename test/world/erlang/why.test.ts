@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { NO_RECORD, type RecordNumber } from '../../../sim/kernel/record-values.ts';
 import { pair } from './actor.ts';
 
 // The numbers of records that stand for causes.
-const REQUEST = 11;
-const END = 12;
-const LATER_END = 13;
-const CUT = 14;
+const REQUEST = 11 as RecordNumber;
+const END = 12 as RecordNumber;
+const LATER_END = 13 as RecordNumber;
+const CUT = 14 as RecordNumber;
 
 test('a process gives up its messages because of its end, or else because of the latest request', () => {
   const { a, b, callee } = pair();
@@ -19,7 +20,7 @@ test('a process gives up its messages because of its end, or else because of the
 
 test('noteEndUnlessKnown keeps the first cause of an end, and noteEnd replaces that cause', () => {
   const { a, caller } = pair();
-  a.why.noteEndUnlessKnown(caller, 0);
+  a.why.noteEndUnlessKnown(caller, NO_RECORD);
   a.why.noteEndUnlessKnown(caller, END);
   a.why.noteEndUnlessKnown(caller, LATER_END);
   expect(a.why.ended(caller)).toBe(END);

@@ -18,6 +18,7 @@ import { RaftSafety } from '../../../sim/world/raft/raft-safety.ts';
 import type { RaftRules } from '../../../sim/world/raft/rules.ts';
 import { StateMachine } from '../../../sim/world/raft/state-machine.ts';
 import { getRule } from '../../../sim/catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../sim/kernel/record-values.ts';
 import { SECOND, TestWorld } from '../erlang/world.ts';
 
 const GROUP = 'words';
@@ -87,7 +88,7 @@ export class TestGroup {
 
   /** Slows down the disk of this node: each sync takes `fsyncUs`. */
   slowDown(node: string, fsyncUs: number): void {
-    this.disks.get(node)!.setSpeed(() => fsyncUs, 0);
+    this.disks.get(node)!.setSpeed(() => fsyncUs, NO_RECORD);
   }
 
   /** Starts the node and its member with the content of the node's disk. */
@@ -131,7 +132,7 @@ export class TestGroup {
   ask(node: string, type: LocalQuery['type'], then: (status: RaftStatus) => void = () => {}): void {
     const caller = new Caller(this.vms.get(node)!, 'caller');
     const failed = (reason: string): void => void this.replies.push(`${node}: ${reason}`);
-    const request = type === 'force_shrink' ? { type, because: 0 } : { type };
+    const request = type === 'force_shrink' ? { type, because: NO_RECORD } : { type };
     const reply = (answer: RaftStatus | 'ok'): void => {
       if (answer !== 'ok') then(answer);
     };

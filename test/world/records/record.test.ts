@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { rulesByName } from '../../../sim/catalog/rules/registry.ts';
 import { Journal } from '../../../sim/kernel/journal.ts';
 import { renderRecord } from '../../../sim/kernel/journal-text.ts';
+import { NO_RECORD } from '../../../sim/kernel/record-values.ts';
 import { callAnswered } from '../../../sim/world/records/applications.ts';
 import { nodedown, syncStarted } from '../../../sim/world/records/cluster.ts';
 import { recordRouted } from '../../../sim/world/records/message-path.ts';
@@ -32,7 +33,7 @@ test('named fields reach their slots in any order, and a missing one is refused'
 
 /** Never called: `npm run typecheck` fails if one of these mistakes compiles. */
 export function makeMistakes(journal: Journal, queue: QueueId, node: NodeId, self: NodeName): void {
-  const because = journal.record(syncStarted, { queue, node, messages: 5, because: 0 });
+  const because = journal.record(syncStarted, { queue, node, messages: 5, because: NO_RECORD });
   // @ts-expect-error: a misspelt field
   journal.record(syncStarted, { queue, node, message: 5, because });
   // @ts-expect-error: an excess field

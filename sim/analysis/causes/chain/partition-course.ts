@@ -2,7 +2,7 @@
  * Adds the course of a partition to a causal chain: who declared whom down, which replica took over, and what the
  * partition handling strategy did. The record of a problem often names the fault directly, and skips these acts.
  */
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import {
   autohealAborted,
@@ -66,9 +66,9 @@ export class PartitionTracer {
     );
     const silences = this.listSilences(steps);
     const untilUs = Math.min(problem.untilUs, this.endUs);
-    const isKnown = ({ number }: { readonly number: number }): boolean =>
+    const isKnown = ({ number }: { readonly number: RecordNumber }): boolean =>
       ancestors.some((each) => each.number === number);
-    const follows = (number: number): boolean =>
+    const follows = (number: RecordNumber): boolean =>
       steps.includes(history.behind(number, 'step')!) ||
       listAncestors(findRecords(history, number)).some((each) =>
         steps.some((step) => step.number === each.number),

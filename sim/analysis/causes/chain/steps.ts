@@ -1,4 +1,5 @@
 /** Looks up the steps of `chaos` that have happened, including the random ones that a nemesis drew. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { computeDurationUs } from '../../../scenario/chaos/endings.ts';
@@ -37,7 +38,7 @@ export type StatedStep = {
 
 export class StepIndex {
   private alike: ReadonlyMap<string, readonly StepFact[]> | undefined;
-  private readonly byNumber: ReadonlyMap<number, PerformedStep>;
+  private readonly byNumber: ReadonlyMap<RecordNumber, PerformedStep>;
 
   constructor(
     private readonly history: History,

@@ -1,4 +1,5 @@
 /** Follows `because` from record to record, back from a problem to its causes. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { faultBegan } from '../../../world/records/cluster.ts';
 import type { StepFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
@@ -47,7 +48,10 @@ export function findStep(records: readonly LoggedRecord[], history: History): St
 }
 
 /** The entries for these record numbers, as far as they are kept. */
-export function findRecords(history: History, ...numbers: readonly (number | undefined)[]): LoggedRecord[] {
+export function findRecords(
+  history: History,
+  ...numbers: readonly (RecordNumber | undefined)[]
+): LoggedRecord[] {
   return numbers.flatMap((number) => history.records.get(number) ?? []);
 }
 

@@ -1,5 +1,6 @@
 /** Declares the reason why a client had to wait, as data. `resolve-reason.ts` adds its identity and its hazard. */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { ExplanationRemark, ObstacleSource } from './explanation-source.ts';
@@ -37,8 +38,8 @@ export interface WaitReason extends Pick<Reason, SharedField> {
 export interface ReasonMoment {
   readonly timeUs?: number;
   readonly fromUs?: number;
-  readonly number?: number;
-  readonly because?: number;
+  readonly number?: RecordNumber;
+  readonly because?: RecordNumber;
 }
 
 const UNAVAILABLE_QUEUE: ReadonlySet<ReasonKind> = new Set(['noLeader', 'homeDown', 'lostQuorum']);
@@ -48,7 +49,7 @@ export function createReason(
   history: History,
   statement: ReasonStatement,
   at: ReasonMoment,
-  further: readonly number[] = [],
+  further: readonly RecordNumber[] = [],
 ): WaitReason {
   const shortage = history.behind(at.because, 'shortage');
   return {

@@ -4,7 +4,7 @@
  * and at the chain of records behind it (`because`), never at the scenario or at the time since a record. If no row
  * matches, the hazard is `unexplained`: such messages are counted and reported, never hidden.
  */
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { DecisionMoment } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import { findRecords, findStep } from '../evidence/trace.ts';
@@ -42,8 +42,8 @@ export interface CauseDecision {
   /** The node on which the decision was made; empty if unknown. */
   readonly node: string;
   /** The numbers of the record of the decision, and of its cause; `NO_RECORD` if there is none. */
-  readonly record: number;
-  readonly because: number;
+  readonly record: RecordNumber;
+  readonly because: RecordNumber;
 }
 
 /** All that is known of a kind of cause. */
@@ -117,11 +117,11 @@ export interface CauseRow<Case> extends Omit<CauseTraits, 'rule'> {
 /** A moment, with the rule that its record cites, if there is any. */
 export type CitingMoment = DecisionMoment & {
   readonly rule?: string | null;
-  readonly record?: number;
+  readonly record?: RecordNumber;
   /** The cause that this record names itself. Any other `because` is inferred. */
-  readonly recordedBecause?: number;
+  readonly recordedBecause?: RecordNumber;
   /** A record of a client that led to `because`, which the broker could not know. */
-  readonly provokedBy?: number;
+  readonly provokedBy?: RecordNumber;
 };
 
 /** A case, with everything that `lookUpCause` needs besides the table. */

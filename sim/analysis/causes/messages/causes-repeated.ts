@@ -2,7 +2,7 @@
  * Finds why a message was delivered more than once. A case is one message in one queue, at the moment of its repeated
  * delivery. The first row of a table whose `when` holds is the cause, and `cause.ts` describes the other fields.
  */
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { hasFlag } from '../../facts/messages/flags.ts';
 import {
   type CitingMoment,
@@ -151,7 +151,7 @@ const atRequeue = (message: RepeatedCase): CitingMoment => {
   }
   const lost = message.queue.consumersLost.findLast(({ timeUs }) => timeUs === requeue.timeUs);
   const isClosedByError = !lost?.because && requeuedBy('MIR-40', 'BRK-36')(message);
-  const stale = isClosedByError ? findCauseAt(message.queue.staleAnswers, requeue.timeUs) : 0;
+  const stale = isClosedByError ? findCauseAt(message.queue.staleAnswers, requeue.timeUs) : NO_RECORD;
   // A node that shuts down ends its channels without a reason of their own.
   const [outage] = lost?.because ? [] : message.history.node(requeue.node).outages.at(requeue.timeUs);
   return { ...requeue, because: stale || (outage ?? lost)?.number || NO_RECORD };
@@ -164,7 +164,7 @@ const atRejection = (message: RepeatedCase): DecisionMoment => {
     because: findCauseAt(message.queue.failedAttempts, requeue.timeUs) || requeue.because,
   };
 };
-const findCauseAt = (changes: readonly DecisionMoment[], timeUs: number): number =>
+const findCauseAt = (changes: readonly DecisionMoment[], timeUs: number): RecordNumber =>
   changes.findLast((change) => change.timeUs <= timeUs)?.because ?? NO_RECORD;
 const atRedelivery = ({ again, endUs }: RepeatedCase): DecisionMoment =>
   again ?? { timeUs: endUs, because: NO_RECORD };

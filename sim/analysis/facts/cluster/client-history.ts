@@ -3,7 +3,7 @@
  * refused, channels that the broker closed, alarms that blocked it, cancelled consumers, and requests that it gave up.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import {
   clientMoved,
   clientRefused,
@@ -45,7 +45,7 @@ export interface ClientDisruption extends Span {
   /**
    * The number of the record that caused the disruption, as far as the connection could tell; `NO_RECORD` if unknown.
    */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** The disconnections that a client's `watchdog` caused. A field would show in the library's types. */

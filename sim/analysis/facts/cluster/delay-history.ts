@@ -1,7 +1,7 @@
 /** The delays that clients have asked of the delayed message plugin, and what each node did when they were over. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { delayBegan, delayEnded, delayMissed, delayOverdue } from '../../../world/records/delays.ts';
 
 /** A period in which messages that one node had delayed were due for a queue. */
@@ -10,7 +10,7 @@ interface DuePeriod {
   fromUs: number;
   untilUs: number;
   /** The record of why the node has lost them, or still had them at the end of the run; otherwise `NO_RECORD`. */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 class QueueDelays {

@@ -3,7 +3,7 @@
  * alarm. Each has a `number`, and `because` is the number of its own cause, or `NO_RECORD`.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { OutageKind, PeerLoss } from '../../../world/records/cluster.ts';
 import type { OwnerKind, Resource, RetentionReason } from '../../../world/records/resources.ts';
 import { rules } from '../../../catalog/rules/registry.ts';
@@ -13,11 +13,11 @@ import { RecordLog } from './record-log.ts';
 /** The time of a decision, and the number of the record behind it. */
 export interface DecisionMoment {
   readonly timeUs: number;
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 export interface FactBase extends DecisionMoment {
-  readonly number: number;
+  readonly number: RecordNumber;
   /** The name of the node; empty for steps of the scenario. */
   readonly node: string;
 }
@@ -75,7 +75,7 @@ export interface Leadership extends FactBase {
   readonly kind: 'leadership';
   readonly how: 'declared' | 'recovered' | 'promoted';
   /** The number of the leadership whose content this one continues; `NO_RECORD` for a new queue. */
-  readonly after: number;
+  readonly after: RecordNumber;
   /** The node of the leader that a promotion replaces; empty for other leaderships. */
   readonly former: string;
   /**
@@ -91,12 +91,12 @@ export interface Leadership extends FactBase {
    */
   readonly crashedMirror: string;
   /** The number of the forced boot in which the queue was recovered; `NO_RECORD` if there was none. */
-  readonly forced: number;
+  readonly forced: RecordNumber;
 }
 
 export interface LeaderLost extends FactBase {
   readonly kind: 'leader_lost';
-  readonly leadership: number;
+  readonly leadership: RecordNumber;
   readonly promote: string;
   readonly emptied: boolean;
 }
@@ -105,7 +105,7 @@ export interface LeaderLost extends FactBase {
 export interface ReplicaEnded extends FactBase {
   readonly kind: 'replica_ended';
   readonly how: string;
-  readonly leadership: number;
+  readonly leadership: RecordNumber;
 }
 
 /**
@@ -114,7 +114,7 @@ export interface ReplicaEnded extends FactBase {
  */
 export interface ContentErased extends FactBase {
   readonly kind: 'content_erased';
-  readonly leadership: number;
+  readonly leadership: RecordNumber;
 }
 
 /** The deletion of a queue, or the moment since which nobody can reach the queue. */
@@ -172,7 +172,7 @@ const FACTS_MAX = 100_000;
 export class FactLog {
   /** The number of the last record that was kept as a fact. */
   latest = NO_RECORD;
-  private readonly byNumber = new Map<number, Fact>();
+  private readonly byNumber = new Map<RecordNumber, Fact>();
 
   /** The records behind the facts, and all others that can be a cause. */
   readonly records: RecordLog;
@@ -191,7 +191,7 @@ export class FactLog {
 
   /** The first fact of this kind for which `holds` is true, on the chain of causes from `number` on; null if none. */
   behind<Kind extends Fact['kind']>(
-    number: number | undefined,
+    number: RecordNumber | undefined,
     kind: Kind,
     holds: (fact: FactOf<Kind>) => boolean = () => true,
   ): FactOf<Kind> | null {
@@ -203,12 +203,12 @@ export class FactLog {
   }
 
   /** The leadership with this number, and the earlier ones whose content it continues, the latest first. */
-  *lineage(number: number): IterableIterator<Leadership> {
+  *lineage(number: RecordNumber): IterableIterator<Leadership> {
     for (let fact = this.at(number); fact?.kind === 'leadership'; fact = this.at(fact.after)) yield fact;
   }
 
   /** The fields that all facts share, for the record that listeners receive now. */
-  named(timeUs: number, because: number, node?: number): FactBase {
+  named(timeUs: number, because: RecordNumber, node?: number): FactBase {
     const name = node === undefined ? '' : this.journal.text(node);
     return { number: this.journal.recordsWritten, timeUs, node: name, because };
   }
@@ -229,7 +229,7 @@ export class FactLog {
    * Keeps a fact that has no fields of its own, for the record that listeners receive now. `rule` is the index of the
    * rule that the record cites; -1 if there is none.
    */
-  add(kind: OtherFact['kind'], timeUs: number, node: number, because: number, rule = -1): OtherFact {
+  add(kind: OtherFact['kind'], timeUs: number, node: number, because: RecordNumber, rule = -1): OtherFact {
     return this.keep({ kind, rule: rules[rule]?.id ?? '', ...this.named(timeUs, because, node) });
   }
 }

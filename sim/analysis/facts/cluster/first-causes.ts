@@ -3,7 +3,7 @@
  * restart, but may do damage only because of an earlier event, such as a partition.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { podState, probeFailed } from '../../../world/records/pods.ts';
 import type { FactLog, Leadership, ReplicaEnded } from './fact.ts';
@@ -16,7 +16,7 @@ export function linkFirstCauses(
   peers: LostPeers,
   queues: QueueHistories,
 ): void {
-  const link = (explains: number, cause: { readonly number: number } | null | undefined): void =>
+  const link = (explains: RecordNumber, cause: { readonly number: RecordNumber } | null | undefined): void =>
     log.records.inferCause(explains, cause?.number ?? NO_RECORD);
 
   // Erased content is linked to the split that gave the queue two sides.
@@ -32,7 +32,7 @@ export function linkFirstCauses(
   });
 
   // A stop or kill is linked to the failed probe before it, because the node itself only sees a signal.
-  const failedProbes = new Map<number, { readonly number: number }>();
+  const failedProbes = new Map<number, { readonly number: RecordNumber }>();
   journal.on(probeFailed, ({ number, node }) => failedProbes.set(node, { number }));
   journal.on(
     podState,
@@ -43,7 +43,7 @@ export function linkFirstCauses(
   });
 
   // Forgetting a node deletes the queues that went down with it.
-  let forgetting: { readonly number: number } | undefined;
+  let forgetting: { readonly number: RecordNumber } | undefined;
   journal.on(records.memberForgotten, ({ number }) => (forgetting = { number }));
   journal.on(records.queueDeleted, ({ number, queue, why }) => {
     if (journal.text(why) !== 'forget_cluster_node') return;
@@ -60,7 +60,7 @@ export function linkFirstCauses(
 export function findSplit(
   log: FactLog,
   replica: ReplicaEnded | null,
-  leadership: number,
+  leadership: RecordNumber,
 ): Leadership | undefined {
   if (replica === null) return undefined;
   const [own, other] = [[...log.lineage(replica.leadership)], [...log.lineage(leadership)]];

@@ -7,7 +7,7 @@
  * The history grows with the events of the cluster, not with traffic.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, pickLaterRecord, type RecordNumber } from '../../../kernel/record-values.ts';
 import { requestAbandoned } from '../../../world/records/applications.ts';
 import { bulkRedelivered } from '../../../world/records/bulk.ts';
 import type { HeardRecord } from '../../../world/records/record.ts';
@@ -219,17 +219,17 @@ export class History extends FactLog {
     this.journal.on(records.exchangeLost, ({ timeUs, exchange, queue, node, because }) => {
       const cause =
         because ||
-        Math.max(this.queues.findLastGoneRecord(queue), this.removals.findUnbinding(exchange, queue));
+        pickLaterRecord(this.queues.findLastGoneRecord(queue), this.removals.findUnbinding(exchange, queue));
       this.removals.noteLostExchange(exchange, this.add('exchange_lost', timeUs, node, cause).number);
     });
     // A channel fails if it asks a former leader, even when the queue has a new one.
-    const stopped = new Map<number, number>();
+    const stopped = new Map<number, RecordNumber>();
     this.journal.on(records.memberStopped, ({ number, queue }) => stopped.set(queue, number));
     this.journal.on(records.requestRefused, ({ number, node, queue, code }) => {
       if (code !== INTERNAL_ERROR) return;
       this.records.inferCause(
         number,
-        Math.max(this.queues.findLastGoneRecord(queue), stopped.get(queue) ?? NO_RECORD),
+        pickLaterRecord(this.queues.findLastGoneRecord(queue), stopped.get(queue) ?? NO_RECORD),
       );
       // A change of metadata times out while the node cannot reach its peers.
       if (this.records.get(number)?.causes.length === 0)
@@ -238,7 +238,7 @@ export class History extends FactLog {
   }
 
   /** The record of what separates this node (an interned name) from a peer now; `NO_RECORD` if nothing does. */
-  private findSeparation(node: number): number {
+  private findSeparation(node: number): RecordNumber {
     const silence = this.waits
       .list('host', this.journal.text(node))
       .findLast(({ kind, untilUs }) => kind === 'silence' && untilUs === Infinity);
@@ -247,7 +247,7 @@ export class History extends FactLog {
 
   private watchSteps(): void {
     const { journal } = this;
-    const open = new Map<number, StepFact>();
+    const open = new Map<RecordNumber, StepFact>();
     let line = 0;
     journal.on(records.stepLocated, (located) => (line = located.line));
     journal.on(records.faultBegan, ({ timeUs, fault, label }) => {
@@ -258,7 +258,7 @@ export class History extends FactLog {
         isDrawn: line < 0,
         fromUs: timeUs,
         untilUs: Infinity,
-        ...this.named(timeUs, 0),
+        ...this.named(timeUs, NO_RECORD),
       });
       this.steps.begin(step);
       open.set(fault, step);

@@ -1,6 +1,6 @@
 /** Where shovels and federation links ran, and how they ended. */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import {
   linkCleanedUp,
   linkRefused,
@@ -43,13 +43,13 @@ export class LinkHistories {
   /** The queues from which each link has consumed. */
   readonly sources = new Map<string, Set<string>>();
   /** By the record in which a link removed upstream bindings: another node on which the same link was running. */
-  private readonly rivals = new Map<number, string>();
+  private readonly rivals = new Map<RecordNumber, string>();
 
   constructor(journal: Journal, log: FactLog, nodes: NodeHistories, waits: WaitHistory) {
     this.watchWorkers(journal, nodes);
     this.watchRivals(journal, log, nodes, waits);
     this.watchCleanUps(journal, log);
-    const refusals = new Map<number, number>();
+    const refusals = new Map<number, RecordNumber>();
     journal.on(linkRefused, ({ number, link }) => void refusals.set(link, number));
     journal.on(linkTerminated, ({ timeUs, link, node, because }) => {
       const name = journal.text(link);
@@ -77,7 +77,7 @@ export class LinkHistories {
     });
   }
 
-  findRival(unbinding: number): string | undefined {
+  findRival(unbinding: RecordNumber): string | undefined {
     return this.rivals.get(unbinding);
   }
 
@@ -132,7 +132,7 @@ export class LinkHistories {
 
   /** A starting link first deletes its internal exchange. After a clean-up, the route was missing even before that. */
   private watchCleanUps(journal: Journal, log: FactLog): void {
-    const cleanUps = new Map<number, { readonly number: number; hasRestarted: boolean }>();
+    const cleanUps = new Map<number, { readonly number: RecordNumber; hasRestarted: boolean }>();
     journal.on(linkCleanedUp, ({ number, link }) => void cleanUps.set(link, { number, hasRestarted: false }));
     journal.on(linkRunning, ({ link }) => {
       const cleanUp = cleanUps.get(link);

@@ -1,5 +1,6 @@
 /** A record of the journal as the analysis keeps it. The causes that it names are kept apart from inferred ones. */
 import type { RecordType } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { SubjectKind } from '../../../world/records/reasons.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { MessageSet } from './message-set.ts';
@@ -35,7 +36,7 @@ export class LoggedRecord {
 
   /** `type` is null for a record of which only the causes and the settings are kept. */
   constructor(
-    readonly number: number,
+    readonly number: RecordNumber,
     readonly timeUs: number,
     readonly type: RecordType | null = null,
     readonly slots: readonly number[] = NONE,

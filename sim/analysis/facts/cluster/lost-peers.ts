@@ -1,6 +1,6 @@
 /** Tracks the periods in which a node had no connection to another node. */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { nodedown, nodeup, type PeerLoss, rabbitDown, rabbitUp } from '../../../world/records/cluster.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { FactLog, LostPeer } from './fact.ts';
@@ -18,7 +18,7 @@ export class LostPeers {
     log: FactLog,
   ) {
     const text = (name: number): string => journal.text(name);
-    const rabbitDowns = new Map<string, { readonly timeUs: number; readonly number: number }>();
+    const rabbitDowns = new Map<string, { readonly timeUs: number; readonly number: RecordNumber }>();
     journal.on(rabbitDown, ({ timeUs, number, node, peer }) =>
       rabbitDowns.set(`${node} ${peer}`, { timeUs, number }),
     );
@@ -104,7 +104,7 @@ export class LostPeers {
    * The number of the record in which this node (an interned name) last lost a peer, if that was at `sinceUs` or later;
    * otherwise `NO_RECORD`. Data that was under way to the peer was lost, too.
    */
-  since(node: number, sinceUs: number): number {
+  since(node: number, sinceUs: number): RecordNumber {
     const lost = this.findLast(this.journal.text(node));
     return lost !== null && sinceUs >= 0 && lost.timeUs >= sinceUs ? lost.number : NO_RECORD;
   }
@@ -112,7 +112,7 @@ export class LostPeers {
   /**
    * The number of the loss that still separates this node (an interned name) from a peer; `NO_RECORD` if there is none.
    */
-  lasting(node: number): number {
+  lasting(node: number): RecordNumber {
     const lost = this.findLast(this.journal.text(node));
     return lost?.untilUs === Infinity ? lost.number : NO_RECORD;
   }

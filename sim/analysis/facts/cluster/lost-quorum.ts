@@ -1,4 +1,5 @@
 /** Finds when a quorum queue or a stream had no majority that clients could reach, and which members were missing. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { DecisionMoment } from './fact.ts';
 import type { History } from './history.ts';
 import type { QueueHistory } from './queue-history.ts';
@@ -14,7 +15,7 @@ export interface LostQuorum {
   /** The absence that cost the queue its majority. */
   readonly at: DecisionMoment;
   /** For each missing member, the number of the record with which its absence began. */
-  readonly causes: readonly number[];
+  readonly causes: readonly RecordNumber[];
   readonly span: Span;
 }
 
@@ -63,7 +64,7 @@ interface MemberAbsence extends Span {
   readonly node: string;
   readonly zone: string | null;
   /** The record with which it began. */
-  readonly number: number;
+  readonly number: RecordNumber;
 }
 
 function listAbsences(history: History, queue: string, node: string): readonly MemberAbsence[] {

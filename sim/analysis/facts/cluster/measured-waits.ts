@@ -1,6 +1,7 @@
 /** The waits that channels, queues, Raft members, disks and links have announced. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import {
   type MeasuredWaitEnd,
   type MeasuredWaitKind,
@@ -25,7 +26,7 @@ export interface MeasuredWait extends Span {
 
 export interface SlowSync extends Span {
   /** The step that had slowed the disk down; `NO_RECORD` if it is that slow by its settings. */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** The owner under which waits are listed. */

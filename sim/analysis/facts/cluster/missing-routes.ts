@@ -1,7 +1,7 @@
 /** Finds what removed the route of an unroutable publish, dead letter or reply. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, pickLaterRecord, type RecordNumber } from '../../../kernel/record-values.ts';
 import { consumerStarted } from '../../../world/records/cluster.ts';
 import {
   deadLetterHeld,
@@ -58,14 +58,14 @@ export class MissingRoutes {
    * The number of the record since which the exchange does not lead to the queue; `NO_RECORD` if there is none. Both
    * are interned names. `wasBound` is false if the node may only not have heard of the binding yet.
    */
-  findLoss(exchange: number, queue: number, wasBound = true): number {
+  findLoss(exchange: number, queue: number, wasBound = true): RecordNumber {
     const { journal, queues, removals } = this;
     // A queue that is declared again does not get back the bindings that were deleted with it.
     const hadBinding = wasBound && journal.text(exchange) !== '' && journal.text(queue) !== '';
     const deletion = hadBinding ? queues.get(journal.text(queue)).findDeletion(Infinity) : undefined;
     return (
       queues.findGoneRecord(queue) ||
-      Math.max(removals.findUnbinding(exchange, queue), deletion?.number ?? NO_RECORD)
+      pickLaterRecord(removals.findUnbinding(exchange, queue), deletion?.number ?? NO_RECORD)
     );
   }
 

@@ -3,7 +3,7 @@
  * records that cannot name their cause, because the process that writes them does not know it.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { partitionsListed } from '../../../world/records/announcements.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { FactLog, LostPeer, OutageFact } from './fact.ts';
@@ -22,7 +22,7 @@ export interface AutohealRound {
   readonly winner: string;
   readonly losers: readonly string[];
   /** The number of the record in which it was aborted; `NO_RECORD` if it was not. */
-  abortRecordNumber: number;
+  abortRecordNumber: RecordNumber;
 }
 
 /** A node has lost a peer that a third node, the witness, can still reach. */
@@ -47,8 +47,8 @@ export class PartitionHistory {
   /** The latest request to start autoheal; null if no node made one. */
   request: { readonly timeUs: number; readonly node: string; readonly leader: string } | null = null;
   /** The pauses that followed the detection of a partial partition, by the number of their record. */
-  private readonly partialPauses = new Set<number>();
-  private readonly roundsOfRestarts = new Map<number, AutohealRound>();
+  private readonly partialPauses = new Set<RecordNumber>();
+  private readonly roundsOfRestarts = new Map<RecordNumber, AutohealRound>();
 
   constructor(
     private readonly journal: Journal,
@@ -111,7 +111,7 @@ export class PartitionHistory {
 
   private watchAutoheal(): void {
     const { journal, log, nodes, rounds } = this;
-    const linkToPartitions = (number: number, names: readonly string[]): void => {
+    const linkToPartitions = (number: RecordNumber, names: readonly string[]): void => {
       for (const name of names)
         log.records.inferCause(number, nodes.get(name).partition?.number ?? NO_RECORD);
     };

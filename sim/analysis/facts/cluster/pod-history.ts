@@ -1,7 +1,7 @@
 /** The history of pods: their states, the pod for which the StatefulSet controller waits, and what probes did. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { waitingForTables } from '../../../world/records/cluster.ts';
 import * as records from '../../../world/records/pods.ts';
 import { type Span, Spans, StateSpans } from './spans.ts';
@@ -22,7 +22,7 @@ export interface PodHistory {
   /** Time since which the pod has not been ready; null while it is ready. */
   troubledSinceUs: number | null;
   /** The number of the record behind the pod's latest change of state that had a recorded cause. */
-  because: number;
+  because: RecordNumber;
   /** Number of containers that a startup or liveness probe has ended since the pod was last ready. */
   readonly killedBy: { startup: number; liveness: number };
   /** The machine with the volume for which the pod waits; null if the pod waits for none. */
@@ -35,14 +35,14 @@ export interface PodHistory {
 export interface ZonePartition {
   readonly node: string;
   readonly zone: string;
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** The controller waited for this pod to become ready. */
 interface PodWait extends Span {
   readonly node: string;
   /** The `because` of the awaited pod when the wait began. */
-  readonly because: number;
+  readonly because: RecordNumber;
   /** Another pod did not exist meanwhile. */
   withholdsPods: boolean;
   awaitsTables: boolean;
@@ -59,7 +59,7 @@ export class PodHistories {
   /** True: no pod is ready, and so none has a name that others could look up (KB-9). */
   areNameless = false;
   /** The records of the steps whose rolling update has replaced a pod. */
-  readonly rollouts = new Set<number>();
+  readonly rollouts = new Set<RecordNumber>();
 
   constructor(journal: Journal) {
     const getPod = (name: number): PodHistory => this.get(journal.text(name));

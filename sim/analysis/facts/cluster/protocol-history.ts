@@ -2,6 +2,7 @@
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { consumerStarted } from '../../../world/records/cluster.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import * as records from '../../../world/records/protocols.ts';
 import type { DecisionMoment } from './fact.ts';
 
@@ -17,7 +18,7 @@ export interface QueueSession {
 }
 
 export interface DiscardMoment extends DecisionMoment {
-  readonly record: number;
+  readonly record: RecordNumber;
 }
 
 export class ProtocolHistory {

@@ -8,7 +8,7 @@
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { teardownBegan } from '../../../world/records/announcements.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { linkRouted, linkRunning, linkTerminated } from '../../../world/records/links.ts';
@@ -120,7 +120,7 @@ export class QueueHistories implements QueueLookup {
    * Returns the number of the record that explains why the queue is missing now: it is gone, other nodes cannot reach
    * its leader, or an import left it out. Returns `NO_RECORD` if there is none. `queue` is an interned name.
    */
-  findGoneRecord(queue: number): number {
+  findGoneRecord(queue: number): RecordNumber {
     const history = this.byName.get(this.journal.text(queue));
     return (history?.gone ?? history?.lostSight ?? history?.notImported)?.number ?? NO_RECORD;
   }
@@ -129,12 +129,12 @@ export class QueueHistories implements QueueLookup {
    * Returns the number of the record with which the queue was last gone, even if it is back; `NO_RECORD` if it never
    * was.
    */
-  findLastGoneRecord(queue: number): number {
+  findLastGoneRecord(queue: number): RecordNumber {
     return this.byName.get(this.journal.text(queue))?.lastGone?.number ?? NO_RECORD;
   }
 
   /** Finds a queue that is gone because of the record with this number; null if there is none. */
-  goneThrough(because: number): QueueHistory | null {
+  goneThrough(because: RecordNumber): QueueHistory | null {
     return [...this.byName.values()].find(({ gone }) => gone?.because === because) ?? null;
   }
 
@@ -142,7 +142,7 @@ export class QueueHistories implements QueueLookup {
    * The number of the record by which this node took over the queue (both are interned names); `NO_RECORD` if the node
    * has led the queue since its declaration, or never led it.
    */
-  findTakeover(queue: number, node: number): number {
+  findTakeover(queue: number, node: number): RecordNumber {
     const leadership = this.byName.get(this.journal.text(queue))?.leaderships.get(this.journal.text(node));
     return leadership === undefined || leadership.how === 'declared' ? NO_RECORD : leadership.number;
   }
@@ -203,9 +203,9 @@ export class QueueHistories implements QueueLookup {
     { gone, leaderships, replicas }: QueueHistory,
     winner: string,
     former: string,
-  ): number {
+  ): RecordNumber {
     if (gone !== null) return gone.number;
-    const findSeparation = (node: string): number | undefined => {
+    const findSeparation = (node: string): RecordNumber | undefined => {
       const silence = this.waits.listFor('host', node, former).at(-1);
       if (silence?.kind === 'silence' && silence.untilUs === Infinity)
         return silence.record.causes[0]?.number;
@@ -256,7 +256,7 @@ export class QueueHistories implements QueueLookup {
     const { journal } = this;
     const text = (name: number): string => journal.text(name);
     journal.on(records.queueDeclared, ({ timeUs, queue, node, type, durable }) => {
-      this.beginLeadership(queue, { how: 'declared', ...this.log.named(timeUs, 0, node) });
+      this.beginLeadership(queue, { how: 'declared', ...this.log.named(timeUs, NO_RECORD, node) });
       const history = this.get(text(queue));
       history.type = text(type) as QueueTypeName;
       history.durable = durable;
@@ -344,7 +344,7 @@ export class QueueHistories implements QueueLookup {
       queue: number,
       node: number,
       why: string,
-      because: number,
+      because: RecordNumber,
     ): QueueGone => {
       const history = getQueue(queue);
       history.lastGone = this.log.keep({

@@ -1,5 +1,5 @@
 /** The history of one queue: its state during the run, and the records that explain it. */
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueTypeName } from '../../../world/records/queue-types.ts';
 import type { Leadership, DecisionMoment, OtherFact, QueueGone, ReplicaEnded } from './fact.ts';
 import { QueueMembers } from './members.ts';
@@ -22,11 +22,11 @@ export interface QueueOutage extends Span {
 /** A leader copied its messages to mirrors. */
 export interface Synchronisation extends Span {
   /** The number of the record with which it began. */
-  readonly record: number;
+  readonly record: RecordNumber;
   /** The node of the leader. */
   readonly node: string;
   /** The record of the alarm or the limit that last held it up; `NO_RECORD` if none did. */
-  obstacle: number;
+  obstacle: RecordNumber;
   /** The leader sent all messages. Otherwise the synchronisation lasts, was cancelled, or ended with its leader. */
   isFinished: boolean;
   /** The mirrors that have not received all messages yet. The synchronisation ends with the last of them. */
@@ -111,7 +111,7 @@ export class QueueHistory {
    * For each record of a requeue, the workloads that had held the messages. Only kept if workloads compete for the
    * queue.
    */
-  readonly requeuedFrom = new Map<number, Set<string>>();
+  readonly requeuedFrom = new Map<RecordNumber, Set<string>>();
   /** The record since which the queue was forced to go on with a single member; null if there is none. */
   forcedToOne: OtherFact | null = null;
   /** The record since which the stream cannot choose a writer; null if there is none. */

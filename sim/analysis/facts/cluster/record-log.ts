@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Heard } from '../../../kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import * as applications from '../../../world/records/applications.ts';
 import * as cluster from '../../../world/records/cluster.ts';
 import { delayStranded } from '../../../world/records/delays.ts';
@@ -80,11 +80,11 @@ const SERIES_TYPES: readonly RecordType[] = [
 ];
 
 export class RecordLog {
-  private readonly recent = new Map<number, LoggedRecord>();
-  private readonly pinned = new Map<number, LoggedRecord>();
+  private readonly recent = new Map<RecordNumber, LoggedRecord>();
+  private readonly pinned = new Map<RecordNumber, LoggedRecord>();
   private readonly series = new Map<RecordType, Map<string, LoggedRecord>>();
   /** The latest record of each type of series, with the entry that counts it. */
-  private readonly latestInSeries: { number: number; entry: LoggedRecord | null }[] = [];
+  private readonly latestInSeries: { number: RecordNumber; entry: LoggedRecord | null }[] = [];
 
   /** Subscribes to the journal, before every listener that asks about the present record. */
   constructor(private readonly journal: Journal) {
@@ -127,7 +127,7 @@ export class RecordLog {
   }
 
   /** Keeps the record that listeners receive now until `unpin`. `because` may be an inferred cause. */
-  pin(timeUs: number, because: number): number {
+  pin(timeUs: number, because: RecordNumber): RecordNumber {
     const number = this.journal.recordsWritten;
     const entry = this.pinned.get(number) ?? this.recent.get(number) ?? new LoggedRecord(number, timeUs);
     this.pinned.set(number, entry);
@@ -135,12 +135,12 @@ export class RecordLog {
     return number;
   }
 
-  unpin(number: number): void {
+  unpin(number: RecordNumber): void {
     this.pinned.delete(number);
   }
 
   /** Gives a record a cause that the journal does not name. */
-  inferCause(explains: number, because: number): void {
+  inferCause(explains: RecordNumber, because: RecordNumber): void {
     this.get(explains)?.addInferred(this.get(because));
   }
 
@@ -157,13 +157,13 @@ export class RecordLog {
     return texts as RecordTexts<Fields>;
   }
 
-  private findInSeries(number: number): LoggedRecord | null {
+  private findInSeries(number: RecordNumber): LoggedRecord | null {
     return this.latestInSeries.find((latest) => latest.number === number)?.entry ?? null;
   }
 
   private createEntry(type: RecordType, record: Heard): LoggedRecord {
     const { number, timeUs, slots, because, ended } = record as Heard &
-      Partial<Record<'because' | 'ended', number>>;
+      Partial<Record<'because' | 'ended', RecordNumber>>;
     const entry = new LoggedRecord(number, timeUs, type, slots);
     entry.addRecorded(this.get(because ?? ended ?? NO_RECORD));
     return entry;
@@ -178,7 +178,7 @@ export class RecordLog {
 
   private watchSeries(type: RecordType): void {
     const entries = getOrInsert(this.series, type, () => new Map<string, LoggedRecord>());
-    const latest: (typeof this.latestInSeries)[number] = { number: 0, entry: null };
+    const latest: (typeof this.latestInSeries)[number] = { number: NO_RECORD, entry: null };
     this.latestInSeries.push(latest);
     const areCompared = type.fields.flatMap((field) => (field.type === 'message' ? [false, false] : true));
     const compared = areCompared.flatMap((isCompared, slot) => (isCompared ? slot : []));

@@ -2,7 +2,7 @@
  * Tracks who last asked to remove the messages or the bindings of a queue. Names are the journal's interned numbers.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, pickLaterRecord, type RecordNumber } from '../../../kernel/record-values.ts';
 import { bindingRemoved, purgeRequested } from '../../../world/records/cluster.ts';
 import { linkUnbinding } from '../../../world/records/links.ts';
 import type { LoggedRecord, RecordLog } from './record-log.ts';
@@ -19,13 +19,13 @@ export class Removals {
   /** The bindings of queues that steps have removed. These names are texts. */
   readonly unbindings: Unbinding[] = [];
   private readonly purges = new Map<number, LoggedRecord | null>();
-  private readonly unbindingsOfQueues = new Map<number, number>();
-  private readonly unbindingsOfExchanges = new Map<number, number>();
+  private readonly unbindingsOfQueues = new Map<number, RecordNumber>();
+  private readonly unbindingsOfExchanges = new Map<number, RecordNumber>();
 
   constructor(journal: Journal, records: RecordLog) {
     journal.on(purgeRequested, ({ queue, because }) => this.purges.set(queue, records.get(because)));
-    const keep = (latest: Map<number, number>, name: number, timeUs: number): void => {
-      latest.set(name, records.pin(timeUs, 0));
+    const keep = (latest: Map<number, RecordNumber>, name: number, timeUs: number): void => {
+      latest.set(name, records.pin(timeUs, NO_RECORD));
     };
     journal.on(linkUnbinding, ({ timeUs, queue }) => keep(this.unbindingsOfQueues, queue, timeUs));
     journal.on(bindingRemoved, ({ number, timeUs, exchange, queue, because }) => {
@@ -44,7 +44,7 @@ export class Removals {
     });
   }
 
-  noteLostExchange(exchange: number, record: number): void {
+  noteLostExchange(exchange: number, record: RecordNumber): void {
     this.unbindingsOfExchanges.set(exchange, record);
   }
 
@@ -57,8 +57,8 @@ export class Removals {
    * The number of the latest record that took a route from the exchange to the queue away; `NO_RECORD` if there is
    * none.
    */
-  findUnbinding(exchange: number, queue: number): number {
-    return Math.max(
+  findUnbinding(exchange: number, queue: number): RecordNumber {
+    return pickLaterRecord(
       this.unbindingsOfQueues.get(queue) ?? NO_RECORD,
       this.unbindingsOfExchanges.get(exchange) ?? NO_RECORD,
     );

@@ -3,6 +3,7 @@
  * list of mirrors. A node counts as the mirror of the leader that it follows, even if the other leader still counts on
  * it, or has removed it.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { ObservedQueueState } from '../../../world/records/observation.ts';
 import type { QueueTypeName } from '../../../world/records/queue-types.ts';
 import { type Span, Spans, StateSpans } from './spans.ts';
@@ -51,7 +52,7 @@ export class Replicas {
   private led: readonly string[] = [];
   private readonly following = new Map<string, MirrorStatus>();
   /** By the record that added each. The newest mirror on a node stands for it. */
-  private readonly running = new Map<number, RunningMirror>();
+  private readonly running = new Map<RecordNumber, RunningMirror>();
   /** The members of a quorum queue whose nodes are down. */
   private readonly away = new Set<string>();
 
@@ -113,11 +114,11 @@ export class Replicas {
     this.change(timeUs, () => this.following.set(node, { leader, synchronised }));
   }
 
-  changeMirror(timeUs: number, id: number, mirror: RunningMirror): void {
+  changeMirror(timeUs: number, id: RecordNumber, mirror: RunningMirror): void {
     this.change(timeUs, () => this.running.set(id, mirror));
   }
 
-  endMirror(timeUs: number, id: number, node: string): void {
+  endMirror(timeUs: number, id: RecordNumber, node: string): void {
     this.running.delete(id);
     this.change(timeUs, () => this.following.delete(node));
   }

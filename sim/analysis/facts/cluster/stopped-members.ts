@@ -1,6 +1,7 @@
 /** The members of quorum queues that a step stopped on a running node, as maintenance mode does. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { HeardRecord } from '../../../world/records/record.ts';
 import type { FactLog } from './fact.ts';
@@ -10,7 +11,7 @@ const STOPS_MAX = 100;
 
 /** The period until a stopped member leads or follows again. `number` identifies the record of the stop. */
 interface MemberStop extends Span {
-  readonly number: number;
+  readonly number: RecordNumber;
 }
 
 export class StoppedMembers {

@@ -1,6 +1,7 @@
 /** The waits that clients, connections and links have recorded. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import {
   type SilenceEnd,
   silenceEnded,
@@ -23,13 +24,13 @@ export interface RecordedWait extends Span {
   readonly record: LoggedRecord;
   readonly subject: string;
   /** For a silence that has ended: how, and the record for which the other side closed the connection. */
-  ending?: { readonly how: SilenceEnd; readonly because: number };
+  ending?: { readonly how: SilenceEnd; readonly because: RecordNumber };
 }
 
 export class WaitHistory {
   /** By subject, and by what it waits for. */
   private readonly bySubject = new Map<string, Map<string, RecordedWait[]>>();
-  private readonly open = new Map<number, RecordedWait>();
+  private readonly open = new Map<RecordNumber, RecordedWait>();
   /** The silences that a heartbeat or net tick timeout has ended, in that order. */
   readonly timedOut = new Spans<RecordedWait>();
   /** By client: the moments at which its watchdog dropped its connection. */

@@ -2,7 +2,7 @@
  * Notes the events that can stall a queue or make it lose messages, so that later waits and losses can be explained.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import * as records from '../../../world/records/cluster.ts';
 import { answeredStale, handlerFailed } from '../../../world/records/applications.ts';
 import { nacked, rejectSent } from '../../../world/records/messages.ts';
@@ -95,7 +95,9 @@ export function watchRareEvents(journal: Journal, queues: QueueLookup, log: Fact
   journal.on(handlerFailed, (record) => noteCause(getQueue(record.queue).failedAttempts, record));
   // A service also fails an attempt if the broker nacks its output: the rejection is then the next record.
   const findRefusingQueue = watchRefusingQueues(journal);
-  let lastNack: { number: number; workload: number; because: number; target: number | undefined } | undefined;
+  let lastNack:
+    | { number: RecordNumber; workload: number; because: RecordNumber; target: number | undefined }
+    | undefined;
   journal.on(nacked, ({ number, workload, because }) => {
     lastNack = { number, workload, because, target: findRefusingQueue() };
   });

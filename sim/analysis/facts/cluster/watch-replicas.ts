@@ -60,8 +60,8 @@ export function watchReplicaRoles(journal: Journal, queues: QueueLookup, nodes: 
     }),
   );
   let endOfMirror = NO_RECORD;
-  journal.on(mirrorEnded, ({ timeUs, number, queue, node, explains }) => {
-    endOfMirror = number + 1;
+  journal.on(mirrorEnded, ({ timeUs, queue, node, explains }) => {
+    endOfMirror = journal.nextRecord;
     getReplicas(queue).endMirror(timeUs, explains, text(node));
   });
   // A writer that the coordinator stops for a new epoch leaves no record.

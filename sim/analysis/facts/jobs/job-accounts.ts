@@ -3,6 +3,7 @@
  * copies. A message that is processed at its first delivery costs two bits.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { Accounts, CopyAccount, PublisherAccount, QueueAccount } from '../messages/accounts.ts';
 import { NO_DECISION } from '../messages/decisions.ts';
 import { clearFlags, hasAllFlags, hasFlag } from '../messages/flags.ts';
@@ -92,7 +93,7 @@ export interface JobMark {
     | 'unreachable';
   readonly timeUs: number;
   /** The number of the first such record in the journal. */
-  readonly record: number;
+  readonly record: RecordNumber;
   /** What that record names as its cause. */
   readonly cause?: LoggedRecord | null;
   /** For `repeated`: the decision by which the queue handed the copy out again; `NO_DECISION` if there is none. */

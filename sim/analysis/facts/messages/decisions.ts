@@ -13,7 +13,7 @@
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import { rules } from '../../../catalog/rules/registry.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { FactLog } from '../cluster/fact.ts';
 
 /** Kinds of decisions, named after their records. `taken_again`: `copy_taken` of a copy that was delivered before. */
@@ -77,16 +77,16 @@ export interface Decision extends DecisionDetails {
   readonly index: number;
   readonly kind: DecisionKind;
   /** The number of the first of its records. */
-  readonly record: number;
+  readonly record: RecordNumber;
   readonly timeUs: number;
   readonly node: string;
   readonly queue: string;
   /** The rule that the record cites; null if there is none. */
   readonly rule: string | null;
   /** The number of the record that caused this one, as named or inferred; `NO_RECORD` if there is none. */
-  readonly because: number;
+  readonly because: RecordNumber;
   /** `because` for the kinds whose record names it; `NO_RECORD` if the ledger may have inferred it. */
-  readonly recordedBecause: number;
+  readonly recordedBecause: RecordNumber;
   /**
    * For `taken_again`, `basis` is the decision that requeued the copy (null if there is none), and `state` has bits of
    * `Again`. For `jumped`, `state` is 1 for a jump forward and 0 for a jump back. For `published_again`, it is 1 after
@@ -136,7 +136,7 @@ interface Decided {
   readonly node?: number;
   readonly queue?: number;
   readonly rule?: number;
-  readonly because?: number;
+  readonly because?: RecordNumber;
   /** All records of one kind give the same details in the same order. */
   readonly details?: { readonly [Name in keyof DecisionDetails]?: number };
   readonly basis?: number;
@@ -201,7 +201,7 @@ export class Decisions {
       this.list.push({
         index: this.list.length + 1,
         kind,
-        record: this.history.records.pin(timeUs, 0),
+        record: this.history.records.pin(timeUs, NO_RECORD),
         timeUs,
         node: this.name(node),
         queue: this.name(queue),

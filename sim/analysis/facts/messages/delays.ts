@@ -4,7 +4,7 @@
  * decision says what became of it.
  */
 import type { Journal } from '../../../kernel/journal.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import * as records from '../../../world/records/delays.ts';
 import type { HeardRecord } from '../../../world/records/record.ts';
 import type { History } from '../cluster/history.ts';
@@ -17,12 +17,12 @@ type DelayRecord = HeardRecord<'message queue node exchange rule'>;
 
 /** Subscribe after `watchPublishing`. */
 export function watchDelays(journal: Journal, accounts: Accounts, history: History): void {
-  const decide = (kind: DecisionKind, record: DelayRecord, because: number): number => {
+  const decide = (kind: DecisionKind, record: DelayRecord, because: RecordNumber): number => {
     const { timeUs, node, queue, rule, exchange } = record;
     return accounts.decisions.add(kind, { timeUs, node, queue, rule, because, details: { exchange } });
   };
 
-  const addUnroutedCopy = (kind: DecisionKind, record: DelayRecord, because: number): void => {
+  const addUnroutedCopy = (kind: DecisionKind, record: DelayRecord, because: RecordNumber): void => {
     const { sequence, queue } = record;
     const publisher = accounts.publisher(record.publisher, sequence, kind);
     if (journal.text(queue) === '') return publisher.ends.set(sequence, decide(kind, record, because));

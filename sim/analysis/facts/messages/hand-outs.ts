@@ -1,6 +1,7 @@
 /** Tracks which consumer has a message, from when the queue delivers it until the leader removes it. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { handlerInterrupted } from '../../../world/records/applications.ts';
 import { copyAddressed, copyRequeued } from '../../../world/records/messages.ts';
 import type { Accounts, CopyAccount } from './accounts.ts';
@@ -12,7 +13,7 @@ interface HandOut {
   /** With automatic acknowledgement: the two ends of the consumer's connection, as interned names. */
   readonly details?: { readonly consumerHost: number; readonly consumerNode: number };
   /** The record of what interrupted the handler of this very message. */
-  readonly interruption?: number;
+  readonly interruption?: RecordNumber;
 }
 
 export class HandOuts {

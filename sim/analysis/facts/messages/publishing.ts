@@ -1,7 +1,7 @@
 /** Accounts of publishes: written, confirmed, refused, returned, routed, dropped on the way. */
 import type { Journal } from '../../../kernel/journal.ts';
 import { fail } from '../../../kernel/invariant.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import {
   connectionLost,
   requestRefused,
@@ -81,11 +81,11 @@ function watchAttempts(journal: Journal, accounts: Accounts, history: History): 
   });
 
   /** The cause of each publisher's last nack. */
-  const lastNacks = new Map<number, number>();
+  const lastNacks = new Map<number, RecordNumber>();
   journal.on(nacked, ({ publisher, because }) => lastNacks.set(publisher, because));
 
   let timedOutRecord = NO_RECORD;
-  journal.on(confirmTimedOut, () => (timedOutRecord = journal.recordsWritten + 1));
+  journal.on(confirmTimedOut, () => (timedOutRecord = journal.nextRecord));
 
   journal.on(publishRepeated, ({ timeUs, publisher: name, sequence, because }) => {
     const state = Number(journal.recordsWritten === timedOutRecord);
@@ -294,7 +294,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
   });
 
   /** The record behind the deletion of each exchange that kept its bucket. */
-  const deletedBy = new Map<number, number>();
+  const deletedBy = new Map<number, RecordNumber>();
   journal.on(staleBucketLeft, ({ exchange, because }) => {
     deletedBy.set(exchange, because);
   });
@@ -324,7 +324,7 @@ function watchLossesInFlight(journal: Journal, accounts: Accounts, history: Hist
   });
 
   // A channel drops what follows the request for which it is closed (BRK-8).
-  const refusals = new Map<number, number>();
+  const refusals = new Map<number, RecordNumber>();
   journal.on(requestRefused, ({ number, node }) => refusals.set(node, number));
 
   const findRefusingQueue = watchRefusingQueues(journal);

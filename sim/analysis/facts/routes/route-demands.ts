@@ -3,7 +3,7 @@
  * process anything, and a publisher that has handed over to another need not get a message through.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
-import { NO_RECORD } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import { findActionZone } from '../../../scenario/chaos/action-nodes.ts';
 import { getVerb } from '../../../scenario/chaos/verbs.ts';
@@ -35,7 +35,7 @@ export interface QueueReader {
 /** The record that took a queue or its binding away from a sender. */
 export interface LostRoute {
   readonly exchange: string;
-  readonly loss: number;
+  readonly loss: RecordNumber;
   readonly timeUs: number;
 }
 
@@ -176,7 +176,7 @@ export class RouteDemands {
     );
   }
 
-  private isDeliberate(record: number): boolean {
+  private isDeliberate(record: RecordNumber): boolean {
     const step = this.run.history.behind(record, 'step');
     const action = step ? this.run.rowsOfSteps.get(step.number)?.action : undefined;
     return action !== undefined && getVerb(action).purpose(action) === 'change';

@@ -2,6 +2,7 @@
  * Notes when a message last passed each part of its route. With `shop → orders → billing → invoices`, "shop"
  * and the service "billing" are senders, and each has one leg. `judge-routes.ts` reads these times.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
 import type { Workload } from '../../../scenario/model.ts';
@@ -59,7 +60,7 @@ export class RouteWatch {
   /** By queue: the workloads that have subscribed to it. */
   readonly subscribers = new Map<number, Set<string>>();
   /** By link, unless it runs: the record that ended it. */
-  readonly linkEndings = new Map<number, number>();
+  readonly linkEndings = new Map<number, RecordNumber>();
   readonly links = new Set<number>();
   /** By the journal's number for a client. Null if it is no sender. */
   private readonly sendersById: (RouteSender | null | undefined)[] = [];

@@ -3,6 +3,7 @@
  * begins when the cluster is at rest and two windows of traffic agree, and ends shortly before the next known step or
  * limit. Any other event during it is a surprise: it spoils the run, which is repeated with that moment kept exact.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { RecordType } from '../../../kernel/record-type.ts';
 import { Priority, type Simulation } from '../../../kernel/virtual-clock.ts';
 import type { ChaosRow, Scenario } from '../../../scenario/model.ts';
@@ -91,7 +92,7 @@ export interface FastForwardParts {
   readonly clients: readonly Client[];
   readonly schedule: Schedule;
   readonly backlogs: StartingBacklogs;
-  readonly rowsOfSteps: ReadonlyMap<number, ChaosRow>;
+  readonly rowsOfSteps: ReadonlyMap<RecordNumber, ChaosRow>;
 }
 
 export class FastForward {
@@ -103,7 +104,7 @@ export class FastForward {
   private readonly consumers: readonly { readonly client: Consumer; readonly spec: ConsumerSpec }[];
   private readonly periods: BulkPeriod[] = [];
   private readonly exactUs = new Map<string, number>();
-  private readonly openSteps = new Map<number, string>();
+  private readonly openSteps = new Map<RecordNumber, string>();
   private readonly obstacle: string | null;
   private readonly hasIdleTimeout: boolean;
   private meter!: TrafficMeter;

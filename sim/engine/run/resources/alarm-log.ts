@@ -1,6 +1,7 @@
 /** The alarms of a run as the result lists them, each with its cause. */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Simulation } from '../../../kernel/virtual-clock.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { bulkPublished } from '../../../world/records/bulk.ts';
 import { alarmCleared, alarmSet, nodeState } from '../../../world/records/cluster.ts';
 import type { AlarmMetrics } from '../../../world/records/resource-metrics.ts';
@@ -20,7 +21,7 @@ export class AlarmLog {
 
   /** `publishedSingly` returns the number of messages that were published outside bulk periods. */
   constructor({ journal }: Simulation, publishedSingly: () => number) {
-    let explained = 0;
+    let explained = NO_RECORD;
     journal.on(bulkPublished, ({ elapsedUs, messages }) => {
       if (elapsedUs > 0) this.bulkMessages += messages;
     });

@@ -2,6 +2,7 @@
  * Decides whether a run has become quiet: nothing is under way that could still change its outcome. A lasting state,
  * such as a node that nobody starts or a partition that nothing heals, is quiet. Looking does not change the run.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { Network } from '../../../world/network/network.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import {
@@ -61,9 +62,9 @@ export class QuietWatch {
   /** Nodes that autoheal has begun to restart. */
   private readonly losers = new Set<string>();
   /** The hosts that hear nothing from a peer, by the record of their wait. */
-  private readonly silences = new Map<number, string>();
+  private readonly silences = new Map<RecordNumber, string>();
   /** When each wait of a quorum queue's member began, by its record. */
-  private readonly memberWaits = new Map<number, number>();
+  private readonly memberWaits = new Map<RecordNumber, number>();
   /** The time within which a silent connection is either given up or works again. */
   private readonly detectionUs: number;
 

@@ -4,6 +4,7 @@
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Journal } from '../../../kernel/journal.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { ConsumeOptions } from '../../../clients/workload-options.ts';
 import { failureHandled, handlerFailed } from '../../../world/records/applications.ts';
 import type { Workload } from '../../../scenario/model.ts';
@@ -37,7 +38,7 @@ export class RetryWatch {
       const spec = findConsumer(workload);
       if (spec === undefined) return;
       const queue = journal.text(id);
-      if (!poison && because === 0 && healsByItself(spec)) return this.noteRetry(queue, timeUs);
+      if (!poison && because === NO_RECORD && healsByItself(spec)) return this.noteRetry(queue, timeUs);
       const allowed = this.countAllowedAttempts(spec, queue);
       if (allowed === Infinity) {
         if (poison) this.isBounded.set(queue, false);

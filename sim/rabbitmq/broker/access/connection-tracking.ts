@@ -4,6 +4,7 @@
  * answers.
  */
 import { inTurn } from '../../../kernel/callbacks.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { TaskProcess } from '../../../world/erlang/task-process.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { Vm } from '../../../world/erlang/vm.ts';
@@ -18,11 +19,11 @@ export interface ConnectionTracking {
   count(what: TrackedCountKind, name: string): number;
   /**
    * Closes the connections to a virtual host or of a user, or all. Clients are told the reason, and answer in their own
-   * time (BRK-56). `because` is the record of the step that causes this, or 0.
+   * time (BRK-56). `because` is the record of the step that causes this, or `NO_RECORD`.
    */
-  closeConnections(explanation: string, because: number, of?: 'vhost' | 'user', name?: string): void;
+  closeConnections(explanation: string, because: RecordNumber, of?: 'vhost' | 'user', name?: string): void;
   /** A function for each open connection to a virtual host, or to any, that closes it in the same way. */
-  listClosers(vhost: string | null): readonly ((explanation: string, because: number) => void)[];
+  listClosers(vhost: string | null): readonly ((explanation: string, because: RecordNumber) => void)[];
 }
 
 /** The registered process that knows the connections of its node. */

@@ -9,6 +9,7 @@ import type { Vm } from '../../../world/erlang/vm.ts';
 import { alarmCleared, alarmSet } from '../../../world/records/cluster.ts';
 import type { Resource } from '../../../world/records/resources.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, pickEarliestRecord, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { ConserveResources } from '../channel-messages.ts';
 import type { NodeContext } from '../node-context.ts';
 import { cite, type CitedSettings } from '../../../world/records/reasons.ts';
@@ -24,8 +25,8 @@ interface RemoteAlarm extends Message {
   readonly type: 'remote_alarm';
   readonly node: string;
   readonly resource: Resource;
-  /** The record of the alarm; 0 if it has cleared. */
-  readonly alarm: number;
+  /** The record of the alarm; `NO_RECORD` if it has cleared. */
+  readonly alarm: RecordNumber;
 }
 
 /** Asks a node for its alarms. */
@@ -37,7 +38,7 @@ type AlarmMessage = RemoteAlarm | AlarmRegistration;
 
 export class Alarms extends ErlangProcess<AlarmMessage> {
   /** The records of the alarms of each node. */
-  private readonly alarmed = new Map<string, Map<Resource, number>>();
+  private readonly alarmed = new Map<string, Map<Resource, RecordNumber>>();
   private readonly connections = new Set<Pid<ConserveResources>>();
   /** The peers that the node monitor has seen come up. After a partition, Mnesia may not list them as running. */
   private readonly peers = new Set<string>();
@@ -69,16 +70,16 @@ export class Alarms extends ErlangProcess<AlarmMessage> {
     );
   }
 
-  /** The record of the oldest alarm that this node knows; 0 if there is none. */
-  get oldest(): number {
+  /** The record of the oldest alarm that this node knows; `NO_RECORD` if there is none. */
+  get oldest(): RecordNumber {
     const alarms = [...this.alarmed.values()].flatMap((resources) => [...resources.values()]);
-    return alarms.length === 0 ? 0 : Math.min(...alarms);
+    return pickEarliestRecord(alarms);
   }
 
   /** The same among the alarms for one resource. */
-  findOldest(resource: Resource): number {
+  findOldest(resource: Resource): RecordNumber {
     const alarms = [...this.alarmed.values()].flatMap((resources) => resources.get(resource) ?? []);
-    return alarms.length === 0 ? 0 : Math.min(...alarms);
+    return pickEarliestRecord(alarms);
   }
 
   /** Returns whether this node itself has an alarm for the resource. */
@@ -87,13 +88,13 @@ export class Alarms extends ErlangProcess<AlarmMessage> {
   }
 
   /** Sets or clears an alarm of this node. Called by the node's own resource monitors. */
-  change(resource: Resource, isSet: boolean, because = 0, limit: CitedSettings = {}): void {
+  change(resource: Resource, isSet: boolean, because = NO_RECORD, limit: CitedSettings = {}): void {
     const { context } = this;
     if (this.isSet(resource) === isSet) return;
     this.vm.markRule(BRK_44);
     const { journal } = this.vm.simulation;
     const [nodeId, resourceId] = [context.intern(context.node), context.intern(resource)];
-    let alarm = 0;
+    let alarm = NO_RECORD;
     if (isSet)
       alarm = cite(
         journal,
@@ -120,7 +121,7 @@ export class Alarms extends ErlangProcess<AlarmMessage> {
 
   nodeDown(node: string): void {
     this.peers.delete(node);
-    for (const [resource] of [...(this.alarmed.get(node) ?? [])]) this.note(node, resource, 0);
+    for (const [resource] of [...(this.alarmed.get(node) ?? [])]) this.note(node, resource, NO_RECORD);
   }
 
   protected handleMessage(message: AlarmMessage): void {
@@ -133,14 +134,14 @@ export class Alarms extends ErlangProcess<AlarmMessage> {
       this.tell(node, resource, alarm);
   }
 
-  private tell(node: string, resource: Resource, alarm: number): void {
+  private tell(node: string, resource: Resource, alarm: RecordNumber): void {
     const message: RemoteAlarm = { type: 'remote_alarm', node: this.context.node, resource, alarm };
     this.send({ node, name: NAME }, message);
   }
 
-  private note(node: string, resource: Resource, alarm: number): void {
-    const resources = this.alarmed.get(node) ?? new Map<Resource, number>();
-    if (alarm === 0) resources.delete(resource);
+  private note(node: string, resource: Resource, alarm: RecordNumber): void {
+    const resources = this.alarmed.get(node) ?? new Map<Resource, RecordNumber>();
+    if (alarm === NO_RECORD) resources.delete(resource);
     else resources.set(resource, alarm);
     this.alarmed.set(node, resources);
     const conserve = [...this.alarmed.values()].some((those) => those.has(resource));

@@ -7,6 +7,7 @@ import type { HostResources } from '../../../world/erlang/resources.ts';
 import { Priority, type EventHandle } from '../../../kernel/virtual-clock.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import type { Limit } from '../../../catalog/versions/defaults.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { CitedSettings } from '../../../world/records/reasons.ts';
 import type { Alarms, Resource } from './alarms.ts';
 import type { NodeContext } from '../node-context.ts';
@@ -36,7 +37,7 @@ export class ResourceMonitors {
   /** The timer of the next regular check of the disk; 0 until the first one is planned. */
   private round: EventHandle = 0;
   /** The steps that changed the limits since the application started; 0: the limit is the configured one. */
-  private readonly limitSetBy: Record<Resource, number> = { memory: 0, disk: 0 };
+  private readonly limitSetBy: Record<Resource, RecordNumber> = { memory: NO_RECORD, disk: NO_RECORD };
   private limits: ResourceLimits;
   private stopWatching: (() => void) | null = null;
 
@@ -46,7 +47,7 @@ export class ResourceMonitors {
     private readonly resources: HostResources,
     private readonly alarms: Alarms,
     private readonly configured: ResourceLimits,
-    private readonly explain: (resource: Resource) => number = () => 0,
+    private readonly explain: (resource: Resource) => RecordNumber = () => NO_RECORD,
   ) {
     this.limits = configured;
   }
@@ -97,7 +98,7 @@ export class ResourceMonitors {
   }
 
   /** Changes a limit for an operator, and checks the resource at once. */
-  setLimit(resource: Resource, limit: Limit, because = 0): void {
+  setLimit(resource: Resource, limit: Limit, because = NO_RECORD): void {
     const wasShort = this.lacksResource(resource);
     this.limits = { ...this.limits, [resource]: limit };
     this.limitSetBy[resource] = because;
@@ -138,7 +139,7 @@ export class ResourceMonitors {
   }
 
   /** `step` is the step that causes a shortage, if the caller knows it. */
-  private look(resource: Resource, step?: number): void {
+  private look(resource: Resource, step?: RecordNumber): void {
     const { alarms, resources } = this;
     const isShort = this.lacksResource(resource);
     if (resource === 'memory') resources.watermarkBytes = this.memoryLimitBytes;
@@ -148,7 +149,7 @@ export class ResourceMonitors {
     }
     if (isShort === alarms.isSet(resource)) return;
     let because = step ?? this.causeOfShortage(resource);
-    if (isShort && because === 0 && !this.isShortWhenIdle(resource)) {
+    if (isShort && because === NO_RECORD && !this.isShortWhenIdle(resource)) {
       this.context.vm.markRule(resource === 'memory' ? MEM_1 : DSK_1);
       because = this.explain(resource);
     }
@@ -158,7 +159,7 @@ export class ResourceMonitors {
 
   /** The configured limit, unless an operator has replaced it. */
   private citeLimit(resource: Resource): CitedSettings {
-    if (this.limitSetBy[resource] !== 0) return {};
+    if (this.limitSetBy[resource] !== NO_RECORD) return {};
     const limit = this.limits[resource];
     const key = resource === 'memory' ? 'vm_memory_high_watermark' : 'disk_free_limit';
     return limit.kind === 'absolute'
@@ -174,8 +175,8 @@ export class ResourceMonitors {
   }
 
   /** The step that filled the resource, or else the one that set a limit stricter than the configured one; 0: none. */
-  private causeOfShortage(resource: Resource): number {
-    const limitSetBy = this.lacksResource(resource, this.configured) ? 0 : this.limitSetBy[resource];
+  private causeOfShortage(resource: Resource): RecordNumber {
+    const limitSetBy = this.lacksResource(resource, this.configured) ? NO_RECORD : this.limitSetBy[resource];
     return this.resources.filledBy[resource] || limitSetBy;
   }
 

@@ -2,6 +2,7 @@
  * The AMQP methods that every message needs: publish, deliver, ack and nack. They are classes so that all objects of a
  * method have the same shape.
  */
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { BasicMessage, BasicProperties } from './basic-message.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 import type { DueTime } from '../../../world/records/due-time.ts';
@@ -68,7 +69,7 @@ export class BasicNack {
     readonly multiple: boolean,
     readonly requeue: boolean,
     /** The record of the cause for which the server refused a publish. Used for records only. */
-    readonly because = 0,
+    readonly because = NO_RECORD,
     /** The queue that refused it. Used for records only. */
     readonly queueId?: QueueId,
   ) {

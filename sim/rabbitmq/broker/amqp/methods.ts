@@ -5,6 +5,7 @@
  *
  * Not modelled: frames, `no-wait`, `immediate`, `basic.recover` and credentials (every login succeeds).
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BasicMessage, FieldTable } from './basic-message.ts';
 import type { BasicAck, BasicDeliver, BasicNack, BasicPublish } from './message-methods.ts';
 
@@ -54,12 +55,12 @@ interface ConnectionClose {
   /** As in `ChannelClose`. */
   readonly during?: string | undefined;
   /** The record of the cause, which also reaches a client behind a proxy. Not part of AMQP. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
 }
 interface ConnectionBlocked {
   readonly type: 'connection.blocked';
   /** The record of the cause. Not part of AMQP. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   readonly reason: string;
 }
 
@@ -78,7 +79,7 @@ interface ChannelClose extends MethodBase<'channel.close'> {
   readonly code: number;
   readonly text: string;
   /** The record of the cause. Not part of AMQP. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   /** The type of the message that the server's channel was handling, which need not be a method. */
   readonly during?: string;
 }
@@ -130,7 +131,7 @@ export interface QueueDelete extends MethodBase<'queue.delete'> {
   /** True if no user has asked for the deletion (see `DeleteOptions`). It is not part of the protocol. */
   readonly isUnwanted?: true;
   /** Not on the wire: the record of why the client deletes the queue. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
 }
 interface QueueBindingMethod<Type extends string> extends MethodBase<Type> {
   readonly queue: string;
@@ -175,7 +176,7 @@ export interface BasicConsumeOk extends OfConsumer<'basic.consume-ok'> {
 /** Ends a consumer. Client or server can send it (MIR-44). The server's `basic.cancel` needs no answer. */
 export interface BasicCancel extends OfConsumer<'basic.cancel'> {
   /** The record of the event that kept the client from answering and so caused the cancel. For records only. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
 }
 export interface BasicGet extends MethodBase<'basic.get'> {
   readonly queue: string;

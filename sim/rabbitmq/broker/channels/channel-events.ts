@@ -1,4 +1,5 @@
 /** Translates what queues report into the work of an AMQP 0-9-1 channel. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { Channel } from './channel.ts';
 import { CHANNEL_CRASHED, type ChannelError } from '../errors.ts';
 import type { QueueEvents, QueuePort } from './queue-port.ts';
@@ -20,7 +21,7 @@ export class ChannelEvents implements QueueEvents {
     this.channel.publishing.confirms.confirmed(queue, confirmNumbers);
   }
 
-  rejected(queue: string, confirmNumbers: readonly number[], because: number): void {
+  rejected(queue: string, confirmNumbers: readonly number[], because: RecordNumber): void {
     this.channel.publishing.rejected(queue, confirmNumbers, because);
   }
 
@@ -36,7 +37,7 @@ export class ChannelEvents implements QueueEvents {
     delivering.deliver(client, noAck, deliveries);
   }
 
-  consumersLost(queue: string, because: number): void {
+  consumersLost(queue: string, because: RecordNumber): void {
     this.channel.consumersLost(queue, because);
   }
 

@@ -1,4 +1,5 @@
 /** What a channel needs from its connection. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { TcpEnd } from '../../../world/network/tcp.ts';
 import type { Access } from '../access/access.ts';
@@ -19,5 +20,5 @@ export interface ChannelOwner extends ErlangProcess<ConnectionMailbox> {
   writeAutoAcked(method: BasicDeliver | BasicGetOk, queue: string): void;
   own(queue: string): void;
   released(channel: number): void;
-  consumerRestarted?(queue: string, because: number): void;
+  consumerRestarted?(queue: string, because: RecordNumber): void;
 }

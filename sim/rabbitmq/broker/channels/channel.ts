@@ -19,6 +19,7 @@ import type { ExitReason, Incoming, Message, Pid } from '../../../world/erlang/m
 import { Priority } from '../../../kernel/virtual-clock.ts';
 import type { TcpEnd } from '../../../world/network/tcp.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { BrokerNode } from '../broker-node.ts';
 import { INITIAL_CREDIT, type ChannelExit, type ChannelMailbox } from '../channel-messages.ts';
 import { ChannelCounters } from '../counters.ts';
@@ -210,7 +211,7 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
       case 'basic.consume':
         return this.operate(() => consume(this, method));
       case 'basic.cancel':
-        this.replies.end(0, method.consumerTag);
+        this.replies.end(NO_RECORD, method.consumerTag);
         return this.operate(() => cancel(this, method));
       case 'basic.get':
         return this.operate(() => get(this, method));
@@ -331,7 +332,13 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
     });
   }
 
-  private noteRefusal({ code, queue, exchange = '', settings = {}, because = 0 }: ChannelError): number {
+  private noteRefusal({
+    code,
+    queue,
+    exchange = '',
+    settings = {},
+    because = NO_RECORD,
+  }: ChannelError): RecordNumber {
     const { simulation, why } = this.vm;
     const queueId = queue === undefined ? '' : this.context.queueId(queue);
     const refusal = simulation.journal.record(requestRefused, {
@@ -433,7 +440,7 @@ export class Channel extends QueueClientProcess<ChannelMailbox> implements Opera
 
   // --- what queues do to the channel ----------------------------------------------------------------------------
 
-  consumersLost(queue: string, because: number): void {
+  consumersLost(queue: string, because: RecordNumber): void {
     if (!this.closing) this.operate(() => recoverConsumers(this, queue, because));
   }
 

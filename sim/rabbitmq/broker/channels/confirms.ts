@@ -6,6 +6,7 @@
 
 import { NumberBatch } from '../../../kernel/number-batch.ts';
 import { IntMap } from '../../../kernel/int-map.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 
 /** The queues that a publish waits for. One queue is stored as a plain string, because most publishes have one. */
@@ -17,7 +18,7 @@ export class Confirms {
   private readonly acked = new NumberBatch();
   private readonly nacked = new NumberBatch();
   /** The latest refusal of publishes by a queue. */
-  readonly refusal: { because: number; queueId?: QueueId | undefined } = { because: 0 };
+  readonly refusal: { because: RecordNumber; queueId?: QueueId | undefined } = { because: NO_RECORD };
 
   get unconfirmed(): number {
     return this.outstanding.size;
@@ -59,7 +60,7 @@ export class Confirms {
   }
 
   /** Notes that a queue has refused these publishes. One refusal is enough for a nack, whatever other queues answer. */
-  reject(numbers: readonly number[], because = 0, queueId?: QueueId): void {
+  reject(numbers: readonly number[], because = NO_RECORD, queueId?: QueueId): void {
     this.refusal.because = because;
     for (const number of numbers) {
       if (!this.outstanding.delete(number)) continue;

@@ -11,6 +11,7 @@ import {
 } from '../amqp/methods.ts';
 import { inTurn } from '../../../kernel/callbacks.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { acknowledgementTimedOut, CHANNEL_CRASHED, type ChannelError } from '../errors.ts';
 import { checkExclusivity } from '../queue-facts.ts';
 import { consumeComplaint } from '../policies/queue-arguments.ts';
@@ -108,7 +109,7 @@ export function cancel(channel: Channel, method: BasicCancel): void {
  * with the same tags. A consumer is cancelled instead if it asked for that or if it cannot subscribe. If no other
  * replica can lead, all consumers are cancelled (C4-11).
  */
-export function recoverConsumers(channel: Channel, queue: string, because: number): void {
+export function recoverConsumers(channel: Channel, queue: string, because: RecordNumber): void {
   const { vm, config } = channel.context;
   const isCancelled = config.cancelsLostConsumers;
   vm.markRule(isCancelled ? C4_11 : MIR_43);
@@ -134,14 +135,14 @@ export function recoverConsumers(channel: Channel, queue: string, because: numbe
 }
 
 /** Cancels a consumer from the server's side. Only clients that support `basic.cancel` are notified (MIR-44). */
-function cancelByServer(channel: Channel, consumerTag: string, because: number): void {
+function cancelByServer(channel: Channel, consumerTag: string, because: RecordNumber): void {
   channel.consumers.delete(consumerTag);
   if (!channel.owner.consumerCancelNotify) return;
   channel.context.vm.markRule(MIR_44);
   notifyOfCancel(channel, consumerTag, because);
 }
 
-function notifyOfCancel(channel: Channel, consumerTag: string, because: number): void {
+function notifyOfCancel(channel: Channel, consumerTag: string, because: RecordNumber): void {
   const notice: BasicCancel = { type: 'basic.cancel', channel: channel.channel, consumerTag, because };
   channel.owner.write(notice, estimateWireBytes(notice));
 }

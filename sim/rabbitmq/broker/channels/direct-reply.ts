@@ -12,6 +12,7 @@ import { defineName } from '../../../world/erlang/message.ts';
 import { deliveryLost } from '../../../world/records/messages.ts';
 import { recordRouted } from '../../../world/records/message-path.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BrokerNode } from '../broker-node.ts';
 import type { DirectReply } from '../channel-messages.ts';
 import type { Channel } from './channel.ts';
@@ -48,7 +49,7 @@ export class DirectReplies {
    * Ends the consumer of replies if it has the tag `consumerTag`. Without `consumerTag`, the consumer ends whatever its
    * tag is. `because` is the record of the event that caused the end.
    */
-  end(because: number, consumerTag?: string): void {
+  end(because: RecordNumber, consumerTag?: string): void {
     const { consumer } = this;
     if (consumer === null || (consumerTag !== undefined && consumer.tag !== consumerTag)) return;
     const { vm, missingTopology } = this.channel.node.context;

@@ -13,6 +13,7 @@ import { linkRouted } from '../../../world/records/links.ts';
 import type { WaitWatch } from '../../../world/records/measured-waits.ts';
 import { publishDropped } from '../../../world/records/messages.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { Channel } from './channel.ts';
 import { MORE_CREDIT_AFTER, type ChannelCredit } from '../channel-messages.ts';
 import { Confirms } from './confirms.ts';
@@ -228,7 +229,7 @@ export class Publishing {
 
   // --- confirms ---------------------------------------------------------------------------------------------
 
-  rejected(queue: string, confirmNumbers: readonly number[], because: number): void {
+  rejected(queue: string, confirmNumbers: readonly number[], because: RecordNumber): void {
     this.confirms.reject(confirmNumbers, because, this.channel.context.queueId(queue));
     this.channel.counters?.refused(confirmNumbers);
     this.transaction?.fail();

@@ -2,6 +2,7 @@
  * The connection between a `QueueClientProcess` and the client of a queue type. The process has one port for each queue
  * type that it has used.
  */
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { ChannelError } from '../errors.ts';
 import type { NodeContext } from '../node-context.ts';
@@ -12,9 +13,9 @@ export interface QueueEvents {
   readonly nextDeliveryTag: number;
   readonly isWriterStalled: boolean;
   confirmed(queue: string, confirmNumbers: readonly number[]): void;
-  rejected(queue: string, confirmNumbers: readonly number[], because: number): void;
+  rejected(queue: string, confirmNumbers: readonly number[], because: RecordNumber): void;
   deliver(port: QueuePort, noAck: boolean, deliveries: readonly QueueDelivery[]): void;
-  consumersLost(queue: string, because: number, isDeleted: boolean): void;
+  consumersLost(queue: string, because: RecordNumber, isDeleted: boolean): void;
   queueDeleted?(queue: string): void;
   consumerTimedOut(consumerTag: string): void;
   failed(error: ChannelError): void;
@@ -40,7 +41,7 @@ export class QueuePort implements ChannelPort {
     this.events.confirmed(queue, confirmNumbers);
   }
 
-  rejected(queue: string, confirmNumbers: readonly number[], because = 0): void {
+  rejected(queue: string, confirmNumbers: readonly number[], because = NO_RECORD): void {
     this.events.rejected(queue, confirmNumbers, because);
   }
 
@@ -57,7 +58,7 @@ export class QueuePort implements ChannelPort {
     this.events.deliver(this, noAck, deliveries);
   }
 
-  consumersLost(queue: string, reason: string, because = 0): void {
+  consumersLost(queue: string, reason: string, because = NO_RECORD): void {
     this.events.consumersLost(queue, because, reason === 'normal' || reason === 'eol');
   }
 

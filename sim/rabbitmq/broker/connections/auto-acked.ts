@@ -8,6 +8,7 @@ import { RingQueue } from '../../../kernel/ring-queue.ts';
 import type { TcpEnd } from '../../../world/network/tcp.ts';
 import { deliveryLost } from '../../../world/records/messages.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BrokerNode } from '../broker-node.ts';
 
 const { MIR_42 } = rulesByName;
@@ -40,13 +41,13 @@ export class AutoAcked {
    * Records the messages that never arrive once the broker's socket has ended. A reset loses those in that socket. What
    * a proxy holds can still arrive, until the client's own connection ends.
    */
-  socketEnded(node: BrokerNode, socket: TcpEnd, how: 'fin' | 'reset', because: number): void {
+  socketEnded(node: BrokerNode, socket: TcpEnd, how: 'fin' | 'reset', because: RecordNumber): void {
     const { farEnd } = socket;
     this.forget(farEnd.receivedBytes);
     const messages = [...this.underWay];
     this.underWay.clear();
     if (messages.length === 0) return;
-    const loseBetween = (fromByte: number, untilByte: number, cause: number): void => {
+    const loseBetween = (fromByte: number, untilByte: number, cause: RecordNumber): void => {
       for (const { message, queue, endByte } of messages)
         if (fromByte < endByte && endByte <= untilByte) this.loseOne(node, message, queue, cause);
     };
@@ -56,7 +57,12 @@ export class AutoAcked {
   }
 
   /** Records a message as lost that was never sent, because the connection was already gone. */
-  loseOne({ context, nodeId }: BrokerNode, message: BasicMessage, queue: string, because: number): void {
+  loseOne(
+    { context, nodeId }: BrokerNode,
+    message: BasicMessage,
+    queue: string,
+    because: RecordNumber,
+  ): void {
     context.vm.markRule(MIR_42);
     const queueId = context.queueId(queue);
     const { journal } = context.vm.simulation;

@@ -28,6 +28,7 @@ import type { TcpEnd } from '../../../world/network/tcp.ts';
 import { clientGivenUp } from '../../../world/records/cluster.ts';
 import { publishDropped } from '../../../world/records/messages.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { Access } from '../access/access.ts';
 import { admitChannel, admitConnection } from '../access/admission.ts';
 import { AutoAcked } from './auto-acked.ts';
@@ -226,7 +227,7 @@ export class Connection
     if (isKnown) return true;
     const refusal =
       'Login was refused using authentication mechanism PLAIN. For details see the broker logfile.';
-    const because = this.node.users.find(user!)?.changedBy ?? 0;
+    const because = this.node.users.find(user!)?.changedBy ?? NO_RECORD;
     this.sayLast({ type: 'connection.close', code: 403, text: formatReplyText(403, refusal), because });
     return false;
   }
@@ -324,8 +325,8 @@ export class Connection
 
   // --- flow ---------------------------------------------------------------------------------------------------
 
-  /** The record of the oldest alarm that the node knows now; 0 if there is none. */
-  get alarm(): number {
+  /** The record of the oldest alarm that the node knows now; `NO_RECORD` if there is none. */
+  get alarm(): RecordNumber {
     return this.node.alarms.oldest;
   }
 
@@ -386,7 +387,7 @@ export class Connection
   }
 
   /** Called when a channel has consumed again by itself, after the queue's leader was lost for `because`. */
-  consumerRestarted?(queue: string, because: number): void;
+  consumerRestarted?(queue: string, because: RecordNumber): void;
 
   /** Registers an exclusive queue, which is deleted when the connection ends. */
   own(queue: string): void {
@@ -401,7 +402,7 @@ export class Connection
   }
 
   /** Closes the connection because of an error. */
-  private closeWith(error: ChannelError, because = 0): void {
+  private closeWith(error: ChannelError, because = NO_RECORD): void {
     if (this.state !== 'running') return;
     const { code, text, during } = error;
     this.endInOrder(() =>
@@ -410,21 +411,22 @@ export class Connection
         code,
         text: formatReplyText(code, text),
         during,
-        ...(because !== 0 && { because }),
+        ...(because !== NO_RECORD && { because }),
       }),
     );
   }
 
-  forceClose(explanation: string, because: number): void {
+  forceClose(explanation: string, because: RecordNumber): void {
     const exit: ChannelExit = { type: 'channel_exit', error: { code: 320, text: explanation }, because };
     if (this.alive) this.deliver(exit);
   }
 
-  private closeForTool({ error, because = 0 }: ChannelExit): void {
+  private closeForTool({ error, because = NO_RECORD }: ChannelExit): void {
     if (this.state === 'running') {
       const { why } = this.vm;
       why.noteEndUnlessKnown(this, because);
-      for (const channel of this.channels) if (why.acts(channel) === 0) why.noteRequest(channel, because);
+      for (const channel of this.channels)
+        if (why.acts(channel) === NO_RECORD) why.noteRequest(channel, because);
     }
     this.closeWith(error, because);
   }
@@ -510,7 +512,7 @@ export class Connection
     const channel = this.byNumber[method.channel];
     // A slow channel keeps the whole connection from reading. The cause of the slow channel is then the cause of the
     // loss.
-    const because = why.ended(this) || (channel === undefined ? 0 : why.acts(channel));
+    const because = why.ended(this) || (channel === undefined ? NO_RECORD : why.acts(channel));
     (channel ?? this.endedSlowChannel)?.announceHold();
     journal.record(publishDropped, { message: method, node: node.nodeId, rule: BRK_37, because });
   }

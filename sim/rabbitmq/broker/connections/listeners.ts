@@ -1,6 +1,7 @@
 /** The ports of one node while its application runs, and the connections to them (`rabbit_networking`). */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { Priority } from '../../../kernel/virtual-clock.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BrokerNode } from '../broker-node.ts';
 import { BrokerSocket } from './broker-socket.ts';
 import type { Channel } from '../channels/channel.ts';
@@ -62,13 +63,13 @@ export class NodeListeners implements ConnectionTracking {
     for (const { port } of this.protocols) this.node.context.vm.machine.stopListening(port);
   }
 
-  closeConnections(explanation: string, because: number, of?: 'vhost' | 'user', name?: string): void {
+  closeConnections(explanation: string, because: RecordNumber, of?: 'vhost' | 'user', name?: string): void {
     for (const connection of this.connections)
       if (of === undefined || connection[of] === name) connection.forceClose(explanation, because);
   }
 
   /** Maintenance mode leaves direct connections open (BRK-56). */
-  closeNetworkConnections(explanation: string, because: number): void {
+  closeNetworkConnections(explanation: string, because: RecordNumber): void {
     for (const connection of this.networkConnections)
       if (connection.outlastsDrain !== true) connection.forceClose(explanation, because);
   }

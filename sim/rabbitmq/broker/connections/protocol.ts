@@ -2,6 +2,7 @@
  * A protocol that a node speaks with its clients. As in RabbitMQ, AMQP 0-9-1 belongs to the broker itself, and each
  * other protocol has its own process, in `protocols/`. All of them reach queues through `QueueClientProcess`.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { BrokerNode } from '../broker-node.ts';
 import type { BrokerSocket } from './broker-socket.ts';
@@ -47,8 +48,8 @@ export interface ProtocolConnection extends Pick<ErlangProcess, 'alive' | 'shutd
   readonly channelCount: number;
   /** Channels that are still alive, because they hang or have a backlog in their mailbox. */
   livingChannels(): readonly Channel[];
-  /** Closes the connection for an operator. `because` is the record of the step, or 0. */
-  forceClose(explanation: string, because: number): void;
+  /** Closes the connection for an operator. `because` is the record of the step, or `NO_RECORD`. */
+  forceClose(explanation: string, because: RecordNumber): void;
   /** Records the messages that are lost when the VM dies at this instant, because its processes cannot clean up. */
   abandon(): void;
 }

@@ -8,6 +8,7 @@ import { estimateWireBytes, type ClientMethod } from '../amqp/methods.ts';
 import { RingQueue } from '../../../kernel/ring-queue.ts';
 import { Priority } from '../../../kernel/virtual-clock.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { Resource } from '../alarms/alarms.ts';
 import type { ConserveResources } from '../channel-messages.ts';
 import { SLICE_PUBLISHES } from '../channels/time-slice.ts';
@@ -36,7 +37,7 @@ export class ReadThrottle {
   private blocked = false;
   /** The client's wait while it is blocked, and the record of the alarm behind it. */
   private wait: Wait | undefined;
-  private alarm = 0;
+  private alarm = NO_RECORD;
   /** The waiting publishes that were read since the last pause, and their bodies. */
   private caughtUpPublishes = 0;
   private caughtUpBytes = 0;
@@ -88,14 +89,14 @@ export class ReadThrottle {
   /** Begins the wait, or another one if the alarm behind it has cleared and a later one keeps the block up. */
   private recordWait(): void {
     const { alarm, vm, clientSocket } = this.connection;
-    if (alarm === 0 || alarm === this.alarm) return;
+    if (alarm === NO_RECORD || alarm === this.alarm) return;
     this.alarm = alarm;
     this.wait ??= new Wait(vm.simulation.journal, 'host', clientSocket.farEnd.host.name);
     this.wait.begin('blocked', alarm, vm.node);
   }
 
   endWait(): void {
-    this.alarm = 0;
+    this.alarm = NO_RECORD;
     this.wait?.end();
   }
 

@@ -18,6 +18,7 @@ import { toDisplayName } from '../../../world/records/resource-name.ts';
 import { CONSISTENT_HASH, getRoutingType, rabbitExchange } from '../routing/exchange.ts';
 import { bindingCleanedUp, bindingRemoved, queueDeleted, queueDown } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { type BindingRecord, rabbitRoute, removeBindingsTo, unindexBindings } from '../routing/binding.ts';
 import type { NodeContext } from '../node-context.ts';
 import { isReplicated } from '../queue-facts.ts';
@@ -47,7 +48,7 @@ interface RemovedQueue {
   /** True if the queue was declared again after the dead one, and only has the same name. */
   readonly isNamesake: boolean;
   /** The record of the event that ended the dead process. */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 /** Removes the queues that died with `deadNode`. Runs inside `caller`, which blocks during each transaction. */

@@ -1,5 +1,6 @@
 /** Queues whose record is deleted while their process runs. */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { queueDeleted } from '../../../world/records/cluster.ts';
 import type { NodeContext } from '../node-context.ts';
 import type { Transaction } from '../../metadata/database.ts';
@@ -18,7 +19,7 @@ export function deleteSuccessor(
   context: NodeContext,
   transaction: Transaction,
   successor: QueueRecord,
-  because: number,
+  because: RecordNumber,
 ): void {
   context.vm.markRule(K_39);
   for (const missing of listBindings(transaction, [successor])) context.missingTopology?.missBinding(missing);

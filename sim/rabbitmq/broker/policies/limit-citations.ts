@@ -1,5 +1,6 @@
 /** Names the settings by which a queue gives up messages. Only the first message of each reason cites them. */
 import type { Journal } from '../../../kernel/journal.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { addCause, cite, type CitedSettings } from '../../../world/records/reasons.ts';
 import { toPlainName } from '../../../world/records/resource-name.ts';
 import type { QueueId } from '../../../world/records/names.ts';
@@ -22,13 +23,13 @@ export class LimitCitations {
 
   /** `because` is the record that put these settings in force, if that needs explaining. */
   cite(
-    record: number,
+    record: RecordNumber,
     message: BasicMessage,
     reason: DeathReason,
     settings: LimitSettings,
-    because = 0,
+    because = NO_RECORD,
   ): void {
-    if (record === 0 || this.cited.get(reason) === settings) return;
+    if (record === NO_RECORD || this.cited.get(reason) === settings) return;
     this.cited.set(reason, settings);
     const { journal } = this;
     addCause(journal, record, because);

@@ -4,6 +4,7 @@
  * come. Used for records only.
  */
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BindingRecord } from './binding.ts';
 import type { ExchangeRecord, ExchangeType } from './exchange.ts';
 import { FormerRoutes } from './former-routes.ts';
@@ -15,13 +16,13 @@ export interface MissingBinding {
 
 interface RememberedExchange extends Pick<ExchangeRecord, 'durable' | 'autoDelete'> {
   lastBoundQueue?: string;
-  /** The record of why it is gone, or 0 if a workload deleted it. Absent until it is missed. */
-  goneBy?: number;
+  /** The record of why it is gone, or `NO_RECORD` if a workload deleted it. Absent until it is missed. */
+  goneBy?: RecordNumber;
 }
 
 export class MissingTopology {
   /** The record of the cause for each closed channel, by the channel's reply address. */
-  readonly channelsGone = new Map<string, number>();
+  readonly channelsGone = new Map<string, RecordNumber>();
   readonly formerRoutes = new FormerRoutes();
   readonly exchanges = new Map<string, RememberedExchange>();
   private readonly byExchange = new Map<string, MissingBinding[]>();

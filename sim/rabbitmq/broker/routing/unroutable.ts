@@ -1,5 +1,6 @@
 /** Records the publishes of one process that found no queue, with the reason and the queue that they missed. */
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { metadataOutOfReach, staleBucketHit } from '../../../world/records/cluster.ts';
 import { unroutable } from '../../../world/records/messages.ts';
 import type { QueueId } from '../../../world/records/names.ts';
@@ -13,7 +14,7 @@ const { K_6, K_32, B4_18, DM_3 } = rulesByName;
 
 export class UnroutableRecords {
   /** The latest separation from newer metadata that was recorded. */
-  private readonly cutOff = { because: 0 };
+  private readonly cutOff = { because: NO_RECORD };
 
   constructor(private readonly node: BrokerNode) {}
 
@@ -57,7 +58,7 @@ export class UnroutableRecords {
   }
 
   /** Records that this node cannot reach newer metadata, once for each reason. */
-  private noteCutOff(because: number): void {
+  private noteCutOff(because: RecordNumber): void {
     if (because === this.cutOff.because) return;
     this.cutOff.because = because;
     const { node } = this;

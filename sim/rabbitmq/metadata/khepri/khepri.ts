@@ -22,6 +22,7 @@ import type { RaftRules } from '../../../world/raft/rules.ts';
 import { StateMachine } from '../../../world/raft/state-machine.ts';
 import { metadataLeader, metadataOverruled } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { Database, MetadataGroup, NewerCopy, Transaction, TransactionOptions } from '../database.ts';
 import { estimateSnapshotBytes, TableStore, type TableSnapshot } from '../table-store.ts';
 import { KhepriChange } from './change.ts';
@@ -129,7 +130,7 @@ export class Khepri extends TableStore implements Database, MetadataGroup {
 
   lacksMajority(): boolean {
     const members = this.members();
-    return 2 * members.filter((node) => this.vm.why.apart(node) !== 0).length >= members.length;
+    return 2 * members.filter((node) => this.vm.why.apart(node) !== NO_RECORD).length >= members.length;
   }
 
   newerCopy(): NewerCopy | null {

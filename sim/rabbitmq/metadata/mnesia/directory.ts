@@ -1,4 +1,5 @@
 /** Mnesia's data on a node's disk: disc tables, members, and the nodes that it saw go down (CLU-10, CLU-12). */
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { defineTable, type Transaction } from '../database.ts';
 import { TableStore, TransactionView } from '../table-store.ts';
 
@@ -19,7 +20,7 @@ export class MnesiaDirectory {
   /** True: the next boot, and only that one, loads the tables from this disk without waiting (`force_boot`, CLU-14). */
   forceLoad = false;
   /** The record of the scenario step that asked for `force_boot`. */
-  forcedBy = 0;
+  forcedBy = NO_RECORD;
 }
 
 /** Changes the tables on the disk of a stopped node, for `forget_cluster_node --offline` (CLU-20). */

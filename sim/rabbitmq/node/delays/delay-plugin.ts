@@ -8,6 +8,7 @@ import { type Rule, rulesByName } from '../../../catalog/rules/registry.ts';
 import { hasDelayPlugin } from '../../../catalog/versions/plugins.ts';
 import type { Version } from '../../../catalog/versions/versions.ts';
 import type { Simulation } from '../../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { Vm } from '../../../world/erlang/vm.ts';
 import {
@@ -77,7 +78,7 @@ export class DelayPlugin implements DelayPluginPort {
   private process: DelayProcess | null = null;
   private hasTable = true;
   /** The record of why the plugin last stopped. */
-  private stoppedBy = 0;
+  private stoppedBy = NO_RECORD;
   /** True once the workloads have ended. No message becomes due any more. */
   private hasRunEnded = false;
 
@@ -131,7 +132,7 @@ export class DelayPlugin implements DelayPluginPort {
         delayUs,
         sinceUs: simulation.nowUs,
         queues: findDueRoute(context, { exchange, message, dueHeaders }).nameIds,
-        restoredBy: 0,
+        restoredBy: NO_RECORD,
       };
       simulation.journal.record(delayBegan, {
         message,
@@ -140,7 +141,7 @@ export class DelayPlugin implements DelayPluginPort {
         delayUs,
         rule: DM_2,
       });
-      if (this.hasRunEnded) this.recordRemaining(row, 0);
+      if (this.hasRunEnded) this.recordRemaining(row, NO_RECORD);
       else {
         this.table.insert(row, message.bodyBytes, simulation.nowUs);
         this.planFlush();
@@ -190,14 +191,14 @@ export class DelayPlugin implements DelayPluginPort {
   }
 
   /** Stops the plugin gracefully. */
-  stop(because: number): void {
+  stop(because: RecordNumber): void {
     this.process?.exit('shutdown');
     this.table.sync();
     this.forgetApplication(because);
   }
 
   /** Called when the VM has died, or when the host has lost power. */
-  crash(losesPower: boolean, because: number): void {
+  crash(losesPower: boolean, because: RecordNumber): void {
     const { lost, restored } = this.table.crash(this.simulation.nowUs, losesPower);
     if (lost.length + restored.length > 0) this.broker?.context.vm.markRule(DM_5);
     for (const row of lost) this.recordLoss(row, DM_5, because);
@@ -205,7 +206,7 @@ export class DelayPlugin implements DelayPluginPort {
     this.forgetApplication(because);
   }
 
-  private forgetApplication(because: number): void {
+  private forgetApplication(because: RecordNumber): void {
     if (this.broker !== null) this.stoppedBy = because;
     this.broker = null;
     this.process = null;
@@ -218,7 +219,7 @@ export class DelayPlugin implements DelayPluginPort {
   }
 
   /** Only a running plugin deletes its table. Otherwise the messages stay on the disk (DM-7). */
-  disable(because: number): void {
+  disable(because: RecordNumber): void {
     this.isEnabled = false;
     if (this.broker === null) return void (this.stoppedBy = because);
     this.broker.context.vm.markRule(DM_7);
@@ -227,18 +228,18 @@ export class DelayPlugin implements DelayPluginPort {
   }
 
   /** Called when the node's metadata has moved to Khepri (DM-8). */
-  loseMnesia(because: number): void {
+  loseMnesia(because: RecordNumber): void {
     if (this.table.rows.size > 0) this.broker?.context.vm.markRule(DM_8);
     this.erase(DM_8, because);
     this.hasTable = false;
   }
 
   /** Called when the node loses its data directory. */
-  wipe(because: number): void {
+  wipe(because: RecordNumber): void {
     this.erase(DM_2, because);
   }
 
-  private erase(rule: Rule, because: number): void {
+  private erase(rule: Rule, because: RecordNumber): void {
     for (const row of this.table.rows) this.recordLoss(row, rule, because);
     this.table.rows.clear();
     this.table.sync();
@@ -246,14 +247,14 @@ export class DelayPlugin implements DelayPluginPort {
 
   // --- records ---------------------------------------------------------------------------------------------
 
-  /** Records the messages that remain when the workloads end. `outage` is that of the node, or 0. */
-  endRun(outage: number): void {
+  /** Records the messages that remain when the workloads end. `outage` is that of the node, or `NO_RECORD`. */
+  endRun(outage: RecordNumber): void {
     this.hasRunEnded = true;
     for (const row of this.table.rows) this.recordRemaining(row, outage || this.stoppedBy);
   }
 
-  private recordRemaining(row: DelayedMessage, because: number): void {
-    if (row.restoredBy !== 0) return;
+  private recordRemaining(row: DelayedMessage, because: RecordNumber): void {
+    if (row.restoredBy !== NO_RECORD) return;
     const { journal } = this.simulation;
     const fields = this.describe(row);
     const queues = this.isRunning ? findDueRoute(this.broker!.context, row).nameIds : row.queues;
@@ -267,8 +268,8 @@ export class DelayPlugin implements DelayPluginPort {
   }
 
   /** A message that a crash has restored was routed before, so its loss is none. */
-  private recordLoss(row: DelayedMessage, rule: Rule, because: number): void {
-    if (row.restoredBy !== 0) return;
+  private recordLoss(row: DelayedMessage, rule: Rule, because: RecordNumber): void {
+    if (row.restoredBy !== NO_RECORD) return;
     const { journal, nowUs } = this.simulation;
     for (const queue of row.queues.length > 0 ? row.queues : ([''] as const))
       journal.record(delayLost, { ...this.describe(row), queue, rule, because });

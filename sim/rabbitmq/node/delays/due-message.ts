@@ -1,6 +1,7 @@
 /** The single attempt with which the delayed message plugin routes a message that is due (DM-4). */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import type { Simulation } from '../../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import { delayEnded, delayRepeated, delayOverdue } from '../../../world/records/delays.ts';
@@ -32,7 +33,7 @@ export interface DelayedMessage {
   /** The queues to which the bindings led when the delay began. */
   readonly queues: readonly QueueId[];
   /** The record of the crash that brought it back after it had been routed; otherwise 0. */
-  restoredBy: number;
+  restoredBy: RecordNumber;
 }
 
 const NO_ROUTE: Route = { internal: false, names: [], wantedNames: [], nameIds: [], groups: [] };
@@ -50,23 +51,23 @@ export function routeDueMessage(broker: BrokerNode, process: ErlangProcess, row:
   context.vm.markRule(DM_4);
   const message = createDueMessage(context, row);
   const route = findDueRoute(context, row);
-  if (route.names.length === 0 && row.restoredBy === 0) recordUnrouted(broker, route, row);
+  if (route.names.length === 0 && row.restoredBy === NO_RECORD) recordUnrouted(broker, route, row);
   for (const queue of route.nameIds) recordDue(broker, queue, row);
   announceIfOverdue(context.vm.simulation, broker.nodeId, route.nameIds, row);
   for (const { queues } of route.groups)
     getQueueType(context, queues[0]!).deliverUntracked(context, process, queues, message);
 }
 
-/** `because` is the record of what keeps the node from routing the message; 0 if it has just done so. */
+/** `because` is the record of what keeps the node from routing the message; `NO_RECORD` if it has just done so. */
 export function announceIfOverdue(
   { journal, nowUs }: Simulation,
   node: NodeId | NodeName,
   queues: readonly QueueId[],
   { sinceUs, delayUs, restoredBy }: DelayedMessage,
-  because = 0,
+  because = NO_RECORD,
 ): void {
   const elapsedUs = nowUs - sinceUs - delayUs;
-  if (elapsedUs < SECOND_US || restoredBy !== 0) return;
+  if (elapsedUs < SECOND_US || restoredBy !== NO_RECORD) return;
   for (const queue of queues) journal.announce(delayOverdue, { queue, node, elapsedUs, because });
 }
 
@@ -97,7 +98,7 @@ function recordDue({ context, nodeId: node }: BrokerNode, queue: QueueId, row: D
   }
   const exchange = toDisplayName(row.exchange);
   journal.record(delayEnded, { message, queue, node, exchange, rule: DM_4 });
-  if (restoredBy !== 0)
+  if (restoredBy !== NO_RECORD)
     journal.record(delayRepeated, { message, queue, node, rule: DM_5, because: restoredBy });
 }
 

@@ -17,6 +17,7 @@ import { NODE_MONITOR, RABBIT, type MonitorPort } from '../../partitions/port.ts
 import * as records from '../../../world/records/cluster.ts';
 import type { PeerLoss } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { ClusterMonitor } from '../metadata-store.ts';
 
 const { CLU_30, K_30, PAR_37 } = rulesByName;
@@ -145,7 +146,7 @@ export class PeerMonitor extends ErlangProcess<PeerMonitorMailbox, StatusCall> i
     }
   }
 
-  private nodeDown({ node, reason, because = 0 }: NodeMessage): void {
+  private nodeDown({ node, reason, because = NO_RECORD }: NodeMessage): void {
     this.vm.markRule(K_30);
     const { why, simulation } = this.vm;
     const loss = simulation.journal.record(records.nodedown, {

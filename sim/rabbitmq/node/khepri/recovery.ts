@@ -15,6 +15,7 @@ import type { Vm } from '../../../world/erlang/vm.ts';
 import { listRecords } from '../../metadata/database.ts';
 import { queueDeleted } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 
 const { K_15, K_31, K_40, V40_6 } = rulesByName;
 
@@ -36,7 +37,7 @@ export function deleteNodeTransientQueues(
   askAboutTransientQueues(context, caller, node, (transient, alive) => {
     const dead = transient.filter((_record, at) => alive?.[at] === false);
     if (dead.length > 0) context.vm.markRule(K_31);
-    deleteDeadQueueRecords(context, caller, dead, () => 0, done, timedOut);
+    deleteDeadQueueRecords(context, caller, dead, () => NO_RECORD, done, timedOut);
   });
 }
 
@@ -49,7 +50,7 @@ export function deleteQueuesOfAnnouncedNode(
 ): void {
   const { vm } = context;
   const transient = listTransientQueues(context, node);
-  let because = 0;
+  let because = NO_RECORD;
   const remove = (dead: readonly QueueRecord[]): void => {
     if (dead.length > 0) vm.markRule(dead.some(isStillRunning) ? K_40 : K_31);
     deleteDeadQueueRecords(context, caller, dead, () => because || vm.why.apart(node), done, done);
@@ -107,7 +108,7 @@ function deleteDeadQueueRecords(
   context: NodeContext,
   caller: ErlangProcess,
   dead: readonly QueueRecord[],
-  findCause: (pid: Pid) => number,
+  findCause: (pid: Pid) => RecordNumber,
   done: () => void,
   timedOut: (() => void) | undefined,
 ): void {

@@ -7,6 +7,7 @@ import { HERE } from '../../broker/amqp/uri.ts';
 import type { ExitReason } from '../../../world/erlang/message.ts';
 import { toPlainName, toDisplayName, getVhost } from '../../../world/records/resource-name.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { LinkContext } from './link-context.ts';
 import type { LinkMethod, LinkSide } from './link-methods.ts';
 import { LinkWorker } from './link-worker.ts';
@@ -55,7 +56,7 @@ export abstract class FederationLink extends LinkWorker {
   }
 
   /** The link takes the end of its own channels for a failure, so it restarts without waiting for `revive`. */
-  disconnectForMaintenance(because: number): void {
+  disconnectForMaintenance(because: RecordNumber): void {
     if (!this.isRunning) return;
     this.vm.markRule(BRK_86);
     this.deliverUrgent(() => this.terminate('restart', 'maintenance mode', because));

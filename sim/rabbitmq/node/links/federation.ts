@@ -16,6 +16,7 @@ import { federationChanged } from '../../../world/records/links.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';
 import { getVhost } from '../../../world/records/resource-name.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { ExchangeLink } from './exchange-link.ts';
 import { FederationLink } from './federation-link.ts';
 import type { LinkContext } from './link-context.ts';
@@ -85,7 +86,7 @@ export class Federation {
 
   /** Stops and starts the links of each exchange and queue, even if their upstreams are the same as before. */
   *applyPolicyChanges(caller: ErlangProcess, changes: readonly PolicyChange[]): Task {
-    let because = 0;
+    let because = NO_RECORD;
     for (const { kind, name: id, former } of changes) {
       const supervisor = FEDERATION_SUPERVISORS[kind];
       const node = this.findStarter(kind, id);
@@ -122,15 +123,15 @@ export class Federation {
     }
   }
 
-  disconnectLinks(because: number): void {
+  disconnectLinks(because: RecordNumber): void {
     for (const supervisor of [this.exchanges, this.queues])
       for (const worker of supervisor.listWorkers())
         if (worker instanceof FederationLink) worker.disconnectForMaintenance(because);
   }
 
-  private recordChange(caller: ErlangProcess, reason: 'policy' | 'upstream' | 'upstream_set'): number {
+  private recordChange(caller: ErlangProcess, reason: 'policy' | 'upstream' | 'upstream_set'): RecordNumber {
     const { vm, node } = this.home.context;
-    if (this.home.isSettingUp()) return 0;
+    if (this.home.isSettingUp()) return NO_RECORD;
     vm.markRule(BRK_90);
     return vm.simulation.journal.record(federationChanged, { node, reason, because: vm.why.acts(caller) });
   }

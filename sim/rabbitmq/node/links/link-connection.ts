@@ -28,6 +28,7 @@ import { CLIENT_SOCKET } from '../../../world/network/socket-buffer.ts';
 import type { CloseReason, TcpEnd } from '../../../world/network/tcp.ts';
 import { SECOND_US } from '../../../time.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 
 const { BRK_93 } = rulesByName;
 
@@ -236,9 +237,9 @@ export class LinkConnection extends ErlangProcess implements SocketReader {
 
   // --- ends -------------------------------------------------------------------------------------------------
 
-  private leave(reason: string, how: 'fin' | 'reset', because = 0): void {
+  private leave(reason: string, how: 'fin' | 'reset', because = NO_RECORD): void {
     if (this.state === 'closed') return;
-    this.vm.why.noteEnd(this, because || (this.socket?.end.because ?? 0));
+    this.vm.why.noteEnd(this, because || (this.socket?.end.because ?? NO_RECORD));
     this.closeSocket(how);
     this.unlink(this.owner);
     const disconnected: Disconnected = { type: 'disconnected', connection: this.pid, reason };

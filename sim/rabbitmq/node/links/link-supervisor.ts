@@ -7,6 +7,7 @@ import type { DownMessage, ExitReason, Message } from '../../../world/erlang/mes
 import type { Vm } from '../../../world/erlang/vm.ts';
 import { allAtOnce } from '../../../kernel/callbacks.ts';
 import type { EventHandle } from '../../../kernel/virtual-clock.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { cite, Wait } from '../../../world/records/reasons.ts';
 
 export interface LinkRestart {
@@ -56,7 +57,12 @@ export class LinkSupervisor extends ErlangProcess<RestartLink | DownMessage> {
   }
 
   /** Stops the links to `upstream`, or all if it is null, and then starts those of `specs` in their place. */
-  replace(upstream: string | null, specs: readonly LinkSpec[], because: number, done: () => void): void {
+  replace(
+    upstream: string | null,
+    specs: readonly LinkSpec[],
+    because: RecordNumber,
+    done: () => void,
+  ): void {
     const isAffected = (spec: LinkSpec): boolean => upstream === null || spec.upstream === upstream;
     allAtOnce(
       [...this.children].filter(({ spec }) => isAffected(spec)),
@@ -82,7 +88,7 @@ export class LinkSupervisor extends ErlangProcess<RestartLink | DownMessage> {
     this.monitor(link.worker.pid);
   }
 
-  private stop(link: SupervisedLink, reason: ExitReason, because: number, done: () => void): void {
+  private stop(link: SupervisedLink, reason: ExitReason, because: RecordNumber, done: () => void): void {
     this.cancelTimer(link.timer);
     link.whenStopped.push(done);
     if (link.worker === undefined) return this.remove(link, reason);
@@ -123,7 +129,11 @@ export class LinkSupervisor extends ErlangProcess<RestartLink | DownMessage> {
     }
   }
 
-  private beginWait({ spec, wait }: SupervisedLink, kind: 'restart' | 'no_restart', because: number): void {
+  private beginWait(
+    { spec, wait }: SupervisedLink,
+    kind: 'restart' | 'no_restart',
+    because: RecordNumber,
+  ): void {
     const settings = { 'reconnect-delay': spec.restart.delayUs / 1_000_000 };
     cite(this.vm.simulation.journal, wait.begin(kind, because), 'link', spec.name, settings);
   }

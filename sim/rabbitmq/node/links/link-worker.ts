@@ -39,7 +39,7 @@ import { declareQueue, type LinkMethod, type LinkSide } from './link-methods.ts'
 import { cite, type CitedSettings } from '../../../world/records/reasons.ts';
 import type { ConsumerState } from './queue-link.ts';
 import type { LinkName, NodeId, QueueId } from '../../../world/records/names.ts';
-import type { TextId } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber, type TextId } from '../../../kernel/record-values.ts';
 import { UnconfirmedMessages } from './unconfirmed-messages.ts';
 
 const { BRK_60, BRK_85 } = rulesByName;
@@ -89,8 +89,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   private sourceQueueId = 0 as QueueId;
   private readonly connections: Partial<Record<LinkSide, LinkConnection>> = {};
   private readonly uris: Partial<Record<LinkSide, AmqpUri>> = {};
-  /** The record of the oldest alarm when the link connected to its destination, or 0. */
-  private earlierAlarm = 0;
+  /** The record of the oldest alarm when the link connected to its destination, or `NO_RECORD`. */
+  private earlierAlarm = NO_RECORD;
   /** The connection that is being opened: the actions after its success and after its failure. */
   private opening: { readonly done: () => void; readonly failed: (reason: string) => void } | undefined;
   /** The answer that the link waits for. */
@@ -108,7 +108,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   protected isRunning = false;
   private hasForwarded = false;
   /** The record of the latest refusal by a broker. */
-  private refusal = 0;
+  private refusal = NO_RECORD;
   private isSourceChannelClosed = false;
   private exitReason: ExitReason | undefined;
 
@@ -254,7 +254,8 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     if (this.sourceQueueId === 0 || (type !== 'exchange.delete' && type !== 'exchange.unbind')) return;
     const { why } = this.vm;
     // A link deletes an exchange when it ends, or when it starts: after a boot, or in the place of a lost peer's link.
-    const because = why.ended(this) || (type === 'exchange.delete' ? why.now.outage || why.now.lostPeer : 0);
+    const because =
+      why.ended(this) || (type === 'exchange.delete' ? why.now.outage || why.now.lostPeer : NO_RECORD);
     this.vm.simulation.journal.record(linkUnbinding, {
       link: this.linkId,
       node: this.nodeId,
@@ -319,7 +320,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     channel,
     code,
     text,
-    because = 0,
+    because = NO_RECORD,
   }: ChannelMethodFromServer & { type: 'channel.close' }): void {
     this.refusal = because;
     const side: LinkSide = channel % 2 === 1 ? 'source' : 'destination';
@@ -372,7 +373,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
     const { context, alarms } = this.home;
     const pauses = context.config.blocksDirectConnections && this.options.flowControl?.heedsAlarms;
     if (this.uris.destination?.isDirect !== true) return;
-    if (pauses && (this.earlierAlarm === 0 || this.earlierAlarm !== alarms.oldest)) return;
+    if (pauses && (this.earlierAlarm === NO_RECORD || this.earlierAlarm !== alarms.oldest)) return;
     const [alarm] = alarms.list();
     if (alarm === undefined) return;
     this.vm.markRule(BRK_60);
@@ -428,7 +429,13 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   /** Removes a message from the source without forwarding it. */
   protected discard({ message, deliveryTag }: BasicDeliver, rule: Rule): void {
     this.vm.markRule(rule);
-    const fields = { link: this.linkId, node: this.nodeId, queue: this.sourceQueueId, rule, because: 0 };
+    const fields = {
+      link: this.linkId,
+      node: this.nodeId,
+      queue: this.sourceQueueId,
+      rule,
+      because: NO_RECORD,
+    };
     this.vm.simulation.journal.record(linkDropped, { message, ...fields });
     if (this.options.ackMode !== 'no-ack')
       this.connections.source?.writeSmall(new BasicAck(CHANNEL.source, deliveryTag, false));
@@ -484,7 +491,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 
   /** Records that the link deletes its source queue, and returns that record. */
-  protected recordCleanUp(settings: CitedSettings): number {
+  protected recordCleanUp(settings: CitedSettings): RecordNumber {
     const {
       simulation: { journal },
       why,
@@ -504,7 +511,7 @@ export abstract class LinkWorker extends ErlangProcess<FromLinkConnection | Fede
   }
 
   /** Closes all connections. `why` and `because` are for the journal. */
-  protected terminate(reason: ExitReason, why: string, because = 0): void {
+  protected terminate(reason: ExitReason, why: string, because = NO_RECORD): void {
     if (this.exitReason !== undefined) return;
     this.exitReason = reason;
     this.vm.markRule(this.options.decidedBy);

@@ -41,6 +41,7 @@ import { ShovelWorker } from './shovel.ts';
 import { isFederated } from './upstream.ts';
 import { SECOND_US } from '../../../time.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 
 const { BRK_87, BRK_89, BRK_92 } = rulesByName;
 
@@ -104,7 +105,7 @@ export class NodeLinks implements FederationEvents {
   }
 
   /** Called when the node enters maintenance mode. `because` is the record of that step. */
-  drain(because: number): void {
+  drain(because: RecordNumber): void {
     if (this.home.context.config.drainRestartsFederation) this.federation?.disconnectLinks(because);
   }
 

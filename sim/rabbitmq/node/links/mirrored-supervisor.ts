@@ -20,6 +20,7 @@ import type {
 import { allAtOnce, inTurn } from '../../../kernel/callbacks.ts';
 import { perform, wait, type Task } from '../../../kernel/task.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { SECOND_US } from '../../../time.ts';
 import { linksStopped, linkTakeoverFailed } from '../../../world/records/links.ts';
 import type { LinkContext } from './link-context.ts';
@@ -45,7 +46,7 @@ interface Join extends CallRequest<'join', MirroredSupervisorPid> {
 interface OfChild extends CallRequest<'start_child' | 'stop_child' | 'runs_child', boolean> {
   readonly id: string;
   /** The record of the reason for a stop. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
 }
 interface AdjustChildren extends CallRequest<'adjust', boolean> {
   readonly change: UpstreamChange;
@@ -78,7 +79,7 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
   private readonly changes: ((over: () => void) => void)[] = [];
   private awaitsReconciliation = false;
   /** The record of why the latest peer is gone. */
-  private lostPeer = 0;
+  private lostPeer = NO_RECORD;
   /** Stands for the number of the supervisor's pid, by which Erlang sorts. */
   private readonly rank: number;
 
@@ -130,7 +131,7 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
 
   /** Stops a child if it runs here, without an answer to the caller. For processes of this node. */
   stop(id: string): void {
-    if (this.children.has(id)) this.deliverUrgent(() => this.stopHere(id, 0, () => {}));
+    if (this.children.has(id)) this.deliverUrgent(() => this.stopHere(id, NO_RECORD, () => {}));
   }
 
   private meet(peer: Pid): void {
@@ -207,15 +208,16 @@ export class MirroredSupervisor extends ErlangProcess<MirroredSupervisorMessage,
   /** Stops a child on the node where it runs. */
   private stopChild(request: OfChild, done: () => void): void {
     const owner = this.home.context.database.read(childSpecs, this.key(request.id))?.supervisor;
-    if (owner === undefined || owner === this.pid) this.stopHere(request.id, request.because ?? 0, done);
+    if (owner === undefined || owner === this.pid)
+      this.stopHere(request.id, request.because ?? NO_RECORD, done);
     else this.ask(owner, request, { reply: done, failed: done });
   }
 
-  private stopHere(id: string, because: number, done: () => void): void {
+  private stopHere(id: string, because: RecordNumber, done: () => void): void {
     this.enqueue((over) => this.removeChild(id, because, over), done);
   }
 
-  private removeChild(id: string, because: number, done: () => void): void {
+  private removeChild(id: string, because: RecordNumber, done: () => void): void {
     const child = this.children.get(id);
     const key = this.key(id);
     const forget = (): void =>

@@ -2,6 +2,7 @@
  * The values of `federation-upstream` and `federation-upstream-set` parameters, and the upstreams that a policy gives
  * to an exchange or queue (BRK-54, BRK-55). A set can override each key of its upstreams.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { FieldTable, FieldValue } from '../../broker/amqp/basic-message.ts';
 import { compilePattern } from '../../broker/amqp/pattern.ts';
 import type { AmqpUri } from '../../broker/amqp/uri.ts';
@@ -36,7 +37,7 @@ export interface UpstreamChange {
   readonly upstream: string | null;
   /** The new upstreams of each affected exchange or queue. */
   readonly upstreams: ReadonlyMap<string, readonly Upstream[]>;
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 const PREFETCH = 1000;

@@ -2,6 +2,7 @@
  * The frames of AMQP 1.0. A simulated client has one session with one link at a time, so ATTACH also begins the
  * session, and frames need no channel or handle. Deliveries are numbered from 1 on each link.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { LinkCredit } from '../../broker/queue-type.ts';
@@ -43,7 +44,7 @@ export interface Amqp10Disposition {
   readonly id: number;
   readonly outcome: Amqp10Outcome;
   /** For records only: the cause of a rejection, and its queue. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   readonly queueId?: QueueId | undefined;
 }
 
@@ -59,7 +60,7 @@ export interface Amqp10Error {
   readonly code: number;
   readonly text: string;
   /** For records only. */
-  readonly because: number;
+  readonly because: RecordNumber;
 }
 
 export type FrameFromAmqp10Client =

@@ -2,6 +2,7 @@
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../kernel/int-map.ts';
 import { invariant } from '../../../kernel/invariant.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 import { toResourceName } from '../../../world/records/resource-name.ts';
 import { Confirms } from '../../broker/channels/confirms.ts';
@@ -82,7 +83,7 @@ export class IncomingLink {
     this.renewCredit();
   }
 
-  rejected(queue: string, numbers: readonly number[], because: number): void {
+  rejected(queue: string, numbers: readonly number[], because: RecordNumber): void {
     const queueId = this.session.context.queueId(queue);
     this.confirms.reject(numbers);
     for (const number of this.confirms.takeRejected())
@@ -97,7 +98,7 @@ export class IncomingLink {
     return id;
   }
 
-  private answer(id: number, outcome: Amqp10Outcome, because = 0, queueId?: QueueId): void {
+  private answer(id: number, outcome: Amqp10Outcome, because = NO_RECORD, queueId?: QueueId): void {
     const { session } = this;
     session.vm.markRule(A1_2);
     if (!this.target.isSettled && !session.isEnding)

@@ -1,5 +1,6 @@
 /** The process of an AMQP 1.0 client before 4.0 (`rabbit_amqp1_0_reader` and `rabbit_amqp1_0_session_process`). */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { ExitReason } from '../../../world/erlang/message.ts';
 import { publishDropped } from '../../../world/records/messages.ts';
 import { cite, Wait } from '../../../world/records/reasons.ts';
@@ -30,7 +31,7 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
   /** Null while the client has no session. Frames of the last one may still arrive. */
   private attached: Amqp10Attach | null = null;
   private deliveryCount = 0;
-  private sessionEnd = 0;
+  private sessionEnd = NO_RECORD;
   private window!: SessionWindow;
   /** The sequence numbers of returned messages whose confirm has yet to come. */
   private readonly returned = new Set<number>();
@@ -163,10 +164,10 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
         return this.closeWithError(this.recordRefusal(method, 'transfer_refused', A1_15));
       case 'basic.cancel': {
         const queue = toResourceName(this.vhost, this.attached!.queue);
-        return this.closeWithError(this.recordDismissal('receiver_lost', queue, method.because ?? 0));
+        return this.closeWithError(this.recordDismissal('receiver_lost', queue, method.because ?? NO_RECORD));
       }
       case 'channel.close': {
-        const { code, text, because = 0 } = method;
+        const { code, text, because = NO_RECORD } = method;
         this.attached = null;
         this.sessionEnd = because;
         this.withoutCredit.end();
@@ -174,7 +175,7 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
         return this.writeFrame({ type: 'END', code, text: formatCondition(code, text), because });
       }
       case 'connection.close': {
-        const { code, text, because = 0 } = method;
+        const { code, text, because = NO_RECORD } = method;
         this.writeFrame({ type: 'CLOSE', code, text: formatCondition(code, text), because });
         return this.closeSocket(because);
       }
@@ -182,12 +183,12 @@ export class Amqp10Plugin extends ChannelPlugin<FrameFromAmqp10Client, FrameFrom
     }
   }
 
-  private closeWithError(because: number): void {
+  private closeWithError(because: RecordNumber): void {
     this.writeFrame({ type: 'CLOSE', code: 0, text: 'amqp:internal-error', because });
     this.closeSocket(because);
   }
 
-  override consumerRestarted(queue: string, because: number): void {
+  override consumerRestarted(queue: string, because: RecordNumber): void {
     const { vm, node } = this;
     const { journal } = vm.simulation;
     vm.markRule(A1_16);

@@ -5,6 +5,7 @@
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import type { Task } from '../../../kernel/task.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { requestRefused } from '../../../world/records/cluster.ts';
 import { toResourceName } from '../../../world/records/resource-name.ts';
 import {
@@ -44,7 +45,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
    */
   private lastNumber = 0;
   /** The record of why the last link was detached. */
-  private detachment = 0;
+  private detachment = NO_RECORD;
 
   protected readonly queueEvents: QueueEvents = {
     nextDeliveryTag: 0,
@@ -90,7 +91,12 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
   private *open({ user, vhost, idleTimeoutUs }: Amqp10Open): Task {
     const refusal = yield* this.logIn(user, vhost);
     if (refusal !== null) {
-      this.write({ type: 'CLOSE', code: NOT_ALLOWED, text: `amqp:not-allowed: ${refusal}`, because: 0 });
+      this.write({
+        type: 'CLOSE',
+        code: NOT_ALLOWED,
+        text: `amqp:not-allowed: ${refusal}`,
+        because: NO_RECORD,
+      });
       return this.stop();
     }
     const { heartbeatUs } = this.context.config;
@@ -154,14 +160,18 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
   }
 
   /** Ends the link because of an error. */
-  detach({ code, text, queue }: ChannelError, type: 'DETACH' | 'END' = 'DETACH', condition?: string): number {
+  detach(
+    { code, text, queue }: ChannelError,
+    type: 'DETACH' | 'END' = 'DETACH',
+    condition?: string,
+  ): RecordNumber {
     const { context, node, vm } = this;
     vm.markRule(A1_6);
     const because = vm.simulation.journal.record(requestRefused, {
       node: node.nodeId,
       queue: queue === undefined ? '' : context.queueId(queue),
       code,
-      because: 0,
+      because: NO_RECORD,
     });
     this.incoming = null;
     this.outgoing = null;
@@ -180,7 +190,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
     this.detach(queueNotFound(queue), 'DETACH', RESOURCE_DELETED);
   }
 
-  private queueLost(queue: string, because: number, isDeleted: boolean): void {
+  private queueLost(queue: string, because: RecordNumber, isDeleted: boolean): void {
     if (this.outgoing?.queue !== queue || this.isEnding) return;
     this.vm.markRule(A1_6);
     this.outgoing = null;
@@ -201,7 +211,7 @@ export class Amqp10Session extends NativeConnection<FrameFromAmqp10Client, Frame
 
   protected announceClose(explanation: string): void {
     const text = formatCondition(CONNECTION_FORCED, `Connection forced: ${explanation}`);
-    this.write({ type: 'CLOSE', code: CONNECTION_FORCED, text, because: 0 });
+    this.write({ type: 'CLOSE', code: CONNECTION_FORCED, text, because: NO_RECORD });
   }
 
   protected handleOwn(): boolean {

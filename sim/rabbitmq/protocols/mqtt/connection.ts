@@ -7,6 +7,7 @@ import type { MqttSettings } from '../../../catalog/versions/defaults.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import { Priority } from '../../../kernel/virtual-clock.ts';
 import { wait, type Task } from '../../../kernel/task.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { queueDown } from '../../../world/records/cluster.ts';
 import { clientDismissed, type DismissalReason } from '../../../world/records/protocols.ts';
 import { cite, type Wait } from '../../../world/records/reasons.ts';
@@ -40,7 +41,7 @@ const { MQ_8, MQ_10, MQ_19, MQ_20, MQ_21, MQ_22, MQ_24, MQ_25 } = rulesByName;
 /** The share of the keep-alive between two checks (MQ-20). */
 const CHECK_SHARE = 0.75;
 const LOGIN_TIMEOUT_US = 10_000_000;
-const NO_FAILURE: SessionFailure = { queue: '', text: '', because: 0 };
+const NO_FAILURE: SessionFailure = { queue: '', text: '', because: NO_RECORD };
 
 type MqttMessage = TakenOver | DirectDelivery;
 
@@ -119,7 +120,7 @@ export class MqttConnection extends NativeConnection<
     if (this.topics !== null) this.vm.markRule(MQ_25);
     if (refusal !== null) {
       const reason = this.isLoginKnown ? 'not_authorized' : 'bad_user_name_or_password';
-      return this.refuse(reason, `Not authorized: ${refusal}`, 0);
+      return this.refuse(reason, `Not authorized: ${refusal}`, NO_RECORD);
     }
     const session = new MqttSession(this, client);
     this.session = session;
@@ -158,19 +159,19 @@ export class MqttConnection extends NativeConnection<
   }
 
   /** Waits for the metadata leader (MQ-19). Returns the record of the refusal if it does not answer, or else null. */
-  private *awaitMetadata(): Task<number | null> {
+  private *awaitMetadata(): Task<RecordNumber | null> {
     const { database, config } = this.context;
     const { group } = database;
     if (group === undefined || !config.mqttAwaitsMetadata) return null;
     this.vm.markRule(MQ_19);
     const because = this.vm.why.apartFromAny(database.members());
-    if (because !== 0) this.metadataWait.begin('metadata', because, this.vm.node);
+    if (because !== NO_RECORD) this.metadataWait.begin('metadata', because, this.vm.node);
     const hasAnswered = yield* wait<boolean>((done) => group.awaitLeader(this, done));
     this.metadataWait.end();
     return hasAnswered ? null : this.recordDismissal('no_metadata_leader', { ...NO_FAILURE, because });
   }
 
-  private refuse(reason: MqttReason, text: string, because: number): void {
+  private refuse(reason: MqttReason, text: string, because: RecordNumber): void {
     this.write({ type: 'CONNACK_REFUSED', reason, text, because });
     this.stop(because);
   }
@@ -208,7 +209,7 @@ export class MqttConnection extends NativeConnection<
     return this.session?.subscriptions.match(routingKey);
   }
 
-  private queueLost(queue: string, because: number, isDeleted: boolean): void {
+  private queueLost(queue: string, because: RecordNumber, isDeleted: boolean): void {
     const session = this.session!;
     const qos = session.consumed.get(queue);
     if (qos === undefined || this.isEnding) return;
@@ -229,11 +230,11 @@ export class MqttConnection extends NativeConnection<
   protected handleOwn(message: MqttMessage | FromQueue): boolean {
     if (message.type === 'taken_over') {
       // A client that has moved replaces its own dead connection. Only then does a fault explain the takeover.
-      const because = message.client === this.client.client ? this.vm.why.silent(this) : 0;
+      const because = message.client === this.client.client ? this.vm.why.silent(this) : NO_RECORD;
       this.sendDisconnect('session_taken_over');
       this.dismiss('taken_over', { queue: '', text: message.client, because });
     } else if (message.type !== 'direct_delivery') return false;
-    else if (message.message === null) this.queueLost(message.queue, 0, true);
+    else if (message.message === null) this.queueLost(message.queue, NO_RECORD, true);
     else this.deliveries.deliverDirectly(message.queue, message.message);
     return true;
   }
@@ -285,7 +286,10 @@ export class MqttConnection extends NativeConnection<
   // --- ends ---------------------------------------------------------------------------------------------------
 
   /** Records why the node ends this connection, or an earlier session of its client. Returns the record. */
-  recordDismissal(reason: DismissalReason, { queue, text, because }: SessionFailure = NO_FAILURE): number {
+  recordDismissal(
+    reason: DismissalReason,
+    { queue, text, because }: SessionFailure = NO_FAILURE,
+  ): RecordNumber {
     const { context, node, client } = this;
     return this.vm.simulation.journal.record(clientDismissed, {
       node: node.nodeId,

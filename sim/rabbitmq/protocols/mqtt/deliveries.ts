@@ -4,6 +4,7 @@ import { IntMap } from '../../../kernel/int-map.ts';
 import { invariant } from '../../../kernel/invariant.ts';
 import { RingQueue } from '../../../kernel/ring-queue.ts';
 import { type EventHandle, Priority } from '../../../kernel/virtual-clock.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { recordCopyFinished, recordCopyTaken, recordRouted } from '../../../world/records/message-path.ts';
 import { copyEnded, copyStored, deliveryLost } from '../../../world/records/messages.ts';
 import { retainedSent } from '../../../world/records/protocols.ts';
@@ -59,7 +60,7 @@ export class MqttDeliveries {
         subscribedQos: 1,
       });
     }
-    if (redelivered) this.lose(queue, message, MQ_9, 0);
+    if (redelivered) this.lose(queue, message, MQ_9, NO_RECORD);
     else this.writeOnce(queue, message, noAck ? 0 : 1);
     if (!noAck) settle('complete', client, delivery);
   }
@@ -177,7 +178,7 @@ export class MqttDeliveries {
     this.hasDropped = true;
   }
 
-  private lose(queue: string, message: BasicMessage, rule: typeof MQ_9, because: number): void {
+  private lose(queue: string, message: BasicMessage, rule: typeof MQ_9, because: RecordNumber): void {
     const { context, node, vm } = this.connection;
     const place = { queue: context.queueId(queue), node: node.nodeId };
     vm.simulation.journal.record(deliveryLost, { message, ...place, rule, because });

@@ -5,6 +5,7 @@
  */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { fail } from '../../../kernel/invariant.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import { assumePid, type Message, type Pid } from '../../../world/erlang/message.ts';
 import { queueDeclared, queueDeleted, replicaEnded } from '../../../world/records/cluster.ts';
@@ -42,7 +43,7 @@ function sendDirectly(
     const { name: queue } = record;
     // Nothing notices if the message never arrives, so the obstacle is recorded now.
     const because = why.ended(subscriber.process) || why.apart(subscriber.node);
-    if (because !== 0 || !subscriber.process.alive)
+    if (because !== NO_RECORD || !subscriber.process.alive)
       simulation.journal.record(publishHeldUp, {
         message,
         queue: context.queueId(queue),
@@ -60,7 +61,7 @@ function recordDeletion(context: NodeContext, caller: ErlangProcess, record: Que
   const place = { queue: context.queueId(record.name), node };
   const because = why.ended(process) || why.acts(caller);
   const kind = 'exclusive_owner_down';
-  const ended = simulation.journal.record(replicaEnded, { ...place, kind, leadership: 0, because });
+  const ended = simulation.journal.record(replicaEnded, { ...place, kind, leadership: NO_RECORD, because });
   simulation.journal.record(queueDeleted, { ...place, why: kind, because: ended });
 }
 

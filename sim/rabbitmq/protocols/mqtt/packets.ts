@@ -2,6 +2,7 @@
  * The packets of MQTT 3.1.1 and 5. Topics and filters are in the form of routing keys (MQ-1), and a message says by
  * `persistent` whether its QoS is above 0.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 
@@ -27,7 +28,7 @@ export interface MqttConnect {
   readonly will: MqttWill | undefined;
   /** For records only: the client's name in the scenario, and whom to tell that a PUBACK will never come. */
   readonly client: string;
-  readonly pubackWithheld: (because: number, packetId: number) => void;
+  readonly pubackWithheld: (because: RecordNumber, packetId: number) => void;
   /** A real client changes its subscriptions and reads DISCONNECT. Simulated fleets are spared the work for that. */
   readonly isReal?: true;
 }
@@ -108,7 +109,7 @@ export interface MqttPuback {
   /** Only MQTT 5 has other results than success. */
   readonly result: 'success' | 'no_subscribers' | 'refused';
   /** For records only: the cause of a refusal, and its queue. */
-  readonly because?: number;
+  readonly because?: RecordNumber;
   readonly queueId?: QueueId | undefined;
 }
 
@@ -137,7 +138,7 @@ export type PacketFromMqttServer =
       readonly type: 'CONNACK_REFUSED';
       readonly reason: MqttReason;
       readonly text: string;
-      readonly because: number;
+      readonly because: RecordNumber;
     }
   | MqttDelivery
   | MqttPuback

@@ -2,6 +2,7 @@
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { IntMap } from '../../../kernel/int-map.ts';
 import { invariant } from '../../../kernel/invariant.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { recordPublished } from '../../../world/records/message-path.ts';
 import type { ClientId, QueueId } from '../../../world/records/names.ts';
 import { cite } from '../../../world/records/reasons.ts';
@@ -89,7 +90,7 @@ export class MqttPublishes {
       null;
     if (error !== null || route === undefined) {
       const { text } = error ?? exchangeNotFound(source);
-      const dismissal = connection.recordDismissal('publish_failed', { queue: '', text, because: 0 });
+      const dismissal = connection.recordDismissal('publish_failed', { queue: '', text, because: NO_RECORD });
       connection.drop(written, MQ_1, dismissal);
       return connection.stop(dismissal);
     }
@@ -119,7 +120,7 @@ export class MqttPublishes {
   }
 
   /** One queue is enough for a refusal, whatever the others answer. */
-  rejected(queue: string, packetIds: readonly number[], known: number): void {
+  rejected(queue: string, packetIds: readonly number[], known: RecordNumber): void {
     const { connection, client } = this;
     const because = connection.explainRejection(queue, known);
     this.confirms.reject(packetIds);
@@ -136,7 +137,12 @@ export class MqttPublishes {
     }
   }
 
-  private acknowledge(packetId: number, result: MqttPuback['result'], because = 0, queueId?: QueueId): void {
+  private acknowledge(
+    packetId: number,
+    result: MqttPuback['result'],
+    because = NO_RECORD,
+    queueId?: QueueId,
+  ): void {
     if (!this.connection.isEnding)
       this.connection.write({ type: 'PUBACK', packetId, result, because, queueId });
   }

@@ -1,6 +1,7 @@
 /** The queues of an MQTT client's session (MQ-2): how they are resumed, created, bound and deleted. */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import { wait, type Task } from '../../../kernel/task.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { sessionBegan, type SessionKind } from '../../../world/records/protocols.ts';
 import { type CitedSettings, cite, type Wait } from '../../../world/records/reasons.ts';
 import { toPlainName, toResourceName } from '../../../world/records/resource-name.ts';
@@ -35,7 +36,7 @@ const ACCESS_REFUSED = 403;
 export interface SessionFailure {
   readonly queue: string;
   readonly text: string;
-  readonly because: number;
+  readonly because: RecordNumber;
   readonly isAccessRefused?: boolean;
   /** The node's settings that led to it. */
   readonly settings?: CitedSettings;
@@ -165,7 +166,7 @@ export class MqttSession {
     if (record.type !== 'mqtt_qos0') {
       connection.vm.markRule(MQ_9);
       const absence = connection.explainAbsence(record);
-      if (absence !== 0) {
+      if (absence !== NO_RECORD) {
         connection.vm.markRule(MQ_11);
         this.citeType(this.unavailable.begin('session', absence, toPlainName(name)), record, qos);
       }
@@ -231,7 +232,7 @@ export class MqttSession {
     vm.markRule(MQ_12);
     const owner = record.exclusiveOwner?.process;
     const because =
-      connection.explainAbsence(record) || (owner ? vm.why.ended(owner) || vm.why.silent(owner) : 0);
+      connection.explainAbsence(record) || (owner ? vm.why.ended(owner) || vm.why.silent(owner) : NO_RECORD);
     vm.why.noteRequest(
       connection,
       connection.recordDismissal('clean_start', { queue: record.name, text: '', because }),
@@ -246,7 +247,7 @@ export class MqttSession {
     const error = yield* connection.act((operation) =>
       deleteQueue({ ...operation, connection: record.exclusiveOwner ?? connection.pid }, method),
     );
-    vm.why.noteRequest(connection, 0);
+    vm.why.noteRequest(connection, NO_RECORD);
     return error && this.toFailure(record, error);
   }
 
@@ -267,7 +268,7 @@ export class MqttSession {
   }
 
   /** Names the setting that made a persistent session depend on one node. Returns `explains`. */
-  citeType(explains: number, record: QueueRecord | undefined, qos: 0 | 1): number {
+  citeType(explains: RecordNumber, record: QueueRecord | undefined, qos: 0 | 1): RecordNumber {
     const { vm, settings } = this.connection;
     if (record?.type !== 'classic' || qos === 0 || record.exclusiveOwner !== null) return explains;
     const cited = { 'mqtt.durable_queue_type': settings.durableQueueType };

@@ -1,5 +1,6 @@
 /** The process of a STOMP client (`rabbit_stomp_reader` and `rabbit_stomp_processor`). */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { requestRefused } from '../../../world/records/cluster.ts';
 import { publishDropped } from '../../../world/records/messages.ts';
 import { PROTOCOL_PORTS } from '../../../world/records/protocols.ts';
@@ -76,7 +77,7 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   private refuseOversized(message: BasicMessage): void {
     const { vm, node } = this;
     const { journal } = vm.simulation;
-    const because = this.recordDismissal('frame_too_large', '', 0);
+    const because = this.recordDismissal('frame_too_large', '', NO_RECORD);
     cite(journal, because, 'node', vm.node, { 'stomp.max_frame_size': this.maxFrameBytes });
     vm.markRule(SP_10);
     journal.record(publishDropped, { message, node: node.nodeId, rule: SP_10, because });
@@ -122,7 +123,7 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
   }
 
   private refuseTopic({ code, text }: ChannelError): void {
-    const refusal = { node: this.node.nodeId, queue: '', code, because: 0 } as const;
+    const refusal = { node: this.node.nodeId, queue: '', code, because: NO_RECORD } as const;
     const because = this.vm.simulation.journal.record(requestRefused, refusal);
     this.fail({ code, text: formatReplyText(code, text), because });
   }
@@ -190,12 +191,12 @@ class StompConnection extends ChannelPlugin<FrameFromStompClient, FrameFromStomp
       case 'basic.cancel': {
         this.vm.markRule(SP_5);
         const queue = toResourceName(this.vhost, this.queue);
-        const because = this.recordDismissal('subscription_lost', queue, method.because ?? 0);
+        const because = this.recordDismissal('subscription_lost', queue, method.because ?? NO_RECORD);
         return this.writeFrame({ type: 'ERROR', code: 0, text: 'Server cancelled subscription', because });
       }
       case 'channel.close':
       case 'connection.close': {
-        const { type, code, text, during, because = 0 } = method;
+        const { type, code, text, during, because = NO_RECORD } = method;
         const isRefused = type === 'channel.close' && (during === 'basic.consume' || during === 'queue.bind');
         if (isRefused && this.isBinding) return this.cleanUp({ code, text, because });
         return this.fail(this.failure ?? { code, text, because });

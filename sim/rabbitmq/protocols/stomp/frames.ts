@@ -1,4 +1,5 @@
 /** The frames of STOMP, with destinations that are already parsed. A connection has at most one subscription. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { PluginLogin } from '../channel-plugin.ts';
 
@@ -49,7 +50,7 @@ export type FrameFromStompServer =
       readonly redelivered: boolean;
     }
   /** `code` is the reply code of the channel's error, or 0. `because` is for records only. */
-  | { readonly type: 'ERROR'; readonly code: number; readonly text: string; readonly because: number };
+  | { readonly type: 'ERROR'; readonly code: number; readonly text: string; readonly because: RecordNumber };
 
 /** How the plugin declares the queue of a destination; null if it declares none (SP-1). */
 export function describeStompQueue(

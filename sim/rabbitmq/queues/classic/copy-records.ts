@@ -24,7 +24,7 @@ import {
   recordCopyStored,
   recordCopyTaken,
 } from '../../../world/records/message-path.ts';
-import type { TextId, RecordNumber } from '../../../kernel/record-values.ts';
+import type { RecordNumber, TextId } from '../../../kernel/record-values.ts';
 import type { Pid } from '../../../world/erlang/message.ts';
 import { recordRecipient } from '../shared/recipients.ts';
 
@@ -74,12 +74,12 @@ export class CopyRecords {
     journal.record(copyRequeued, { message, queue, node, rule: decidedBy, because });
   }
 
-  ended(message: BasicMessage, how: CopyEnd, rule: Rule, reason: CopyEnd | DeathReason = how): number {
+  ended(message: BasicMessage, how: CopyEnd, rule: Rule, reason: CopyEnd | DeathReason = how): RecordNumber {
     const { journal, queue, node } = this;
     return journal.record(copyEnded, { message, queue, node, how, rule, reason });
   }
 
-  refused(message: BasicMessage, decidedBy: Rule): number {
+  refused(message: BasicMessage, decidedBy: Rule): RecordNumber {
     const { journal, queue, node } = this;
     return journal.record(publishRefused, { message, queue, node, rule: decidedBy });
   }

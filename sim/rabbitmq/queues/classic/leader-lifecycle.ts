@@ -30,7 +30,7 @@ import { QueueLimits } from './queue-limits.ts';
 import { removeRecord } from './record-removal.ts';
 import { endReplica, type ReplicaEnd } from './replica-end.ts';
 import { cite, type CitedSettings } from '../../../world/records/reasons.ts';
-import type { RecordNumber } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 
 const { BRK_13, BRK_14, BRK_16, BRK_17, BRK_21, BRK_52, C4_14, CLU_23, K_4, MIR_22, MIR_33 } = rulesByName;
 const { MIR_50, MIR_55, MIR_61, SP_11 } = rulesByName;
@@ -185,7 +185,7 @@ export class LeaderLifecycle {
     const because = process.leadership;
     leader.work.takeOver(
       promotion,
-      isOutdated ? journal.record(formerPolicyApplied, { queue, node, because }) : 0,
+      isOutdated ? journal.record(formerPolicyApplied, { queue, node, because }) : NO_RECORD,
     );
     leader.expiry.configure(leader.work.limits.expiresUs);
     leader.afterMessage();
@@ -246,7 +246,7 @@ export class LeaderLifecycle {
       | 'expired'
       | 'exclusive_owner_down'
       | 'rival_leader',
-    because: number,
+    because: RecordNumber,
     then: () => void,
     timedOut = then,
   ): void {
@@ -259,7 +259,7 @@ export class LeaderLifecycle {
     context.vm.why.noteRequest(process, because);
     work.outbox.flush();
     work.confirmSafeMessages();
-    const isGivenUp = leader.declared.exclusiveOwner !== null && because === 0;
+    const isGivenUp = leader.declared.exclusiveOwner !== null && because === NO_RECORD;
     const remove = (): void => {
       const isOutlived = why !== 'deleted' && context.database.group?.lacksMajority() === true;
       const ended = this.ended(isOutlived ? 'outlived_by_record' : why);
@@ -360,7 +360,7 @@ export class LeaderLifecycle {
     this.phase = 'gone';
   }
 
-  private ended(kind: ReplicaEnd): number {
+  private ended(kind: ReplicaEnd): RecordNumber {
     const { context, process, declared } = this.leader;
     return endReplica(context, process, declared.name, kind, process.leadership);
   }

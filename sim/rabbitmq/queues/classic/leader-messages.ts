@@ -19,6 +19,7 @@ import type {
   ReplyMessage,
 } from '../../../world/erlang/message.ts';
 import type { Rule } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 
 /** A publish, from a channel to each replica (MIR-8). Every such message costs credit (MIR-47). */
 export interface DeliverToQueue extends Message {
@@ -58,7 +59,7 @@ export type ToLeader =
       /** `limiter` limits the whole channel from now on; null: the channel has no limit (BRK-29). */
       | { type: 'limit_channel'; channel: Pid; limiter: LimiterPid | null }
       /** The policy of the queue has changed. `because` is the step of `chaos` that changed it; 0: none. */
-      | { type: 'policy_changed'; because: number }
+      | { type: 'policy_changed'; because: RecordNumber }
       | { type: 'sync_timeout'; reason: SyncReason }
       /** The head may have expired. Timers of an earlier `version` of the settings are ignored. */
       | { type: 'drop_expired'; version: number }

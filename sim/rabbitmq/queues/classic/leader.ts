@@ -17,6 +17,7 @@ import type {
 import { fail } from '../../../kernel/invariant.ts';
 import { consumerLost } from '../../../world/records/cluster.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
 import type { BackingQueue } from './backing-queue.ts';
@@ -57,7 +58,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
   private exclusiveConsumer: { readonly channel: Pid; readonly tag: string } | null = null;
   private hasHadConsumers = false;
   /** The loss of the last consumer. It has no cause if the consumer left by its own wish, or if a new one came. */
-  readonly consumerLoss = { because: 0 };
+  readonly consumerLoss = { because: NO_RECORD };
   /** True after a recovery until the queue applies its limits. */
   awaitsLimits = false;
   /** Publishes wait for that, as they do behind `recovery_barrier`. */
@@ -349,7 +350,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     }
     if (spec.exclusive) this.exclusiveConsumer = { channel, tag: spec.consumerTag };
     this.hasHadConsumers = true;
-    this.consumerLoss.because = 0;
+    this.consumerLoss.because = NO_RECORD;
     this.work.consume(channel, spec);
     return 'ok';
   }
@@ -362,7 +363,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const removed = this.work.cancel(channel, consumerTag);
     const exclusive = this.exclusiveConsumer;
     if (exclusive?.channel === channel && exclusive.tag === consumerTag) this.exclusiveConsumer = null;
-    if (removed && this.isToBeAutoDeleted()) return this.life.delete('auto_delete', 0, reply);
+    if (removed && this.isToBeAutoDeleted()) return this.life.delete('auto_delete', NO_RECORD, reply);
     if (removed) this.expiry.touch();
     reply();
     // In older versions, the next single active consumer gets no ready messages until the next event (BRK-38).
@@ -381,7 +382,7 @@ export class Leader implements QueueBehaviour, LeaderProcess {
     const because = this.context.vm.why.gone(channel);
     if (wasConsuming) this.consumerLoss.because = because;
     const { journal, queue, node } = this.work.records;
-    if (because !== 0)
+    if (because !== NO_RECORD)
       recordRecipientLost(channel, queue, journal.record(consumerLost, { queue, node, because }));
     if (ends) this.life.delete('auto_delete', because, then);
     else if (wasConsuming) this.expiry.touch();

@@ -4,6 +4,7 @@
  * Index segments and the shared message store are merged into one file with one cursor (OVR-5), so a body is never
  * missing from a store (BRK-20).
  */
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { Disk, SizedFile } from '../../../world/erlang/disk.ts';
 import { computeWriteBackUs } from '../../../world/erlang/write-back.ts';
@@ -32,7 +33,7 @@ export interface RecoveryTerms {
 class QueueFile implements SizedFile {
   readonly indexes: QueueIndex[] = [];
   /** The replica that left the file: the number of its record `replica_ended`, its role, and the time of its end. */
-  replicaEnded = 0;
+  replicaEnded = NO_RECORD;
   leftAs: ReplicaRole = 'mirror';
   leftAtUs = 0;
 
@@ -87,7 +88,7 @@ export class QueueIndex {
   }
 
   /** Notes in the queue's file that its replica has ended. `ended` is the record of that end. */
-  static leave(disk: Disk, queue: string, role: ReplicaRole, ended: number, nowUs: number): void {
+  static leave(disk: Disk, queue: string, role: ReplicaRole, ended: RecordNumber, nowUs: number): void {
     const file = QueueFile.of(disk, queue);
     if (file === undefined) return;
     file.leftAs = role;
@@ -101,9 +102,11 @@ export class QueueIndex {
     return file?.indexes.flatMap((index) => index.loseJournal(file.leftAtUs)) ?? [];
   }
 
-  /** The number of the record `replica_ended` of the replica that left the queue's file; 0 if there is none. */
-  static replicaEnded(disk: Disk, queue: string): number {
-    return QueueFile.of(disk, queue)?.replicaEnded ?? 0;
+  /**
+   * The number of the record `replica_ended` of the replica that left the queue's file; `NO_RECORD` if there is none.
+   */
+  static replicaEnded(disk: Disk, queue: string): RecordNumber {
+    return QueueFile.of(disk, queue)?.replicaEnded ?? NO_RECORD;
   }
 
   /** The role that this replica had. */

@@ -16,6 +16,7 @@ import {
 import type { EventHandle } from '../../../kernel/virtual-clock.ts';
 import type { DeathReason } from '../../../world/records/messages.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { BackingQueue } from './backing-queue.ts';
 import type { QueueMessages } from './queue-messages.ts';
 import { LimitCitations } from '../../broker/policies/limit-citations.ts';
@@ -35,7 +36,7 @@ export class QueueLimits {
   private settings: QueueSettings = NO_SETTINGS;
   private isBounded = false;
   private version = 0;
-  private because = 0;
+  private because = NO_RECORD;
   /** Messages whose expiration the queue cannot read when it dead-letters them (BRK-69). */
   private encoded: WeakSet<BasicMessage> | undefined;
   private timer: EventHandle = 0;
@@ -57,7 +58,7 @@ export class QueueLimits {
    * Reads the settings from the record: at the start, after a promotion, and when the policy has changed. `because`
    * says why outdated settings apply (MIR-55).
    */
-  configure(record: QueueRecord, because = 0): void {
+  configure(record: QueueRecord, because = NO_RECORD): void {
     this.because = because;
     const next = readQueueSettings(record);
     this.version += 1;
@@ -236,7 +237,7 @@ export class QueueLimits {
     return true;
   }
 
-  private cite(record: number, message: BasicMessage, reason: DeathReason): void {
+  private cite(record: RecordNumber, message: BasicMessage, reason: DeathReason): void {
     const { journal, queue } = this.limited.records;
     this.citations ??= new LimitCitations(journal, queue);
     this.citations.cite(record, message, reason, this.settings, this.because);

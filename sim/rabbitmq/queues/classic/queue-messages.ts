@@ -8,6 +8,7 @@ import type { ChannelPid, ConsumeRequest, QueueDelivery } from '../../broker/que
 import type { MonitorRef, Pid } from '../../../world/erlang/message.ts';
 import { IntMap } from '../../../kernel/int-map.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { BackingQueue, MessageProperties } from './backing-queue.ts';
 import { CopyRecords } from './copy-records.ts';
 import type { DeliverToQueue, GetAnswer, SettleMessages, ToChannel, ToLeader } from './leader-messages.ts';
@@ -82,7 +83,7 @@ export class QueueMessages {
   }
 
   /** Takes over the state of a promoted mirror (MIR-33) and applies its limits. `because` is as in `configure`. */
-  takeOver(promotion: Promotion, because: number): void {
+  takeOver(promotion: Promotion, because: RecordNumber): void {
     for (const channel of promotion.senders) this.watch(channel);
     if (promotion.awaitingConfirm.length > 0) {
       const waiting = new Map(promotion.awaitingConfirm.map((entry) => [entry.serial, entry]));
@@ -317,7 +318,7 @@ export class QueueMessages {
     const effect = this.consumers.subtract(channel, ackTags);
     if (effect === 'unknown') return;
     if (isFailure === true) this.limits.countFailures(ackTags);
-    if (requeue) this.requeue(ackTags, BRK_32, 0);
+    if (requeue) this.requeue(ackTags, BRK_32, NO_RECORD);
     else {
       this.context.vm.markRule(BRK_31);
       if (!this.limits.reject(ackTags, BRK_31)) {
@@ -328,7 +329,7 @@ export class QueueMessages {
     if (effect === 'unblocked') this.run();
   }
 
-  private requeue(ackTags: readonly number[], decidedBy: Rule, because: number): void {
+  private requeue(ackTags: readonly number[], decidedBy: Rule, because: RecordNumber): void {
     if (ackTags.length === 0) {
       this.limits.afterConsumerLeft();
       // The active consumer may have changed even if no message is requeued (BRK-38).

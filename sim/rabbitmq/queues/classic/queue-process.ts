@@ -6,6 +6,7 @@
  * The process can also receive selectively: while a replica synchronises, it handles some messages out of turn and
  * leaves the others in the mailbox. As in RabbitMQ, a selective receive only sees messages that arrive after it began.
  */
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { QueueStatistics } from '../../broker/queue-type.ts';
 import { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { CallFrom, ExitMessage, ExitReason, Incoming, Pid } from '../../../world/erlang/message.ts';
@@ -37,7 +38,7 @@ export class QueueProcess extends ErlangProcess<QueueMailbox, QueueRequest> {
   /** Credit that this process owes the channels that publish to it. The credit stays when the behaviour changes. */
   readonly credit = new CreditGrants();
   /** The record that says since when this process leads its queue, for other records; 0: it does not lead. */
-  leadership = 0;
+  leadership = NO_RECORD;
   behaviour: QueueBehaviour;
   private accepts: ((message: QueueTerm) => boolean) | undefined;
 
@@ -132,8 +133,8 @@ export class QueueProcess extends ErlangProcess<QueueMailbox, QueueRequest> {
   }
 }
 
-/** The record that says since when this process leads its queue, or led it; 0 if there is none. */
-export function getLeadership(leader: Pid | null | undefined): number {
+/** The record that says since when this process leads its queue, or led it; `NO_RECORD` if there is none. */
+export function getLeadership(leader: Pid | null | undefined): RecordNumber {
   const process = leader?.process;
-  return process instanceof QueueProcess ? process.leadership : 0;
+  return process instanceof QueueProcess ? process.leadership : NO_RECORD;
 }

@@ -1,4 +1,5 @@
 /** The end of a replica of a classic queue. The journal tells of it before the messages that are lost with it. */
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { NodeContext } from '../../broker/node-context.ts';
 import { replicaEnded } from '../../../world/records/cluster.ts';
 import { QueueIndex } from './queue-index.ts';
@@ -35,8 +36,8 @@ export function endReplica(
   process: QueueProcess,
   queue: string,
   kind: ReplicaEnd,
-  leadership: number,
-): number {
+  leadership: RecordNumber,
+): RecordNumber {
   const { vm } = context;
   const { outage, lostPeer } = vm.why.now;
   const { journal } = vm.simulation;
@@ -51,7 +52,7 @@ export function endReplica(
     because,
   });
   vm.why.noteEnd(process, ended);
-  const role = process.leadership === 0 ? 'mirror' : 'leader';
+  const role = process.leadership === NO_RECORD ? 'mirror' : 'leader';
   QueueIndex.leave(vm.disk, queue, role, ended, vm.simulation.nowUs);
   return ended;
 }

@@ -6,6 +6,7 @@
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { Message, Pid } from '../../../world/erlang/message.ts';
 import type { Rule } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
 import type { MessageProperties } from '../classic/backing-queue.ts';
 import type { StorageVersion } from '../classic/storage.ts';
@@ -30,7 +31,7 @@ export type Instruction = Readonly<
   | { type: 'sender_death'; channel: Pid }
   | { type: 'sync_start'; round: SyncRound; syncer: SyncerPid; mirrors: readonly Pid[] }
   /** `rule` is the rule by which the copies are deleted (MIR-21, MIR-22). */
-  | { type: 'delete_and_terminate'; rule: Rule; because: number }
+  | { type: 'delete_and_terminate'; rule: Rule; because: RecordNumber }
   | { type: 'ensure_monitoring'; channels: readonly Pid[] }
   | { type: 'request_depth' }
   /** `process_death` and `hibernate_heartbeat` only cause traffic in the ring (MIR-14). */

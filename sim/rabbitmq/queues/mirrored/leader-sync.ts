@@ -15,6 +15,7 @@ import {
   syncThrottled,
 } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { HeldMessage } from '../classic/backing-queue.ts';
 import type { LeaderQueue } from './leader-queue.ts';
 import type { CancelSyncMirrors, SyncMirrors } from './operator-calls.ts';
@@ -51,7 +52,7 @@ export class LeaderSync {
   private readonly queue: LeaderQueue;
   private readonly from: CallFrom<SyncMirrors>;
   private readonly syncer: SyncerPid;
-  private readonly round: SyncRound = { obstacle: 0 };
+  private readonly round: SyncRound = { obstacle: NO_RECORD };
   private readonly items: IterableIterator<HeldMessage>;
   private readonly total: number;
   private readonly batchSize: number;
@@ -61,8 +62,8 @@ export class LeaderSync {
   private priority: number | undefined;
   /** The batch that waits for the syncer's request; undefined if all are sent. */
   private batch: SyncMessages | undefined;
-  /** The number of the record `sync_started`; 0 while the syncer waits for the mirrors' answers. */
-  private started = 0;
+  /** The number of the record `sync_started`; `NO_RECORD` while the syncer waits for the mirrors' answers. */
+  private started = NO_RECORD;
   /** True while the leader waits for those answers, reads or sleeps. */
   private isBusy = true;
   /** What has arrived meanwhile, in order. */
@@ -100,7 +101,7 @@ export class LeaderSync {
   /** Handles an exit signal. Returns true if it came from the syncer. */
   handleExit(exit: ExitMessage): boolean {
     if (exit.from !== this.syncer) return false;
-    if (this.started === 0) this.end();
+    if (this.started === NO_RECORD) this.end();
     else this.whenReceiving(() => this.interrupt('syncer_died', this.leader.context.vm.why.now.lostPeer));
     return true;
   }
@@ -199,7 +200,7 @@ export class LeaderSync {
   }
 
   /** Ends the round early. If a lower priority has yet to be read, the leader crashes (MIR-58). */
-  private interrupt(why: 'syncer_died' | 'operator' | 'leader_ended', because: number): void {
+  private interrupt(why: 'syncer_died' | 'operator' | 'leader_ended', because: RecordNumber): void {
     if (this.isOver) return;
     const { process, work } = this.leader;
     const { journal, queue, node } = work.records;
@@ -233,7 +234,7 @@ export class LeaderSync {
     if (this.isBusy) this.receive();
   }
 
-  private recordStart(): number {
+  private recordStart(): RecordNumber {
     const { process, work } = this.leader;
     const { journal, queue, node } = work.records;
     const because = process.vm.why.acts(this.from.pid.process);
@@ -246,7 +247,7 @@ export class LeaderSync {
 
   /** One record stands for all pauses in a row. */
   private recordPause(): void {
-    if (this.round.obstacle !== 0) return;
+    if (this.round.obstacle !== NO_RECORD) return;
     const { context, work } = this.leader;
     const { journal, queue, node } = work.records;
     context.vm.markRule(MIR_57);

@@ -3,6 +3,7 @@
  * does nothing else until the round is over (MIR-28). If the syncer dies, the mirror has only the head of the queue. It
  * then deletes its messages again, and does not know how many messages it lacks (MIR-29).
  */
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { assumePid, type DownMessage, type MonitorRef } from '../../../world/erlang/message.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
@@ -112,7 +113,7 @@ export class MirrorSync {
   private empty(why: 'purged_for_sync' | 'sync_interrupted', decidedBy: Rule): void {
     const { mirror } = this;
     mirror.emptiedFor = this.start.round;
-    mirror.recordLoss(why, decidedBy, 0);
+    mirror.recordLoss(why, decidedBy, NO_RECORD);
     mirror.content.ack(Array.from(mirror.acks, ([, ackTag]) => ackTag));
     mirror.acks.clear();
     mirror.content.purge();

@@ -22,6 +22,7 @@ import { invariant } from '../../../kernel/invariant.ts';
 import { mirrorAdded, mirrorSynchronised } from '../../../world/records/cluster.ts';
 import type { CopyLoss } from '../../../world/records/messages.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import type { BackingQueue } from '../classic/backing-queue.ts';
 import { DROPPED, isOrderly } from '../classic/exit-reasons.ts';
 import { CopyRecords } from '../classic/copy-records.ts';
@@ -71,8 +72,8 @@ export class Mirror implements QueueBehaviour {
   /** The queue's record when this mirror started. */
   startedWith!: QueueRecord;
   private isStarted = false;
-  /** The number of its `mirror_added` record; 0 before, and once it is no mirror any more. */
-  private added = 0;
+  /** The number of its `mirror_added` record; `NO_RECORD` before, and once it is no mirror any more. */
+  private added = NO_RECORD;
   private isContentAccountedFor = false;
   private joining: { readonly monitor: MonitorRef; readonly done: () => void } | undefined;
   private schedule!: SyncSchedule;
@@ -235,7 +236,7 @@ export class Mirror implements QueueBehaviour {
     }
   }
 
-  private ended(kind: ReplicaEnd): number {
+  private ended(kind: ReplicaEnd): RecordNumber {
     this.announceEnd();
     return endReplica(this.context, this.process, this.queue, kind, getLeadership(this.leader));
   }
@@ -402,13 +403,13 @@ export class Mirror implements QueueBehaviour {
   }
 
   /** Writes a record about this mirror and the node of its leader. */
-  private recordMirror(type: typeof mirrorAdded, { pid }: QueueRecord): number {
+  private recordMirror(type: typeof mirrorAdded, { pid }: QueueRecord): RecordNumber {
     const { journal, queue, node } = this.records;
     return journal.record(type, { queue, node, by: node, leader: pid?.node ?? '' });
   }
 
   announceState(): void {
-    if (this.added === 0) return;
+    if (this.added === NO_RECORD) return;
     const { journal, queue, node } = this.records;
     const state = this.depthDelta === 0 ? 'synchronised' : 'unsynchronised';
     journal.announce(mirrorChanged, {
@@ -423,7 +424,7 @@ export class Mirror implements QueueBehaviour {
   announceEnd(): void {
     const { journal, queue, node } = this.records;
     journal.announce(mirrorEnded, { queue, node, explains: this.added });
-    this.added = 0;
+    this.added = NO_RECORD;
   }
 
   /** Ends the synchronisation in which this mirror took part. */
@@ -452,7 +453,7 @@ export class Mirror implements QueueBehaviour {
     if (this.isStarted) {
       if (isOrderly(reason) && reason !== 'normal' && reason !== DROPPED) {
         this.isContentAccountedFor = true;
-        const isStopped = this.context.vm.why.now.outage !== 0;
+        const isStopped = this.context.vm.why.now.outage !== NO_RECORD;
         const ended = this.ended(isStopped ? 'shutdown' : 'outdated');
         this.content.terminate('shutdown');
         this.records.destroyed(this.content.unsaved(), 'mirror_stopped', MIR_23, ended);
@@ -470,7 +471,7 @@ export class Mirror implements QueueBehaviour {
   }
 
   /** Records the loss of all messages, just before they are deleted. */
-  recordLoss(why: CopyLoss, decidedBy: Rule, because: number): void {
+  recordLoss(why: CopyLoss, decidedBy: Rule, because: RecordNumber): void {
     const messages = Array.from(this.content.all(), ({ message }) => message);
     this.records.destroyed(messages, why, decidedBy, because);
   }

@@ -6,6 +6,7 @@ import type { CallFrom, Pid } from '../../../world/erlang/message.ts';
 import type { QueueRecord } from '../../broker/queue-record.ts';
 import { leaderLost, queuePromoted, type PromotionReason } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { promoteMirror } from '../classic/classic-queue-type.ts';
 import { getLeadership } from '../classic/queue-process.ts';
 import { MirrorCoordinator } from './coordinator.ts';
@@ -72,9 +73,10 @@ function notePromotion(
     leadership: getLeadership(found.pid),
     promote: promoteOnFailure(found),
     emptied: mirror.emptiedFor !== undefined,
-    because: found.pid === null ? 0 : context.vm.why.goneForGroup(found.pid, getMirrors(found).slavePids),
+    because:
+      found.pid === null ? NO_RECORD : context.vm.why.goneForGroup(found.pid, getMirrors(found).slavePids),
   });
-  addCause(journal, lost, mirror.emptiedFor?.obstacle ?? 0);
+  addCause(journal, lost, mirror.emptiedFor?.obstacle ?? NO_RECORD);
   // `ha-promote-on-failure` is not cited for a synchronised mirror, which is promoted under either value.
   const isSynchronised = mirror.depthDelta === 0 && getMirrors(found).syncSlavePids.length > 0;
   cite(journal, lost, 'queue', journal.text(queue), {

@@ -1,4 +1,5 @@
 /** Messages between leader, syncer and mirrors during an eager synchronisation (MIR-28). */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { DownMessage, Message, Pid } from '../../../world/erlang/message.ts';
 import type { ConserveResources } from '../../broker/channel-messages.ts';
 import type { HeldMessage } from '../classic/backing-queue.ts';
@@ -7,8 +8,8 @@ import type { QueuePid } from '../classic/leader-messages.ts';
 
 /** The identity of a round. */
 export interface SyncRound {
-  /** The record of what keeps the round from completing; 0 if there is none. Only the journal uses it. */
-  obstacle: number;
+  /** The record of what keeps the round from completing; `NO_RECORD` if there is none. Only the journal uses it. */
+  obstacle: RecordNumber;
 }
 
 /** A message of the leader. `pending`: the message is unacknowledged there. */

@@ -4,6 +4,7 @@
  * nothing while any node has a memory alarm (MIR-56).
  */
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import { syncSuspended } from '../../../world/records/cluster.ts';
 import type { QueueId } from '../../../world/records/names.ts';
@@ -22,8 +23,8 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
   private readonly mirrors = new Map<QueuePid, CreditAccount>();
   /** Mirrors that have died. As in RabbitMQ, they are only removed while the syncer waits. */
   private readonly dead = new Set<QueuePid>();
-  /** The number of the record `sync_started`; 0 until the mirrors have answered. */
-  private started = 0;
+  /** The number of the record `sync_started`; `NO_RECORD` until the mirrors have answered. */
+  private started = NO_RECORD;
   private held: SyncMessages | undefined;
   /** The work that waits for a memory alarm to clear; undefined if there is no alarm. */
   private afterAlarm: (() => void)[] | undefined;
@@ -34,7 +35,7 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
     private readonly leader: QueuePid,
     private readonly round: SyncRound,
     mirrors: readonly QueuePid[],
-    private readonly recordStart: () => number,
+    private readonly recordStart: () => RecordNumber,
   ) {
     super(vm, `syncer/${leader.process.name}`);
     this.unanswered = new Set(mirrors.filter((mirror) => database.isRunning(mirror.node)));
@@ -89,7 +90,7 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
   }
 
   private beginWhenAnswered(): void {
-    if (this.started !== 0 || this.unanswered.size > 0) return;
+    if (this.started !== NO_RECORD || this.unanswered.size > 0) return;
     if (this.mirrors.size === 0) return this.exit('normal');
     this.started = this.recordStart();
     this.notifyLeader('syncer_ready');
@@ -100,16 +101,16 @@ export class Syncer extends ErlangProcess<SyncerMailbox> {
 
   private checkAlarms(): void {
     const { vm, queue, afterAlarm } = this;
-    const alarm = Alarms.find(vm)?.findOldest('memory') ?? 0;
-    if (alarm !== 0 && afterAlarm === undefined) {
+    const alarm = Alarms.find(vm)?.findOldest('memory') ?? NO_RECORD;
+    if (alarm !== NO_RECORD && afterAlarm === undefined) {
       vm.markRule(MIR_56);
       this.afterAlarm = [];
       const { journal } = vm.simulation;
       this.round.obstacle = journal.record(syncSuspended, { queue, node: vm.node, because: alarm });
       addCause(journal, this.round.obstacle, this.started);
-    } else if (alarm === 0 && afterAlarm !== undefined) {
+    } else if (alarm === NO_RECORD && afterAlarm !== undefined) {
       this.afterAlarm = undefined;
-      this.round.obstacle = 0;
+      this.round.obstacle = NO_RECORD;
       for (const work of afterAlarm) work();
     }
   }

@@ -1,6 +1,7 @@
 /**
  * The protocol of `rabbit_fifo`: the commands in the log of a quorum queue, and messages of its members to channels.
  */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { BasicMessage } from '../../broker/amqp/basic-message.ts';
 import type { CallRequest, Message } from '../../../world/erlang/message.ts';
 import type {
@@ -83,7 +84,7 @@ export type FifoCommand =
   | { readonly kind: 'expire' }
   | { readonly kind: 'purge_nodes'; readonly nodes: readonly string[] }
   /** `because` is the record that says why these settings come late. */
-  | { readonly kind: 'update_config'; readonly config: FifoConfig; readonly because?: number }
+  | { readonly kind: 'update_config'; readonly config: FifoConfig; readonly because?: RecordNumber }
   /** The simulator removes all ready messages, or those in run-length form. `taken` gets null if it cannot. */
   | {
       readonly kind: 'take_backlog';

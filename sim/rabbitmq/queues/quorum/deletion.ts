@@ -12,6 +12,7 @@ import { processCommand, type LeaderAnswer, type NoAnswer } from '../../../world
 import { DELETE, type LogCommand } from '../../../world/raft/raft-messages.ts';
 import { addCause, Wait } from '../../../world/records/reasons.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { deleteRecords, listQueueLocks } from '../shared/queue-store.ts';
 import { callMember, deleteEach } from './membership.ts';
 import { createLeaderCall, listMemberNodes, toMemberName } from './queue-group.ts';
@@ -84,7 +85,7 @@ function* deleteByForce(context: NodeContext, caller: ErlangProcess, record: Que
   const { simulation, netKernel, why } = context.vm;
   const { journal } = simulation;
   const nodes = listMemberNodes(record);
-  const silent = nodes.find((node) => netKernel.isConnected(node) && why.apart(node) !== 0);
+  const silent = nodes.find((node) => netKernel.isConnected(node) && why.apart(node) !== NO_RECORD);
   const blocked = new Wait(journal, 'queue', journal.text(context.queueId(record.name)));
   if (silent !== undefined)
     addCause(journal, blocked.begin('deletion', why.apart(silent), silent), why.acts(caller));
@@ -93,9 +94,9 @@ function* deleteByForce(context: NodeContext, caller: ErlangProcess, record: Que
 }
 
 /** Deletes an unused queue (BRK-17). This needs a process of its own: the leader cannot wait for its own end. */
-export function deleteUnused(context: NodeContext, queue: string, because: number): void {
+export function deleteUnused(context: NodeContext, queue: string, because: RecordNumber): void {
   TaskProcess.start(context.vm, `deleter of ${queue}`, (deleter) => {
-    if (because !== 0) context.vm.why.noteRequest(deleter, because);
+    if (because !== NO_RECORD) context.vm.why.noteRequest(deleter, because);
     perform(deleteExpired(context, deleter, queue), () => deleter.finish());
   });
 }

@@ -13,6 +13,7 @@ import { copyDestroyed } from '../../../world/records/messages.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';
 import type { QueueId } from '../../../world/records/names.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { getMessage } from './commands.ts';
 import type { FifoState } from './fifo-state.ts';
 import { GROUP_PREFIX, toQueueName } from './queue-group.ts';
@@ -26,7 +27,7 @@ export function wipeLogs(disk: Disk, journal: Journal, end: DiskEnd): void {
 }
 
 /** Erases the log of one group. */
-export function eraseLog(context: NodeContext, group: string, why: MemberEnd, because: number): void {
+export function eraseLog(context: NodeContext, group: string, why: MemberEnd, because: RecordNumber): void {
   const { vm, node } = context;
   const end = { node, rule: why === 'deleted' ? BRK_52 : QQ_2, because };
   erase(vm.disk, vm.simulation.journal, group, context.queueId(toQueueName(group)), 'erased', end);

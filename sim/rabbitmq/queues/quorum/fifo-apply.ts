@@ -1,6 +1,7 @@
 /** Applies the commands of a quorum queue to its state (`rabbit_fifo:apply/3`), in the same order on all members. */
 import type { Pid } from '../../../world/erlang/message.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { computeTtlUs } from '../../broker/policies/queue-settings.ts';
 import type { ChannelPid } from '../../broker/queue-type.ts';
 import type { CommandOf, ConsumerId, FifoCommand, FifoReply } from './commands.ts';
@@ -120,7 +121,7 @@ export function applyCommand(state: FifoState, command: FifoCommand, context: Ap
       releaseCursors(state, context);
       return 'ok';
     case 'update_config':
-      context.records.settingsCause = command.because ?? 0;
+      context.records.settingsCause = command.because ?? NO_RECORD;
       reconfigure(state, context, command.config);
       return 'ok';
     case 'take_backlog':

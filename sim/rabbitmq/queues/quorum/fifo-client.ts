@@ -18,6 +18,7 @@ import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
 import { askLeader, processCommand, type LeaderCall } from '../../../world/raft/leader-calls.ts';
 import { addressMember, type Applied, type RaftCommand } from '../../../world/raft/raft-messages.ts';
 import { NEW_QUORUM_COMMANDS } from '../../../catalog/versions/feature-flags.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import {
   estimateCommandBytes,
   type CommandOf,
@@ -165,8 +166,9 @@ export class FifoClient {
       'queue',
       simulation.journal.text(context.queueId(this.queue)),
     );
-    const apart = this.port.keepsPublishes === true ? 0 : why.apartFromAny(this.members);
-    if (apart !== 0) blocked.begin('registration', apart, simulation.journal.text(first.message.publisher));
+    const apart = this.port.keepsPublishes === true ? NO_RECORD : why.apartFromAny(this.members);
+    if (apart !== NO_RECORD)
+      blocked.begin('registration', apart, simulation.journal.text(first.message.publisher));
     const registered = (status: FifoClient['status']): void => {
       blocked.end();
       this.status = status;
@@ -183,9 +185,9 @@ export class FifoClient {
       });
     if (!this.parts.asksLeadersVersion) return register();
     const isUp = (): boolean => true;
-    const silence = netKernel.isConnected(this.target) ? why.apart(this.target) : 0;
+    const silence = netKernel.isConnected(this.target) ? why.apart(this.target) : NO_RECORD;
     const wait = new Wait(simulation.journal, 'node', context.node);
-    if (silence !== 0) wait.begin('registration', silence, this.target);
+    if (silence !== NO_RECORD) wait.begin('registration', silence, this.target);
     process.callNode(this.target, isUp, (answer) => {
       wait.end();
       if (answer === true) register();
@@ -193,7 +195,7 @@ export class FifoClient {
     });
   }
 
-  private reject({ message, confirmNumber }: Delivery, decidedBy: Rule, because = 0): void {
+  private reject({ message, confirmNumber }: Delivery, decidedBy: Rule, because = NO_RECORD): void {
     const { context } = this.port;
     const { journal } = context.vm.simulation;
     context.vm.markRule(decidedBy);
@@ -206,7 +208,7 @@ export class FifoClient {
     if (confirmNumber > 0) this.port.rejected(this.queue, [confirmNumber], because);
   }
 
-  private citeLimit(dropped: number, message: Delivery['message']): void {
+  private citeLimit(dropped: RecordNumber, message: Delivery['message']): void {
     const { context } = this.port;
     const record = context.database.read(rabbitQueue, this.queue);
     this.hasCitedLimit = true;
@@ -436,7 +438,7 @@ export class FifoClient {
     const { context } = this.port;
     const { vm, node } = context;
     const because = vm.why.apartFromAny(this.members);
-    if (because === 0) return;
+    if (because === NO_RECORD) return;
     vm.markRule(QQ_30);
     const queue = context.queueId(this.queue);
     vm.simulation.journal.record(leaderAskedOnce, { queue, node, leader, because });

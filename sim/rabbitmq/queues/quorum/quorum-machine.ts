@@ -25,6 +25,7 @@ import {
 import * as events from '../../../world/records/cluster.ts';
 import { Wait } from '../../../world/records/reasons.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { ConsumerStateNotifier } from '../shared/consumer-state.ts';
 import { DepthRecorder } from '../shared/depth-recorder.ts';
 import {
@@ -210,7 +211,7 @@ export class QuorumMachine extends StateMachine {
   override elected(isFirstLeader: boolean): void {
     this.links.forget();
     this.records.membersChanged(isFirstLeader);
-    const promotion = isFirstLeader ? 0 : this.records.elected();
+    const promotion = isFirstLeader ? NO_RECORD : this.records.elected();
     this.greetChannels();
     if (isFirstLeader || !this.context.config.ticksWhenElected) repairRecordedLeader(this);
     else {
@@ -229,7 +230,7 @@ export class QuorumMachine extends StateMachine {
     }
   }
 
-  override transferBegan(to: string, because: number): void {
+  override transferBegan(to: string, because: RecordNumber): void {
     this.wait.begin('transfer', because, to);
   }
 
@@ -278,7 +279,7 @@ export class QuorumMachine extends StateMachine {
   }
 
   /** `because` is the record of the election that brought this tick forward. */
-  override tick(because = 0): void {
+  override tick(because = NO_RECORD): void {
     const { context, state } = this;
     repairRecordedLeader(this);
     if (this.isExpired) return deleteUnused(context, this.queue, because);
@@ -441,8 +442,8 @@ export class QuorumMachine extends StateMachine {
     const because = member.vm.why.acts(member);
     records.memberEnded();
     if (member.state.isLeader) records.leaderEnded(reason);
-    else if (reason === 'shutdown' && because !== 0) {
-      // If the member ends with its node, `because` is 0, and the record of the outage says so.
+    else if (reason === 'shutdown' && because !== NO_RECORD) {
+      // If the member ends with its node, `because` is `NO_RECORD`, and the record of the outage says so.
       records.journal.record(events.memberStopped, { queue: records.queue, node: records.node, because });
     }
   }
@@ -456,7 +457,7 @@ export class QuorumMachine extends StateMachine {
     else this.records.unsyncedLost(unsynced);
   }
 
-  override destroyed(why: MemberEnd, because: number): void {
+  override destroyed(why: MemberEnd, because: RecordNumber): void {
     this.records.destroyed(why, why === 'deleted' ? BRK_52 : QQ_2, because);
   }
 

@@ -30,6 +30,7 @@ import { RaftLog } from '../../../world/raft/raft-log.ts';
 import type { RaftCommand } from '../../../world/raft/raft-messages.ts';
 import type { RaftSafety } from '../../../world/raft/raft-safety.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { isBalanced, findLeastLeading, findZones, placeMembers } from '../shared/placement.ts';
 import {
   createQueue,
@@ -338,7 +339,7 @@ class QuorumQueueType implements QueueType {
       const isFormer =
         record?.quorum?.cluster !== RaftLog.find(disk, group)!.cluster &&
         this.parts.raft.keepsFormerLogs === undefined;
-      if (!recovering.includes(queue) || isFormer) eraseLog(context, group, 'deleted', 0);
+      if (!recovering.includes(queue) || isFormer) eraseLog(context, group, 'deleted', NO_RECORD);
     }
   }
 

@@ -28,7 +28,7 @@ import {
   recordCopyStored,
   recordCopyTaken,
 } from '../../../world/records/message-path.ts';
-import type { RecordNumber, TextId } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber, type TextId } from '../../../kernel/record-values.ts';
 import { rulesByName, type Rule } from '../../../catalog/rules/registry.ts';
 import type { Backlog } from '../shared/backlog.ts';
 import { getMessage } from './commands.ts';
@@ -66,8 +66,8 @@ export class QuorumRecords {
   /** True if the present entry was already applied before the last restart. Its records exist already. */
   private isReplay = false;
   private isFirst = false;
-  /** The record behind the settings that the present entry brings; 0 if there is none. */
-  settingsCause = 0;
+  /** The record behind the settings that the present entry brings; `NO_RECORD` if there is none. */
+  settingsCause = NO_RECORD;
   private readonly citations: LimitCitations;
 
   constructor(replica: QuorumMachine) {
@@ -87,7 +87,7 @@ export class QuorumRecords {
   begin(isReplay: boolean, isFirst: boolean): void {
     this.isReplay = isReplay;
     this.isFirst = isFirst;
-    this.settingsCause = 0;
+    this.settingsCause = NO_RECORD;
   }
 
   markRule(cited: Rule): void {
@@ -226,7 +226,7 @@ export class QuorumRecords {
     const { journal, queue, node } = this;
     const record = this.isFirst
       ? journal.record(deadLetterKept, { message, queue, node, reason, rule: decidedBy })
-      : 0;
+      : NO_RECORD;
     this.citations.cite(record, message, reason, state.config);
     this.count('at_least_once', reason);
   }
@@ -241,7 +241,7 @@ export class QuorumRecords {
     if (this.isFirst) this.replica.context.counters?.died('quorum', strategy, reason);
   }
 
-  /** Returns the record, or 0 if another member has recorded the end. */
+  /** Returns the record, or `NO_RECORD` if another member has recorded the end. */
   private ended(
     message: BasicMessage,
     how: CopyEnd,
@@ -249,7 +249,7 @@ export class QuorumRecords {
     reason: CopyEnd | DeathReason = how,
   ): RecordNumber {
     const { journal, queue, node } = this;
-    return this.isFirst ? journal.record(copyEnded, { message, queue, node, how, rule, reason }) : 0;
+    return this.isFirst ? journal.record(copyEnded, { message, queue, node, how, rule, reason }) : NO_RECORD;
   }
 
   /** Records the end of all messages, because a user deleted the queue (BRK-52). */
@@ -258,7 +258,7 @@ export class QuorumRecords {
   }
 
   /** Records the loss of this member's copies. Other members may still have theirs. */
-  destroyed(why: CopyLoss, decidedBy: Rule, because = 0): void {
+  destroyed(why: CopyLoss, decidedBy: Rule, because = NO_RECORD): void {
     for (const message of this.replica.state.all()) this.destroy(message, why, decidedBy, because);
   }
 
@@ -282,7 +282,7 @@ export class QuorumRecords {
     }
   }
 
-  private destroy(message: BasicMessage, why: CopyLoss, decidedBy: Rule, because = 0): void {
+  private destroy(message: BasicMessage, why: CopyLoss, decidedBy: Rule, because = NO_RECORD): void {
     const { queue, node, journal } = this;
     const { outage, lostPeer } = this.replica.context.vm.why.now;
     because ||= outage || lostPeer;
@@ -327,7 +327,7 @@ export class QuorumRecords {
       synchronised: true,
       messages: state.messagesReady,
       why: 'election',
-      because: 0,
+      because: NO_RECORD,
       listed: online,
       mirrors: online,
     });

@@ -2,6 +2,7 @@
 import { rabbitQueue, type QueueRecord } from '../../broker/queue-record.ts';
 import { missedPolicyApplied } from '../../../world/records/cluster.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { listQueueLocks, storeQueue } from '../shared/queue-store.ts';
 import type { FifoConfig } from './fifo-config.ts';
 import type { QuorumMachine } from './quorum-machine.ts';
@@ -37,7 +38,7 @@ export function repairRecordedMembers(machine: QuorumMachine): void {
 }
 
 /** Applies a policy that did not reach the leader when it was set (QQ-45). */
-export function repairSettings(machine: QuorumMachine, election: number): void {
+export function repairSettings(machine: QuorumMachine, election: RecordNumber): void {
   const { context, state, own } = machine;
   const { repairsPolicies } = context.config;
   const config = repairsPolicies === 'never' ? null : machine.ownConfig();

@@ -1,5 +1,5 @@
 /** Records who got the deliveries that a queue does not keep, so that their loss can be traced to that connection. */
-import type { RecordedMessage } from '../../../kernel/record-values.ts';
+import type { RecordedMessage, RecordNumber } from '../../../kernel/record-values.ts';
 import type { Pid } from '../../../world/erlang/message.ts';
 import { copyAddressed, recipientLost } from '../../../world/records/messages.ts';
 import type { QueueId } from '../../../world/records/names.ts';
@@ -16,7 +16,7 @@ export function recordRecipient(channel: Pid, queue: QueueId, message: RecordedM
   channel.process.vm.simulation.journal.record(copyAddressed, { message, queue, ...identify(channel) });
 }
 
-export function recordRecipientLost(channel: Pid, queue: QueueId, because: number): void {
+export function recordRecipientLost(channel: Pid, queue: QueueId, because: RecordNumber): void {
   if (!recipients.has(channel.process)) return;
   channel.process.vm.simulation.journal.record(recipientLost, { queue, ...identify(channel), because });
 }

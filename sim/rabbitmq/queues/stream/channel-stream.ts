@@ -17,6 +17,7 @@ import { invariant } from '../../../kernel/invariant.ts';
 import { deletedWriterUsed, resendRenumbered, streamReaderCrashed } from '../../../world/records/cluster.ts';
 import type { WaitWatch } from '../../../world/records/measured-waits.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { findMemberPid, type MovedTo, type RegisterListener } from './coordinator-state.ts';
 import type { StreamCoordinator } from './coordinator.ts';
 import { LogMember, type LogReaders } from './log-member.ts';
@@ -43,8 +44,8 @@ export class ChannelStream implements LogReaders {
   /** Publishes that wait until the coordinator knows the channel; null afterwards. */
   private waiting: Delivery[] | null = [];
   private isRegistering = false;
-  /** The record of why the member on this node last restarted, or 0. */
-  private restartCause = 0;
+  /** The record of why the member on this node last restarted, or `NO_RECORD`. */
+  private restartCause = NO_RECORD;
   private hasOutlivedStream = false;
   private nextSequence = 1;
   private readonly open = new Map<number, Delivery>();
@@ -301,7 +302,7 @@ export class ChannelStream implements LogReaders {
     const { process } = news.pid;
     if (!(process instanceof LogMember) || process === this.local) return;
     this.port.context.vm.markRule(S4_12);
-    this.restartCause = this.local?.explainEnd() ?? 0;
+    this.restartCause = this.local?.explainEnd() ?? NO_RECORD;
     this.local = process;
     process.readBy(this);
     for (const cursor of this.cursors.values()) {

@@ -9,6 +9,7 @@ import type { CallAnswer, ExitReason, Message, Pid } from '../../../world/erlang
 import { Priority } from '../../../kernel/virtual-clock.ts';
 import type { Member } from '../../../world/raft/member.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { listQueueLocks, storeQueue } from '../shared/queue-store.ts';
 import { findWriter, type MemberRecord, type StreamCommand, type StreamRecord } from './coordinator-state.ts';
 import {
@@ -60,7 +61,7 @@ export class CoordinatorActions {
   ) {}
 
   /** Starts an action. `because` is the record of the event for which the stream starts a new epoch, if it does. */
-  run(action: Action, because: number): void {
+  run(action: Action, because: RecordNumber): void {
     const { kind, stream, node, pid, index } = action;
     if (kind === 'write_record') return this.writeRecord(stream, pid!);
     const { id, queue, epoch, retention } = stream;

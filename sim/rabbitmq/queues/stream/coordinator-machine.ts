@@ -18,6 +18,7 @@ import type { RaftSupervisorCall } from '../../../world/raft/member-supervisor.t
 import type { Member } from '../../../world/raft/member.ts';
 import { ANSWERED_LATER, StateMachine } from '../../../world/raft/state-machine.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { CoordinatorActions, evaluate } from './coordinator-actions.ts';
 import { CoordinatorRecords } from './coordinator-records.ts';
 import {
@@ -120,13 +121,19 @@ export class CoordinatorMachine extends StateMachine {
     }
     const next = applyCommand(moment, stream, command, caller);
     if (next === null) this.forget(stream);
-    else this.change(stream, next, moment, caller === null ? 0 : moment.vm.why.acts(caller.pid.process));
+    else
+      this.change(stream, next, moment, caller === null ? NO_RECORD : moment.vm.why.acts(caller.pid.process));
     // While one caller waits for a writer, no other caller gets an answer.
     return next !== null && next.replyTo !== null ? ANSWERED_LATER : 'ok';
   }
 
-  /** Stores a changed stream. `because` is the record of the event behind the change, or 0. */
-  private change(before: StreamRecord, next: StreamRecord, moment: CoordinatorMoment, because: number): void {
+  /** Stores a changed stream. `because` is the record of the event behind the change, or `NO_RECORD`. */
+  private change(
+    before: StreamRecord,
+    next: StreamRecord,
+    moment: CoordinatorMoment,
+    because: RecordNumber,
+  ): void {
     this.asLeader(() => this.records.changed(before, next, because));
     this.settle(next, moment);
   }

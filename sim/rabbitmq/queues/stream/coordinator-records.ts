@@ -8,19 +8,20 @@ import {
 } from '../../../world/records/cluster.ts';
 import type { Pid } from '../../../world/erlang/message.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import { NO_RECORD, type RecordNumber } from '../../../kernel/record-values.ts';
 import { isMajority, isWedged, findWriter, type StreamRecord } from './coordinator-state.ts';
 
 const { S4_20, S4_21 } = rulesByName;
 
 export class CoordinatorRecords {
   /** Numbers of the records that give the reasons, by stream. */
-  private readonly reasons = new Map<string, number>();
+  private readonly reasons = new Map<string, RecordNumber>();
 
   constructor(private readonly context: NodeContext) {}
 
-  /** The record of the event for which this stream last started a new epoch; 0 if unknown. */
-  findReason({ id }: StreamRecord): number {
-    return this.reasons.get(id) ?? 0;
+  /** The record of the event for which this stream last started a new epoch; `NO_RECORD` if unknown. */
+  findReason({ id }: StreamRecord): RecordNumber {
+    return this.reasons.get(id) ?? NO_RECORD;
   }
 
   /** A channel that has ended with its node misses nothing, and gets no record. */
@@ -33,7 +34,7 @@ export class CoordinatorRecords {
   }
 
   /** Records a change of a stream. `because` is the record of the event behind the change. */
-  changed(before: StreamRecord, next: StreamRecord, because: number): void {
+  changed(before: StreamRecord, next: StreamRecord, because: RecordNumber): void {
     const { context } = this;
     const { journal } = context.vm.simulation;
     const queue = context.queueId(next.queue);

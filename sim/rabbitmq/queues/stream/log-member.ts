@@ -5,6 +5,7 @@ import { ErlangProcess } from '../../../world/erlang/erlang-process.ts';
 import type { CallFrom, ExitReason, Message, Pid } from '../../../world/erlang/message.ts';
 import { Priority } from '../../../kernel/virtual-clock.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import { type Chunk, StreamLog } from './stream-log.ts';
 import type { Listen, LogMemberCall, LogSpec, StreamOffset } from './log-messages.ts';
 import type { StreamRetention } from './retention.ts';
@@ -65,8 +66,8 @@ export abstract class LogMember<in Own extends Message = never> extends ErlangPr
     super.perish();
   }
 
-  /** The record of why this member has ended, or 0. */
-  explainEnd(): number {
+  /** The record of why this member has ended, or `NO_RECORD`. */
+  explainEnd(): RecordNumber {
     return this.vm.why.acts(this);
   }
 

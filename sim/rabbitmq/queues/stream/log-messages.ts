@@ -1,4 +1,5 @@
 /** Messages between the processes of a stream's log, and from them to channels. */
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import {
   assumePid,
   type CallRequest,
@@ -30,9 +31,9 @@ export type StreamSupervisorCall =
   | (CallRequest<'start_replica', LogMemberPid | ExitReason> & Readonly<{ spec: LogSpec; writer: WriterPid }>)
   /**
    * Ends the member, if it runs. `epoch` is the present epoch of the stream; the member's epoch may be an earlier one.
-   * `because` is the record of the event for which the stream starts a new epoch, or 0.
+   * `because` is the record of the event for which the stream starts a new epoch, or `NO_RECORD`.
    */
-  | (CallRequest<'stop_member', StoppedLog> & Omit<LogSpec, 'retention'> & { readonly because: number })
+  | (CallRequest<'stop_member', StoppedLog> & Omit<LogSpec, 'retention'> & { readonly because: RecordNumber })
   /** Ends the member and deletes its log, alone or with the whole stream. */
   | (CallRequest<'delete_member', 'ok'> &
       Pick<LogSpec, 'stream' | 'queue'> & { readonly withStream: boolean })

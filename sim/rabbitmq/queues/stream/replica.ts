@@ -9,6 +9,7 @@ import type { ExitMessage, ExitReason, Incoming } from '../../../world/erlang/me
 import type { Vm } from '../../../world/erlang/vm.ts';
 import type { Acceptor, TcpEnd } from '../../../world/network/tcp.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
+import type { RecordNumber } from '../../../kernel/record-values.ts';
 import type { LogOverview } from './stream-log.ts';
 import { LogMember } from './log-member.ts';
 import type {
@@ -59,7 +60,7 @@ export class Replica extends LogMember<ReplicaMailbox> {
   }
 
   /** A replica also ends with its writer. */
-  override explainEnd(): number {
+  override explainEnd(): RecordNumber {
     const { why } = this.vm;
     return (
       super.explainEnd() ||

@@ -17,7 +17,7 @@ import type { DiskEnd } from '../../../world/records/circumstances.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';
 import type { NodeId, QueueId } from '../../../world/records/names.ts';
 import { recordCopyStored } from '../../../world/records/message-path.ts';
-import type { TextId, RecordNumber } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber, type TextId } from '../../../kernel/record-values.ts';
 import type { Rule } from '../../../catalog/rules/registry.ts';
 import { StreamLog, type Chunk } from './stream-log.ts';
 import {
@@ -83,7 +83,7 @@ export class StreamRecords {
       role,
       why: 'ignored',
       rule: decidedBy,
-      because: 0,
+      because: NO_RECORD,
     });
   }
 
@@ -121,7 +121,7 @@ export class StreamRecords {
       synchronised: true,
       messages: log.length,
       why: 'election',
-      because: 0,
+      because: NO_RECORD,
       listed: online,
       mirrors: online,
     });

@@ -21,7 +21,7 @@ import {
 } from '../../../world/records/messages.ts';
 import type { NodeId } from '../../../world/records/names.ts';
 import { protocolChosen, type ProtocolName } from '../../../world/records/protocols.ts';
-import type { TextId, RecordNumber } from '../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber, type TextId } from '../../../kernel/record-values.ts';
 import {
   recordAcked,
   recordConfirmed,
@@ -94,7 +94,11 @@ export class ClientRecorder {
   }
 
   connectionBlocked(): void {
-    this.journal.record(connectionBlocked, { workload: this.clientId, node: this.nodeId, because: 0 });
+    this.journal.record(connectionBlocked, {
+      workload: this.clientId,
+      node: this.nodeId,
+      because: NO_RECORD,
+    });
   }
 
   connectionUnblocked(): void {
@@ -107,7 +111,7 @@ export class ClientRecorder {
       node: this.nodeId,
       code,
       text,
-      because: 0,
+      because: NO_RECORD,
     });
   }
 
@@ -117,7 +121,7 @@ export class ClientRecorder {
   published(sequence: number, attempt: number): void {
     const { journal, clientId } = this;
     if (attempt > 1)
-      journal.record(publishRepeated, { message: { publisher: clientId, sequence }, because: 0 });
+      journal.record(publishRepeated, { message: { publisher: clientId, sequence }, because: NO_RECORD });
     recordPublished(journal, clientId, sequence, this.nodeId, attempt);
   }
 
@@ -169,7 +173,7 @@ export class ClientRecorder {
     this.journal.record(consumerCancelled, {
       workload: this.clientId,
       queue: this.journal.intern(queue),
-      because: 0,
+      because: NO_RECORD,
     });
   }
 

@@ -1,4 +1,5 @@
 /** The client's end of a simulated connection, for a client that the scenario does not describe. */
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import { Pid } from '../../../world/erlang/message.ts';
 import type { DialFailure, Dialling, Internet } from '../../../world/network/dial.ts';
 import type { CloseReason, TcpEnd } from '../../../world/network/tcp.ts';
@@ -69,7 +70,7 @@ export class NodeConnection<Sent extends object> {
     listener: ConnectionListener<never>,
   ) {
     const { simulation } = internet;
-    this.recorder = new ClientRecorder(simulation.journal, node, () => this.end?.because ?? 0);
+    this.recorder = new ClientRecorder(simulation.journal, node, () => this.end?.because ?? NO_RECORD);
     this.simulation = simulation;
     this.heartbeats = new Heartbeats(simulation);
     this.dialling = internet.dial({

@@ -1,4 +1,5 @@
 /** The messages that a real MQTT client publishes over one connection, and their PUBACKs. */
+import { NO_RECORD } from '../../../kernel/record-values.ts';
 import type { MqttPuback, MqttViolation } from '../../../rabbitmq/protocols/mqtt/packets.ts';
 import type { PublishedMessage } from '../gateway/clients.ts';
 import type { ClientPublish } from './client-packets.ts';
@@ -73,7 +74,7 @@ export class GatewayPublishes {
     );
   }
 
-  answered({ packetId: number, result, because = 0 }: MqttPuback): void {
+  answered({ packetId: number, result, because = NO_RECORD }: MqttPuback): void {
     const { gateway } = this;
     const { identity, recorder } = gateway;
     const { packetId, message } = this.release(number);

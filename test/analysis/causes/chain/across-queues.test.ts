@@ -3,6 +3,7 @@
  * queues, each has its own sentence.
  */
 import { describe, expect, test } from 'vitest';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import type { CauseGroup } from '../../../../sim/analysis/causes/messages/cause-tally.ts';
 import { NO_NAMES } from '../../../../sim/analysis/causes/messages/cause.ts';
 import { describeReason } from '../../../../sim/output/clauses/describe-reason.ts';
@@ -36,7 +37,7 @@ function wiped(queues: number): CauseGroup[] {
         ofAnyQueue: 'paused_unconfirmed rabbit1',
         fault: null,
         record: null,
-        decision: { timeUs: 9_000_000 + index, node: 'rabbit1', record: 0, because: 0 },
+        decision: { timeUs: 9_000_000 + index, node: 'rabbit1', record: NO_RECORD, because: NO_RECORD },
       },
       queue,
       messages: 37,

@@ -3,6 +3,7 @@
  * history alone.
  */
 import { describe, expect, test } from 'vitest';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import { Ledger } from '../../../../sim/analysis/causes/ledger.ts';
 import * as cluster from '../../../../sim/world/records/cluster.ts';
 import * as messages from '../../../../sim/world/records/messages.ts';
@@ -112,7 +113,7 @@ describe('a redelivery after the end of a channel', () => {
     findCauses(null, (script) => {
       onRabbit1(script).take('shop-1', 'q', 'rabbit1').deliver('shop-1', 'q');
       script.at(20).write(cluster.clientGivenUp, { node: 'rabbit1', rule: 'BRK-48' });
-      const because = isBehind ? script.last : 0;
+      const because = isBehind ? script.last : NO_RECORD;
       const fields = { message: 'shop-1', queue: 'q', node: 'rabbit1', rule: 'MIR-40', because };
       script.write(messages.copyRequeued, fields);
       script.take('shop-1', 'q', 'rabbit1').deliver('shop-1', 'q');

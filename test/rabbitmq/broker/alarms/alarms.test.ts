@@ -3,6 +3,7 @@
  * BRK-45).
  */
 import { describe, expect, test } from 'vitest';
+import type { RecordNumber } from '../../../../sim/kernel/record-values.ts';
 import { ResourceMonitors } from '../../../../sim/rabbitmq/broker/alarms/resource-monitors.ts';
 import { runningAccount } from '../../../world/erlang/account.ts';
 import { deliveredTo, BrokerWorld } from '../world.ts';
@@ -54,7 +55,12 @@ describe('an alarm', () => {
   test('the alarm of another node ends when that node goes down', () => {
     const world = new BrokerWorld();
     const client = world.connect();
-    const remote = { type: 'remote_alarm', node: 'rabbit2', resource: 'memory', alarm: 1 } as const;
+    const remote = {
+      type: 'remote_alarm',
+      node: 'rabbit2',
+      resource: 'memory',
+      alarm: 1 as RecordNumber,
+    } as const;
     world.node.alarms.deliver(remote);
     world.run(ROUNDTRIP_US);
     client.publish('', 'q');

@@ -1,4 +1,5 @@
 /** Members of a metadata store on simulated VMs, and a process on each that makes changes. */
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import { defineTable } from '../../../../sim/rabbitmq/metadata/database.ts';
 import { Khepri } from '../../../../sim/rabbitmq/metadata/khepri/khepri.ts';
 import { METADATA_GROUP } from '../../../../sim/rabbitmq/metadata/khepri/request.ts';
@@ -40,7 +41,7 @@ export class KhepriNode {
   ask(type: LocalQuery['type']): void {
     this.worker.ask(
       addressMember(this.name, METADATA_GROUP),
-      type === 'force_shrink' ? { type, because: 0 } : { type },
+      type === 'force_shrink' ? { type, because: NO_RECORD } : { type },
       { reply: () => {}, failed: () => {} },
     );
   }

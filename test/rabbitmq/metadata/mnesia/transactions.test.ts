@@ -2,6 +2,7 @@
 // (CLU-8, CLU-9).
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import { Recorder, SECOND, TICKTIME_US } from '../../../world/erlang/world.ts';
 import { cluster, facts, invariants, type MnesiaNode } from './world.ts';
 
@@ -62,7 +63,7 @@ describe('a transaction', () => {
   test('CLU-9: a transaction waits for the local disk only if it writes a disc table', () => {
     const { world, nodes } = cluster();
     const [a] = nodes as [MnesiaNode];
-    a.vm.disk.setSpeed(() => 500_000, 0);
+    a.vm.disk.setSpeed(() => 500_000, NO_RECORD);
     const ram = a.write(facts, 'sky', 'blue');
     const disc = a.write(invariants, 'speed', '50');
     world.runUntil(4);

@@ -1,3 +1,4 @@
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import type { NodeCommands } from '../../../../sim/rabbitmq/node/rabbit-node-commands.ts';
 
 /** The maintenance functions of a healthy node. maintenance-tools.test.ts tests the real ones. */
@@ -15,7 +16,7 @@ export function healthyMaintenance(): NodeCommands['maintenance'] {
     sees: () => true,
     accepts: () => true,
     askPeers: (done) => done(null),
-    findAlarm: () => 0,
+    findAlarm: () => NO_RECORD,
     alarms: () => [],
     isDrained: () => false,
     partitions: unused,

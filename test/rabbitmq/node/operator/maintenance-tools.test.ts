@@ -1,6 +1,7 @@
 // The output and the exit codes of rabbitmq-queues, rabbitmq-upgrade and rabbitmq-diagnostics, with the texts of
 // RabbitMQ 3.10.8.
 import { describe, expect, test } from 'vitest';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import { Simulation } from '../../../../sim/kernel/virtual-clock.ts';
 import type { Refusal } from '../../../../sim/rabbitmq/node/node-commands.ts';
 import type { CommandResult } from '../../../../sim/rabbitmq/node/operator/results.ts';
@@ -31,7 +32,7 @@ function nodeWith({ vm = 'running', app = true, ...changes }: State): NodeComman
     sees: () => true,
     accepts: () => true,
     askPeers: done,
-    findAlarm: () => 0,
+    findAlarm: () => NO_RECORD,
     alarms: () => [],
     isDrained: () => false,
     partitions: (answer) => answer(null, []),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import type { BasicMessage } from '../../../../sim/rabbitmq/broker/amqp/basic-message.ts';
 import { assumePid, type Pid } from '../../../../sim/world/erlang/message.ts';
 import type { FromQueue } from '../../../../sim/rabbitmq/broker/queue-type.ts';
@@ -69,7 +70,7 @@ describe('the two copies of a publish', () => {
 
   it('MIR-31: a mirror confirms a persistent message only after its own disk sync', () => {
     const { world, channel, leader, mirror } = setUp();
-    world.disks.get('b')!.setSpeed(() => 300_000, 0);
+    world.disks.get('b')!.setSpeed(() => 300_000, NO_RECORD);
     const message = world.message(1);
     sendTo(channel, leader, message, 1, false);
     sendTo(channel, mirror, message, 1, true);

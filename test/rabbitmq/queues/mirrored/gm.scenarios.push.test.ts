@@ -2,6 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rulesByName } from '../../../../sim/catalog/rules/registry.ts';
+import { NO_RECORD } from '../../../../sim/kernel/record-values.ts';
 import type { ExitReason, Pid } from '../../../../sim/world/erlang/message.ts';
 import { Gm } from '../../../../sim/rabbitmq/queues/mirrored/gm.ts';
 import { gmGroup } from '../../../../sim/rabbitmq/queues/mirrored/gm-group.ts';
@@ -168,7 +169,9 @@ describe('the ring', () => {
   it('MIR-22: all members of a ring stop after the instruction to end', () => {
     const ring = new Ring(['a', 'b', 'c'], 'end');
     for (const number of range(1, 20)) ring.say('a', number);
-    ring.members.get('a')!.receive({ type: 'delete_and_terminate', rule: rulesByName.MIR_22, because: 0 });
+    ring.members
+      .get('a')!
+      .receive({ type: 'delete_and_terminate', rule: rulesByName.MIR_22, because: NO_RECORD });
     ring.world.settle(1);
     for (const name of ['a', 'b', 'c']) {
       expect(ring.members.get(name)!.alive).toBe(false);

@@ -1,5 +1,5 @@
 /** Says what each record of a node or a queue means for a causal chain. `record-traits.ts` describes the fields. */
-import { NO_RECORD } from '../../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../../kernel/record-values.ts';
 import * as cluster from '../../../../world/records/cluster.ts';
 import * as messages from '../../../../world/records/messages.ts';
 import * as pods from '../../../../world/records/pods.ts';
@@ -33,7 +33,7 @@ function identifyStrategy(outage: OutageFact | null, { partitions }: History): s
 /** True if the winner of a round of autoheal restarted the node although the round had been aborted. */
 export function followsAbort(
   outage: OutageFact,
-  { abortRecordNumber, timeUs }: { readonly abortRecordNumber: number; readonly timeUs: number },
+  { abortRecordNumber, timeUs }: { readonly abortRecordNumber: RecordNumber; readonly timeUs: number },
 ): boolean {
   return abortRecordNumber !== NO_RECORD && outage.number > abortRecordNumber && outage.timeUs > timeUs;
 }

@@ -15,6 +15,7 @@ import * as messages from '../../../../world/records/messages.ts';
 import { waitBegan } from '../../../../world/records/reasons.ts';
 import { alarmCause, resourceExhausted } from '../../../../world/records/resources.ts';
 import type { RecordType } from '../../../../kernel/journal.ts';
+import type { RecordNumber } from '../../../../kernel/record-values.ts';
 import type { Shortage } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import { MessageSet } from '../../../facts/cluster/message-set.ts';
@@ -210,7 +211,7 @@ export class BacklogExplainer {
   }
 
   /** A link that dies with its node leaves no record, so the outage of the node stands for it. */
-  private findDeadLink(queue: string, timeUs: number): readonly { readonly number: number }[] {
+  private findDeadLink(queue: string, timeUs: number): readonly { readonly number: RecordNumber }[] {
     const { history } = this;
     const outages = history.links.placements
       .filter(({ link }) => link === history.queue(queue).link)
@@ -219,7 +220,7 @@ export class BacklogExplainer {
   }
 
   /** A link that is back forwards its backlog at once. That is taken to last no longer than its outage did. */
-  private findBurst(queue: string, timeUs: number): readonly { readonly number: number }[] {
+  private findBurst(queue: string, timeUs: number): readonly { readonly number: RecordNumber }[] {
     return [...this.history.queue(queue).linkSources]
       .flatMap(({ link }) => (link === null ? [] : this.history.links.listOutages(link)))
       .filter(({ fromUs, untilUs }) => untilUs <= timeUs && timeUs - untilUs <= untilUs - fromUs)

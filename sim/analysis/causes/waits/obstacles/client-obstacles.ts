@@ -1,5 +1,6 @@
 /** Turns the waits that a client and its connection have recorded into obstacles. */
 import { groupBy } from '../../../../kernel/get-or-insert.ts';
+import type { RecordNumber } from '../../../../kernel/record-values.ts';
 import type { Workload } from '../../../../scenario/model.ts';
 import { isForwarder } from '../../../../scenario/workload-roles.ts';
 import type { History } from '../../../facts/cluster/history.ts';
@@ -71,7 +72,7 @@ export class ClientObstacles {
         (wait.kind !== 'silence' || wait.untilUs - wait.fromUs >= SHORT_WAIT_US),
     );
     // One step can cause several outages, as a rolling restart does. Each is an episode of its own.
-    const findEpisode = ({ record }: RecordedWait): number | undefined =>
+    const findEpisode = ({ record }: RecordedWait): RecordNumber | undefined =>
       (period.wants === 'episode' ? history.behind(record.number, 'outage') : null)?.number ??
       findStep([record], history)?.number;
     return [

@@ -1,6 +1,6 @@
 /** What kept one host from hearing another: a silence, a lost connection between nodes, or a link that is too slow. */
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
-import { NO_RECORD } from '../../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../../kernel/record-values.ts';
 import { proxyDiscarded, proxyServerDown, proxyTimedOut } from '../../../../world/records/proxies.ts';
 import type { LostPeer } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
@@ -218,7 +218,7 @@ export class NetworkObstacles {
   }
 
   /** Describes why a proxy closed a session. `because` is a record number. Undefined for other kinds of record. */
-  describeProxyClose(because: number): WaitEnding | undefined {
+  describeProxyClose(because: RecordNumber): WaitEnding | undefined {
     const { records } = this.history;
     const record = records.get(because);
     if (record?.type === proxyDiscarded)
@@ -237,7 +237,7 @@ export class NetworkObstacles {
   /**
    * The silences of nodes that followed from the same step as this record, and that a timer ended within the period.
    */
-  listTimeouts(record: number, period: Span): readonly RecordedWait[] {
+  listTimeouts(record: RecordNumber, period: Span): readonly RecordedWait[] {
     const { history } = this;
     const step = history.behind(record, 'step');
     return history.waits.timedOut

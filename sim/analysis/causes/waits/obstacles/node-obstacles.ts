@@ -1,5 +1,5 @@
 /** What kept a node from working: its outages with their phases, and its disk. */
-import { NO_RECORD } from '../../../../kernel/record-values.ts';
+import { NO_RECORD, type RecordNumber } from '../../../../kernel/record-values.ts';
 import type { OutageFact } from '../../../facts/cluster/fact.ts';
 import type { History } from '../../../facts/cluster/history.ts';
 import type { NodeStateSpan } from '../../../facts/cluster/node-history.ts';
@@ -89,7 +89,11 @@ export function listPodPhases(
 }
 
 /** The fault behind a record, for as long as it lasted: the outage of a node, or else the step itself. */
-export function listFaultPhases(history: History, record: number, period: Span): readonly WaitObstacle[] {
+export function listFaultPhases(
+  history: History,
+  record: RecordNumber,
+  period: Span,
+): readonly WaitObstacle[] {
   const outage = history.behind(record, 'outage');
   if (outage !== null) return listOutagePhases(history, outage.node, period);
   const step = history.behind(record, 'step');
