@@ -38,6 +38,9 @@ const LAYERS = [
   'setup-notes', // surprises in the setup, and what a scenario did not test: strict checks judge by it
   'known-gaps', // the limits of the model that a run has met, and whether they leave its check open
   'reach-verdict.ts',
+  'measure-result.ts', // the figures and the verdict, as one result
+  'diagnosis', // the symptoms of the problems, their causes, and the chain that "Why" begins with
+  'analyse-run.ts',
 ];
 
 /** Why one file of the analysis may not import another, which are paths below sim/; undefined if it may. */

@@ -28,10 +28,6 @@ export const MODULES = [
   'scenario',
   'analysis/facts/cluster',
   'analysis',
-  'output',
-  'output/document',
-  // The top-level folder reports/.
-  'reports',
   'engine/run',
   'engine/metrics',
   'engine',
@@ -39,6 +35,11 @@ export const MODULES = [
   'faults',
   'runs',
   'fixes',
+  'output',
+  'output/document',
+  // The top-level folder reports/.
+  'reports',
+  'runner',
   'commands',
   'tools/adapters',
   'tools/readers',
@@ -57,13 +58,14 @@ const EVERYWHERE = ['time.ts', 'catalog/versions'];
 
 const CATALOG = 'catalog';
 const MODEL = ['kernel', 'world', 'rabbitmq', 'clients', 'kubernetes'];
+const DECISIONS = ['analysis', 'engine', 'faults', 'runs', 'fixes'];
 
 /** Modules that may import only these paths, although more modules come before them. */
 const ONLY = {
   kernel: [CATALOG],
   'analysis/facts/cluster': [CATALOG, 'kernel', 'world/records'],
   analysis: [CATALOG, 'kernel', 'world/records', 'rabbitmq/broker/amqp', 'scenario', 'analysis'],
-  output: [CATALOG, 'kernel', 'world/records', 'rabbitmq/broker/amqp', 'scenario', 'analysis'],
+  output: [CATALOG, 'kernel', 'world/records', 'rabbitmq/broker/amqp', 'scenario', ...DECISIONS],
   'output/document': [CATALOG, 'scenario', 'analysis', 'output'],
   reports: [CATALOG, 'kernel/get-or-insert.ts', 'scenario', 'analysis', 'output', 'output/document'],
   'engine/run': [CATALOG, ...MODEL, 'scenario'],

@@ -13,7 +13,7 @@ import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
 import { describeOutcome } from '../../sim/output/document/run-answer.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { checkListedProblems } from '../checker/check-listed-problems.ts';
 import { checkShownAdvice } from '../checker/check-shown-advice.ts';

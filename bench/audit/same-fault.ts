@@ -1,6 +1,6 @@
 /** Puts one setup through the grid of `test` and the general failure tests of `audit`, for the same faults. */
-import { runFeature } from '../../sim/runs/runner.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { runFeature } from '../../sim/runner/runner.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/commands/survival/index.ts';
 import { GridCell } from '../../sim/commands/survival/grid-cell.ts';
 import { loadText } from '../../sim/scenario/load.ts';

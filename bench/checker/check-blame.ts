@@ -6,10 +6,10 @@
  * step that makes no difference with this seed gets other seeds before it is reported.
  */
 import {
-  type WaitCause,
   listWaitCauses,
   listWaitingWorkloads,
   getPeriod,
+  type MeasuredWaitCause,
 } from '../../sim/analysis/result/wait-cause.ts';
 import { tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { confirmBlame } from '../../sim/runs/confirm-blame.ts';
@@ -22,6 +22,7 @@ import { measureSpan, spansOf, type UncertainSpan, waitKinds } from './spans.ts'
 import { largest, type Violation } from './violation.ts';
 import { replaceSteps } from './variants.ts';
 import { findHeadlineEntry } from '../../sim/analysis/causes/chain/blame.ts';
+import { describeRun } from '../../sim/output/describe-run.ts';
 
 /** An effect that a result attributes to a step. */
 interface Blame {
@@ -41,7 +42,8 @@ export function checkConfirmedBlame(recording: RunRecording): readonly Violation
   const reruns = new Reruns(recording);
   const rounds = confirmBlame(recording.scenario, recording.run);
   for (let step = rounds.next(); ; step = rounds.next()) {
-    if (step.done === true) return checkBlame(step.value.result, recording, reruns);
+    if (step.done === true)
+      return checkBlame(describeRun(recording.run, { blame: step.value }).result, recording, reruns);
     for (const [nth, { chaos, seed }] of step.value.scenarios.entries())
       step.value.onRun(nth, reruns.with(chaos, seed)?.run ?? null);
   }
@@ -195,7 +197,7 @@ const WAIT_READINGS: readonly WaitReading[] = [
   (span) => measureSpan(span).max,
 ];
 
-function blameStall(waitCause: WaitCause, line: number, recording: RunRecording): Blame {
+function blameStall(waitCause: MeasuredWaitCause, line: number, recording: RunRecording): Blame {
   const { kind } = waitCause;
   const { until } = getPeriod(waitCause);
   const clients = listWaitingWorkloads(waitCause);
@@ -225,7 +227,7 @@ function blameStall(waitCause: WaitCause, line: number, recording: RunRecording)
   return blameWait(waitCause, line, recording);
 }
 
-function blameWait(waitCause: WaitCause, line: number, recording: RunRecording): Blame {
+function blameWait(waitCause: MeasuredWaitCause, line: number, recording: RunRecording): Blame {
   const reading =
     WAIT_READINGS.find((each) => measureWait(waitCause, recording, recording, each) >= 1) ??
     WAIT_READINGS.at(-1)!;
@@ -234,7 +236,7 @@ function blameWait(waitCause: WaitCause, line: number, recording: RunRecording):
 }
 
 function measureWait(
-  waitCause: WaitCause,
+  waitCause: MeasuredWaitCause,
   recording: RunRecording,
   original: RunRecording,
   measureWaitUs: WaitReading,

@@ -1,14 +1,14 @@
 /** Runs the commands that an answer prints, from their text alone. */
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { addRemedies, type RemedyOptions } from '../../sim/fixes/with-remedies.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { splitWords } from '../../sim/scenario/text/shell-words.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 /** The search for advice, with the commands of `watership run`. */
 export function adviseWithCommands(

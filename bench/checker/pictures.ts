@@ -7,7 +7,7 @@ import { buildReplay } from '../../reports/replay/build-replay.ts';
 import type { Replay } from '../../reports/replay/replay.ts';
 import type { MessageTimelines, RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
-import type { simulate } from '../../sim/engine/simulate.ts';
+import type { simulate } from '../../sim/runner/simulate.ts';
 import { fateViolations, frameViolations, worstMomentViolations } from './pictures/frames.ts';
 import { type ReportLanes, laneViolations } from './pictures/lanes.ts';
 import { Truth, type PictureViolation } from './pictures/truth.ts';

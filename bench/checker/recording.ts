@@ -12,10 +12,10 @@ import { forwarded, linkRouted } from '../../sim/world/records/links.ts';
 import * as records from '../../sim/world/records/messages.ts';
 import type { Scenario, Workload } from '../../sim/scenario/model.ts';
 import { getWorkloadClients } from '../../sim/scenario/workload-clients.ts';
-import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
 import type { HeardRecord } from '../../sim/world/records/record.ts';
 import { createAttempts, listenToAttempts } from './attempts.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
+import type { RunWithHistory } from '../../sim/output/scenario-run.ts';
 
 export interface TrackedMessage {
   readonly client: string;

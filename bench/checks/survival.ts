@@ -1,7 +1,7 @@
 /** Checks that the verdict of `survives` depends neither on unrelated clients nor on the message rate. */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { formatFaultId, judgeCellRun, SurvivalGrid } from '../../sim/commands/survival/index.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { runCase } from '../edits/trial.ts';

@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs, promisify } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { collectEvidence, type ConformanceEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, seedsOfAFullRange } from '../../sim/tools/conform/conformance/judge.ts';
 import { formatPage, formatResults, formatTable, type JudgedExperiment } from './page.ts';

@@ -5,7 +5,7 @@ import type { Advice } from '../../sim/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { describeChange } from '../../sim/output/document/advice.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { applyAdvice } from '../../sim/commands/run/apply-advice.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 

@@ -4,7 +4,7 @@
 import type { Scorecard } from '../../sim/analysis/result/measured-run.ts';
 import { type ScorecardColumn, scorecardColumns } from '../../sim/analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../sim/analysis/result/substantial.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { readMetric } from '../checker/check-claims.ts';
 import { askForCure, type CureScore } from './ask.ts';

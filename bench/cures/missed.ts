@@ -4,7 +4,7 @@
  * if it migrates queues or adds nodes without naming one.
  */
 import type { Scorecard } from '../../sim/analysis/result/measured-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { reread } from '../../sim/fixes/edits/reread.ts';
 import { fingerprint } from '../../sim/fixes/trials/trials.ts';

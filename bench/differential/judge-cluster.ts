@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts';
 import { judge, type ConformanceRow } from '../../sim/tools/conform/conformance/judge.ts';
 import {

@@ -17,6 +17,7 @@ import {
 import { ProgramDice } from './draw.ts';
 import { execute } from './execute.ts';
 import type { OperatorStep, Program, ProgramTrace } from './program.ts';
+import { createNarrator } from '../../sim/output/narrate-run.ts';
 
 const NODE = 'rabbit1';
 const REPLY_LIMIT_US = 20_000_000;
@@ -90,7 +91,7 @@ class SimulatedBroker implements BrokerAccess {
   /** Starts the cluster with access to its kernel, which the tools do not have. */
   private readonly start: ClusterStarter = (scenario, { version, ...options }) => {
     const { schedule, stall } = this;
-    const run = new OpenRun(version, scenario, options);
+    const run = new OpenRun(createNarrator(version), scenario, options);
     const { simulation } = run.experiment;
     simulation.journal.on(operator, ({ exit }) => void this.exitCodes.push(exit));
     if (schedule > 0) delayProcesses(simulation, drawDelays(schedule));

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { drawAnimation } from './animation.ts';
 import { addColourSchemes } from '../../reports/picture/colours.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 
 export const REPLAY_IMAGE = 'docs/images/replay.svg';

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import { readPackageVersion } from '../../sim/engine/package.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { Baseline, parseFailOn } from '../../sim/commands/test/baseline.ts';
 import { CaseTally } from '../../sim/commands/test/case-tally.ts';
 import type { CaseReport } from '../../sim/commands/test/report.ts';

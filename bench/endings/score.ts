@@ -1,5 +1,5 @@
 /** Holds the verdict on the end of a run against runs whose traffic goes on. The oracle only counts messages. */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import type { EndingsCase } from './draw.ts';
 

@@ -1,5 +1,5 @@
 /** Reads "Why" of a drawn fan-out as an operator would: which queues does it name? */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { arrangeWhy } from '../../sim/output/words/why-blocks.ts';
 import { drawFanOut } from './draw-fan-out.ts';

@@ -10,7 +10,7 @@
 import process, { argv, cpuUsage } from 'node:process';
 import fc from 'fast-check';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { load } from '../../sim/inputs/load.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';

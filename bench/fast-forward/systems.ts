@@ -6,7 +6,7 @@ import {
   listSubscribers,
   type ServiceNode,
 } from '../../sim/analysis/result/services.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { parseScenario } from '../../sim/inputs/load.ts';
 import { SetupDice } from '../planted/dice.ts';
 

@@ -1,6 +1,6 @@
 /** Compares a real run with seeds, queue by queue. A queue agrees if one seed has exactly its real counts. */
 import { isDeepStrictEqual } from 'node:util';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { delayCommands } from './commands.ts';
 import { countByQueue, countMissing, type FeatureCounts, type RealFeatureRun } from './counts.ts';

@@ -4,11 +4,11 @@ import path from 'node:path';
 import process from 'node:process';
 import type { Terminal } from '../../sim/app/cli/terminal.ts';
 import { watership } from '../../sim/app/cli/watership.ts';
-import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
-import type { Simulate } from '../../sim/runs/engine-types.ts';
-import { importEngine } from '../../sim/runs/engine.ts';
+import type { Simulate } from '../../sim/runner/engine-types.ts';
+import { importEngine } from '../../sim/runner/engine.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { type GuardCase, OUTPUT_FOLDER } from './cases.ts';
+import type { RunWithHistory } from '../../sim/output/scenario-run.ts';
 
 export async function recordCase({ commandLines, sharesRuns }: GuardCase): Promise<string> {
   const engine = await importEngine();

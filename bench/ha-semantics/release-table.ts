@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { versions } from '../../sim/catalog/versions/versions.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadFile } from '../../sim/scenario/load.ts';
 import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { asRecording } from '../../sim/tools/conform/conformance/recording.ts';

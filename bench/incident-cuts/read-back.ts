@@ -8,7 +8,7 @@ import type { InferredFault } from '../../sim/tools/incident/faults/fault.ts';
 import { buildFaultRows } from '../../sim/tools/incident/faults/fault-rows.ts';
 import { deriveFindings } from '../../sim/tools/incident/faults/findings.ts';
 import { createNameShortener } from '../../sim/tools/incident/node-names.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { watchNodes } from '../../sim/tools/adapters/events/node-events.ts';
 
 export interface ReadBack {

@@ -1,6 +1,6 @@
 /** Holds a check against brute force. The oracle only moves faults and counts messages. */
 import { verify } from '../../sim/app/api/verify.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import type { InstantsCase } from './draw.ts';
 

@@ -13,12 +13,12 @@ import {
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { listShownLinks } from '../../sim/analysis/causes/chain/shorten.ts';
 import type { Change } from '../../sim/fixes/edits/change.ts';
-import { listShownSettings } from '../../sim/output/words/why-lines.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { isSubscriber } from '../../sim/scenario/workload-roles.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';
 import type { AnswerTrial } from './trial.ts';
+import { listShownSettings } from '../../sim/analysis/diagnosis/shown-settings.ts';
 
 /** The share of the explained damage that has to go. */
 const SHRINKAGE_MIN = 0.1;

@@ -20,7 +20,7 @@ import { basename, join } from 'node:path';
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { measureCoverage } from './coverage.ts';
 import { drawIncident, drawSystemIncident } from './incidents/draw.ts';

@@ -5,7 +5,6 @@ import { sumMessages } from '../../sim/analysis/causes/chain/problem-tracer.ts';
 import { splitLoss } from '../../sim/output/words/delivery-counts.ts';
 import { hasFanOut } from '../../sim/output/words/job-table.ts';
 import { measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
 import { checkBursts } from '../checker/check-bursts.ts';
 import { checkSum } from '../checker/check-sum.ts';
 import { checkJobEffects, checkWork } from '../checker/check-work.ts';
@@ -15,6 +14,7 @@ import type { Violation } from '../checker/violation.ts';
 import { checkMissedMessages } from './missed-messages.ts';
 import type { AnswerTrial } from './trial.ts';
 import { checkParts } from '../checker/page.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 type ComparedCount = readonly [name: string, stated: number, observed: number];
 

@@ -1,7 +1,7 @@
 /** Settled: a longer `settle` changes no outage that has ended, and a stated time to clear a backlog is true. */
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { fixEnd } from '../../sim/engine/run/schedule.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { SECOND_US } from '../../sim/time.ts';
 import type { Violation } from '../checker/violation.ts';
 import type { AnswerLaw } from './law.ts';

@@ -6,8 +6,7 @@ import type { RunReport } from '../../sim/output/report-data/format/run-report.t
 import type { OutcomeRow } from '../../sim/analysis/result/outcome-rows.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { fixEnd } from '../../sim/engine/run/schedule.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { confirmBlame } from '../../sim/runs/confirm-blame.ts';
 import { type Change, tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { reread } from '../../sim/fixes/edits/reread.ts';
@@ -16,6 +15,8 @@ import type { ChaosRow, Scenario } from '../../sim/scenario/model.ts';
 import { RunRecording } from '../checker/recording.ts';
 import { replaceSteps } from '../checker/variants.ts';
 import { formatIncident, type IncidentData } from './incidents/incident.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
+import { describeRun } from '../../sim/output/describe-run.ts';
 
 /** How often an experiment was made and failed, where a law makes several for one answer. */
 export interface Tally {
@@ -122,7 +123,7 @@ export class AnswerTrial {
   private confirm(): RunResult {
     const rounds = confirmBlame(this.scenario, this.recording.run);
     for (let round = rounds.next(); ; round = rounds.next()) {
-      if (round.done === true) return round.value.result;
+      if (round.done === true) return describeRun(this.recording.run, { blame: round.value }).result;
       for (const [nth, { chaos, seed }] of round.value.scenarios.entries())
         round.value.onRun(nth, this.runSteps(chaos, seed));
     }

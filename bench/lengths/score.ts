@@ -1,6 +1,6 @@
 /** Measures one case: with a dense sweep that knows nothing of reactions, and with the variations of the product. */
-import { simulate } from '../../sim/engine/simulate.ts';
-import type { Rounds } from '../../sim/runs/rounds.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
+import type { Rounds } from '../../sim/runner/rounds.ts';
 import { planVariedRuns } from '../../sim/commands/test/varied-faults.ts';
 import type { MadeTrials } from '../../sim/fixes/trials/trials.ts';
 import { addRemedies } from '../../sim/fixes/with-remedies.ts';

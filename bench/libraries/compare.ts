@@ -1,5 +1,5 @@
 /** Compares how a real library and its model got through a fault. It needs no broker. */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import {
   ADDRESSES,
   buildLibraryScenario,

@@ -1,8 +1,7 @@
 /** Makes the run of a case, and reads it. Only this file knows the internal result and the search for a fix. */
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { runFeature } from '../../sim/runs/runner.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
+import { runFeature } from '../../sim/runner/runner.ts';
 import { checkBlame } from '../../sim/commands/run/check-blame.ts';
 import { addFix } from '../../sim/commands/run/with-fix.ts';
 import { applyStrict } from '../../sim/inputs/load-options.ts';
@@ -11,6 +10,7 @@ import type { Scenario } from '../../sim/scenario/model.ts';
 import type { Journal } from '../../sim/kernel/journal.ts';
 import type { NetCase } from './cases.ts';
 import type { RunRecord } from './compare.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 /** A run that throws is recorded too, so that it does not cost the rest of the record. */
 export async function recordCase({ file, seed, mode }: NetCase): Promise<RunRecord> {

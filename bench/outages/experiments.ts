@@ -3,7 +3,7 @@
  * pending, its consumer waits for about as long, and at that time, whatever its prefetch.
  */
 import { toLaneWait } from '../../sim/analysis/result/waits.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { parseScenario } from '../../sim/inputs/load.ts';
 
 interface OutageSetup {

@@ -1,6 +1,6 @@
 /** Judges both setups of a case as `watership test` does, without its search for fixes and its repeats. */
-import { simulate } from '../../sim/engine/simulate.ts';
-import { planRuns } from '../../sim/runs/plan.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
+import { planRuns } from '../../sim/runner/plan.ts';
 import { formatFaultId } from '../../sim/commands/survival/index.ts';
 import { CaseTally, type TestJob } from '../../sim/commands/test/case-tally.ts';
 import { toReaderOptions } from '../../sim/inputs/load-options.ts';

@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Simulate } from '../../sim/runs/engine-types.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
-import { getDefaultHost } from '../../sim/runs/host.ts';
+import type { Simulate } from '../../sim/runner/engine-types.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
+import { getDefaultHost } from '../../sim/runner/host.ts';
 import { test } from '../../sim/commands/test/test.ts';
 import { median } from './calibration.ts';
 import { measure, program } from '../shared/measure-command.ts';

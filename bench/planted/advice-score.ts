@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import type { Advice } from '../../sim/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { type Change, tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { setKeys } from '../../sim/fixes/edits/draft.ts';
 import { isWorthSearching } from '../../sim/fixes/measures/needs-fix.ts';

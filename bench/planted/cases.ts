@@ -1,8 +1,7 @@
 /** Draws planted cases: a sound setup, a failure, and one or two bad settings that do damage. */
 import { stringify } from 'yaml';
 import { compareDamage, NO_DAMAGE } from './damage-order.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { type Change, formatValue, tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { inspectText, loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
@@ -10,6 +9,7 @@ import { measureDamage, type Damage } from './damage.ts';
 import { SetupDice } from './dice.ts';
 import { listMistakes, type Mistake } from './mistakes.ts';
 import { drawSetup, FAMILIES, type SetupFamily, isApplication } from './setups.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 export interface PlantedCase {
   readonly family: SetupFamily;

@@ -2,7 +2,7 @@
 import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { listWhyLines } from '../../sim/output/words/why-lines.ts';
 import { compareDamage, computeRecoveredShare } from './damage-order.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { findPurpose } from '../../sim/catalog/rules/setting-purposes.ts';

@@ -5,7 +5,7 @@ import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { compareScorecards } from '../../sim/analysis/scorecard/compare-scorecards.ts';
 import type { Scorecard, ScorecardColumn } from '../../sim/analysis/scorecard/scorecard.ts';
 import { fixEnd } from '../../sim/engine/run/schedule.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { runScenarios } from '../../sim/commands/run/run.ts';
 import { formatDraft } from '../../sim/fixes/edits/draft.ts';
 import { toScenarioData } from '../../sim/fixes/edits/reread.ts';

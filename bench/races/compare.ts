@@ -1,5 +1,5 @@
 /** Puts the real and the simulated outcomes and metrics of races side by side. It needs no broker. */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { classifySimulatedRun, measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';
 import {

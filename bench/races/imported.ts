@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
 import { measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';

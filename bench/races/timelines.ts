@@ -1,6 +1,6 @@
 /** Compares when messages were lost, duplicated and redelivered in real runs and in seeds. It needs no broker. */
 import { watchWorkloads } from '../../sim/tools/adapters/events/workload-events.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { measureTimelines } from '../../sim/tools/conform/client-timelines.ts';
 import { measureSimulatedRun } from '../../sim/tools/conform/conformance/evidence.ts';

@@ -9,7 +9,7 @@
 import process, { stderr, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
 import { prepareForManyRuns } from '../../sim/app/cli/launch/v8-options.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { createReader } from '../../sim/fixes/edits/reread.ts';
 import { listRecoveryOffers } from '../../sim/fixes/recovery/catalog.ts';
 import { needsRecovery } from '../../sim/fixes/recovery/end-state.ts';

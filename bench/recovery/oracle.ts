@@ -4,7 +4,7 @@
  */
 import type { RecoveryPlan } from '../../sim/analysis/result/recovery.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { applyAdvice } from '../../sim/commands/run/apply-advice.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 

@@ -1,5 +1,5 @@
 /** Recoveries without the search for a fix. */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { tryIfValid } from '../../sim/fixes/edits/change.ts';
 import { createReader } from '../../sim/fixes/edits/reread.ts';
 import { prepareRehearsals, type Rehearsals } from '../../sim/fixes/recovery/rehearsal.ts';

@@ -6,6 +6,7 @@ import type { AlarmMetrics, NodeResources, UsageSeries } from '../../sim/world/r
 import type { Resource } from '../../sim/world/records/resources.ts';
 import type { Measurement } from './measurement.ts';
 import { nodeName, scenarioText, removeFirstAlarm } from './scenario.ts';
+import { createNarrator } from '../../sim/output/narrate-run.ts';
 
 export interface MeasuredPair<Value = number> {
   readonly real: Value;
@@ -75,7 +76,7 @@ interface Forecast {
 function run(measurement: Measurement, seed: number): Forecast {
   const [scenario] = loadText(`${measurement.name}.yaml`, scenarioText(measurement));
   const options = { seed, keepsResourceSeries: true };
-  const { result, resourceSeries } = runToVerdict(readPackageVersion(), scenario!, options);
+  const { result, resourceSeries } = runToVerdict(createNarrator(readPackageVersion()), scenario!, options);
   const firstNode = resourceSeries?.[nodeName(1)];
   if (result.resources === undefined || firstNode === undefined)
     throw new Error(`The run of ${measurement.name} reported no memory and disk.`);

@@ -1,8 +1,8 @@
 // Compares test/catalog/rules/evidence.json with the runs of a scenario or an experiment.
 
 import type { Scenario } from '../../sim/scenario/model.ts';
-import type { ScenarioRun } from '../../sim/runs/engine-types.ts';
 import { tables } from './evidence.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 /**
  * The rules and hazards that the tables claim for every seed, but that some seed of these runs did not exercise, one

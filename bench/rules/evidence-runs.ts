@@ -4,7 +4,7 @@
  * seeds and compare the result with these tables.
  */
 import { readdirSync } from 'node:fs';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { readExperiment } from '../conformance/experiments.ts';

@@ -1,10 +1,10 @@
 /** The bundled scenario files. The first run of each cell is made once, and serves every check. */
 import { readdirSync } from 'node:fs';
-import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadFile } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { RunRecording } from '../checker/recording.ts';
+import type { RunWithHistory } from '../../sim/output/scenario-run.ts';
 
 /** The paths of all scenario files, as a reader would type them. */
 export const bundledPaths = readdirSync('scenarios', { recursive: true, encoding: 'utf8' })

@@ -4,9 +4,10 @@ import { listShortfall, listSubscribers, sumDamage } from '../../sim/analysis/re
 import { runToVerdict } from '../../sim/engine/run-to-verdict.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { DrawnSystem } from './draw-system.ts';
+import { createNarrator } from '../../sim/output/narrate-run.ts';
 
 export function runSystem(scenario: object): RunResult {
-  return runToVerdict('', loadText('system.yaml', JSON.stringify(scenario))[0]!).result;
+  return runToVerdict(createNarrator(''), loadText('system.yaml', JSON.stringify(scenario))[0]!).result;
 }
 
 /** The problems of each subscriber, and how many had a shortfall. */

@@ -1,5 +1,5 @@
 /** Compares the deliveries to each subscriber of a recorded system with those of seeds. It needs no broker. */
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { getWorkloadClients } from '../../sim/scenario/workload-clients.ts';
 import { isReceiver } from '../../sim/scenario/workload-roles.ts';

@@ -6,7 +6,7 @@ import { cpuUsage, stdout } from 'node:process';
 import { parse, stringify } from 'yaml';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { measureScorecard } from '../../sim/analysis/scorecard/scorecard.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { measure } from '../shared/measure-command.ts';
 import { openTally } from '../pairs/score.ts';

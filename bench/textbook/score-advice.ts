@@ -4,7 +4,7 @@
 import { parse, stringify } from 'yaml';
 import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
 import { isGrave, measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { type Override, parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { RunRecording } from '../checker/recording.ts';

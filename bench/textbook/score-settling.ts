@@ -3,13 +3,13 @@ import { findFix } from '../../sim/app/shared/find-fix.ts';
 import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { findWorstVariation } from '../../sim/output/scorecard/scorecard-words.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import { createPatch } from '../../sim/fixes/patch-file/patch.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { type Override, parseOverride } from '../../sim/scenario/settings/overrides.ts';
 import { getOrInsert } from '../../sim/kernel/get-or-insert.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 export interface SettlingScore {
   /** The advice of other seeds, where it differs. */

@@ -3,8 +3,8 @@ import { selectBlocks, stripStyles } from '../../sim/output/document/blocks.ts';
 import type { Block, TableBlock } from '../../sim/output/document/document.ts';
 import { measureText, USUAL_COLUMNS } from '../../sim/output/document/terminal/lines.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
-import { describeRun } from '../../sim/commands/run/documents/run.ts';
+import { buildRunDocument } from '../../sim/commands/run/documents/run.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 export interface MeasuredScreen {
   readonly text: string;
@@ -18,7 +18,13 @@ export interface MeasuredScreen {
 /** The commands of the run's variations take room too, so they should be real ones. */
 export function measureScreen(run: ScenarioRun, file = 'textbook.yaml'): MeasuredScreen {
   const rerun = `npx watership run ${file} --seed ${run.result.seed}`;
-  const { blocks } = describeRun(run, { file, rerun, setFailures: [], notJudged: [], writesFiles: false });
+  const { blocks } = buildRunDocument(run, {
+    file,
+    rerun,
+    setFailures: [],
+    notJudged: [],
+    writesFiles: false,
+  });
   const text = renderTerminal(blocks, { columns: USUAL_COLUMNS });
   const lines = text.trimEnd().split('\n');
   const heights = lines.map((line) => Math.ceil(measureText(line) / USUAL_COLUMNS) || 1);

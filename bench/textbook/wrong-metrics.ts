@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
-import { simulate } from '../../sim/engine/simulate.ts';
+import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import type { Override } from '../../sim/scenario/settings/overrides.ts';
 import { checkAnswer } from '../checker/check.ts';

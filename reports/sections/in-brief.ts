@@ -6,7 +6,7 @@ import { needsAttention } from '../../sim/analysis/result/problems.ts';
 import { omitRecovery } from '../../sim/output/document/advice-steps.ts';
 import { formatMoment } from '../../sim/output/words/phrases.ts';
 import { type Blocks, countRest, field } from '../../sim/output/document/blocks.ts';
-import { findMainCause } from '../../sim/output/words/main-cause.ts';
+import { findMainCause } from '../../sim/analysis/diagnosis/main-cause.ts';
 
 /** More would push the picture off the first screen. */
 const FAULTS_MAX = 4;

@@ -1,5 +1,4 @@
 /** The key metrics of one run, each with the note that reconciles it with the headline and the lanes. */
-import type { AnswerLead } from '../../sim/analysis/result/answer.ts';
 import { hasBacklog } from '../../sim/analysis/result/problems.ts';
 import { isNoticeable, type KeyMetrics, measureKeyMetrics } from '../../sim/analysis/result/key-metrics.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
@@ -14,6 +13,7 @@ import { COLUMN_TONES } from '../../sim/output/document/tone.ts';
 import { findPeakDepth } from '../views/chart-data.ts';
 import { countFigure } from './counted-figures.ts';
 import { formatOutage } from '../../sim/output/words/outages.ts';
+import type { ChainSubject } from '../../sim/analysis/result/diagnosis.ts';
 
 const FIGURES = { usual: 4, most: 5 };
 /** The worst first. */
@@ -54,7 +54,7 @@ function nameHeadlineFigure(report: RunReport): string {
 
 /** The names of the figures that may measure what the headline states, the closest first. */
 function listMeasures(
-  { problem, column, groups = [] }: AnswerLead,
+  { problem, column, groups = [] }: ChainSubject,
   { answer, messages }: RunResult,
 ): readonly string[] {
   if (answer.problems?.some(({ key, kind }) => key === problem && kind === 'late')) return ['backlog'];

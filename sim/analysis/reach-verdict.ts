@@ -2,7 +2,7 @@
  * The third stage of the analysis: checks the expectations of a run, and lists its other failures, such as a fault that
  * never happened. It also reports the gaps, which are the parts of the scenario that the run did not test.
  *
- * `checks/passing-rule.ts` says what fails by default. `decideVerdict` in sim/output/single-run/run-result.ts turns the
+ * `checks/passing-rule.ts` says what fails by default. `decideVerdict` in `measure-result.ts` turns the
  * failures into `passed`, `failed` or `unknown`.
  */
 import type { SettledFacts } from './causes/settle-facts.ts';

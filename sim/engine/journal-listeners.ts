@@ -2,10 +2,6 @@
 import { FlowWatch } from '../analysis/facts/jobs/flows.ts';
 import type { History } from '../analysis/facts/cluster/history.ts';
 import { Ledger } from '../analysis/causes/ledger.ts';
-import { logBeginnings, logSteps } from '../output/report-data/steps/lives.ts';
-import { RunReportBuilder } from '../output/report-data/run-report-builder.ts';
-import type { StepLog } from '../output/report-data/steps/step-log.ts';
-import { TimelineBuilder } from '../output/report-data/key-events/timeline-builder.ts';
 import { listStandingAlarms, Timeline } from '../analysis/checks/timeline.ts';
 import { listWindowEdgesUs } from '../analysis/checks/expect-series.ts';
 import { NoteMoments } from '../analysis/setup-notes/moments.ts';
@@ -24,9 +20,6 @@ import { StageWatch } from '../analysis/facts/stage-watch.ts';
 
 export class JournalListeners {
   readonly ledger: Ledger;
-  readonly reportBuilder: RunReportBuilder | null;
-  readonly stepLog: StepLog | null;
-  readonly keyEvents: TimelineBuilder | null;
   readonly noteMoments: NoteMoments;
   readonly flows: FlowWatch;
   readonly routes: RouteWatch;
@@ -35,18 +28,13 @@ export class JournalListeners {
   private ofEvents: Timeline | null = null;
 
   constructor({ journal, random }: Simulation, scenario: Scenario, options: RunOptions) {
-    const { forReport, isSketch, onTraceLine, onJournal } = options;
+    const { onTraceLine, onJournal } = options;
     this.ledger = new Ledger(journal, scenario, listWindowEdgesUs(scenario.expect), random);
-    this.keyEvents =
-      scenario.stopsAt === undefined ? new TimelineBuilder(journal, this.ledger.history) : null;
     this.noteMoments = new NoteMoments(journal);
     this.flows = new FlowWatch(journal, scenario);
     this.routes = new RouteWatch(journal, scenario.workloads);
     const { timesStagesFromUs } = scenario;
     this.stages = timesStagesFromUs === undefined ? null : new StageWatch(journal, timesStagesFromUs);
-    this.reportBuilder =
-      forReport === true ? new RunReportBuilder(journal, this.ledger.history, scenario) : null;
-    this.stepLog = forReport === true ? (isSketch === true ? logBeginnings : logSteps)(journal) : null;
     const expected = listExpectBlocks(scenario.expect).flatMap(({ timeline }) =>
       timeline.map(({ event }) => event),
     );

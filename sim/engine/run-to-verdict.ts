@@ -12,20 +12,20 @@ import type { Scenario } from '../scenario/model.ts';
 import { hasLargeCluster } from '../scenario/queries/planned-size.ts';
 import { watchPhases } from './run-phases.ts';
 import type { Experiment } from './run/finished-experiment.ts';
-import type { RunOptions, RunWithHistory } from './scenario-run.ts';
+import type { RunOptions } from './scenario-run.ts';
 import { JournalListeners } from './journal-listeners.ts';
 import { computeTraceHash } from './trace-hash.ts';
 import { listSubscriberWaits, writeSubscriberWait } from '../analysis/causes/waits/subscriber-waits.ts';
 import { settleFacts } from '../analysis/causes/settle-facts.ts';
 import { reachVerdict } from '../analysis/reach-verdict.ts';
-import { answerRun } from '../output/answer-run.ts';
-import { describeVerdict } from '../output/checks/describe-verdict.ts';
 import { tryRoutes } from './try-routes.ts';
+import type { FinishedRun, RunReader, RunReading } from './run-reader.ts';
+import { analyseRun } from '../analysis/analyse-run.ts';
 
-/** Runs a scenario like `simulate`. `version` is the version of the package, which reports show. */
-export function runToVerdict(version: string, scenario: Scenario, options: RunOptions = {}): RunWithHistory {
-  let last: OpenRun | undefined;
-  for (last of generateAttempts(version, scenario, options)) last.experiment.settle();
+/** Runs a scenario with one seed, and returns what `reader` makes of it. */
+export function runToVerdict<Run>(reader: RunReader<Run>, scenario: Scenario, options: RunOptions = {}): Run {
+  let last: OpenRun<Run> | undefined;
+  for (last of generateAttempts(reader, scenario, options)) last.experiment.settle();
   return last!.close();
 }
 
@@ -36,47 +36,51 @@ const ATTEMPTS_MAX = 3;
  * Yields runs for the caller to settle, and the caller uses the last. Fast-forward repeats a run until no event
  * surprises it. Only the last run gets the caller's listeners.
  */
-function* generateAttempts(version: string, given: Scenario, options: RunOptions): Generator<OpenRun, void> {
+function* generateAttempts<Run>(
+  reader: RunReader<Run>,
+  given: Scenario,
+  options: RunOptions,
+): Generator<OpenRun<Run>, void> {
   const { fastForward: asked, ...exact } = given;
   if (!(options.fastForward ?? asked === true))
-    return yield new OpenRun(version, asked ? exact : given, options);
+    return yield new OpenRun(reader, asked ? exact : given, options);
   const scenario: Scenario = { ...exact, fastForward: true };
   const { onTraceLine, onJournal, ...unheard } = options;
   let plan: FastForwardPlan = { surprisesUs: [] };
   for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt += 1) {
-    const run = new OpenRun(version, scenario, unheard, plan);
+    const run = new OpenRun(reader, scenario, unheard, plan);
     yield run;
     const { surprisesUs } = run.experiment.fastForward!;
     if (run.experiment.isInterrupted) return;
     if (surprisesUs.length === 0) {
-      if ((onTraceLine ?? onJournal) !== undefined) yield new OpenRun(version, scenario, options, plan);
+      if ((onTraceLine ?? onJournal) !== undefined) yield new OpenRun(reader, scenario, options, plan);
       return;
     }
     plan = { surprisesUs: [...plan.surprisesUs, ...surprisesUs] };
   }
-  yield new OpenRun(version, scenario, options, {
+  yield new OpenRun(reader, scenario, options, {
     ...plan,
     obstacle: 'events kept occurring at unforeseen times',
   });
 }
 
 /** Makes the same run. If `isInterrupted` becomes true between its slices, the result says what is known so far. */
-export async function simulateInSlices(
-  version: string,
+export async function simulateInSlices<Run>(
+  reader: RunReader<Run>,
   scenario: Scenario,
   options: RunOptions,
   isInterrupted: () => Promise<boolean>,
-): Promise<RunWithHistory> {
+): Promise<Run> {
   const { guardStep = (work) => work(), checkpoint = isInterrupted } = options;
   let isTold = false;
-  const pause = async (run: OpenRun): Promise<void> => {
+  const pause = async (run: OpenRun<Run>): Promise<void> => {
     if (!(await isInterrupted()) || isTold) return;
     isTold = true;
     run.experiment.interrupt();
     options.onInterrupted?.(run.experiment.nowUs, run.messagesSoFar());
   };
-  const runs = generateAttempts(version, scenario, { ...options, formsInSlices: hasLargeCluster(scenario) });
-  let last: OpenRun | undefined;
+  const runs = generateAttempts(reader, scenario, { ...options, formsInSlices: hasLargeCluster(scenario) });
+  let last: OpenRun<Run> | undefined;
   for (let next; (next = guardStep(() => runs.next())).done !== true;) {
     const { experiment } = (last = next.value);
     // A cluster that has not formed has no result to keep, so its formation is simply abandoned.
@@ -103,9 +107,9 @@ export type RunAgain = (
  * A run in progress. Its listeners are attached, and the caller moves the clock of `experiment`. Throws the same errors
  * as `runToVerdict`.
  */
-export class OpenRun {
+export class OpenRun<Run = unknown> {
   readonly experiment: OpenExperiment;
-  private readonly version: string;
+  private readonly reading: RunReading<Run>;
   private readonly scenario: Scenario;
   private readonly seed: number;
   private readonly options: RunOptions;
@@ -113,18 +117,18 @@ export class OpenRun {
 
   /** Without a `plan`, every message is simulated, whatever the scenario and the options say. */
   constructor(
-    version: string,
+    reader: RunReader<Run>,
     scenario: Scenario,
     options: RunOptions,
     private readonly plan?: FastForwardPlan,
   ) {
     const { seed = scenario.seed } = options;
     if (!Number.isSafeInteger(seed)) throw new RangeError(`a seed is a whole number, not ${seed}`);
-    this.version = version;
     this.scenario = scenario;
     this.seed = seed;
     this.options = options;
     let listeners: JournalListeners | undefined;
+    let reading: RunReading<Run> | undefined;
     this.experiment = new OpenExperiment(scenario, {
       seed,
       createCluster,
@@ -137,17 +141,19 @@ export class OpenRun {
       keepsResourceSeries: options.forReport === true || options.keepsResourceSeries === true,
       prepare: (simulation) => {
         listeners = new JournalListeners(simulation, scenario, options);
+        reading = reader(simulation.journal, listeners.history, scenario, options);
         if (options.onPhase !== undefined)
           watchPhases(simulation.journal, scenario, () => this.experiment.observe(), options.onPhase);
       },
       closing: () => listeners?.ledger.endWorkloads(),
       ...(options.onProgress && { progress: options.onProgress }),
       ...(options.forReport === true && {
-        changed: (seen) => listeners?.reportBuilder?.clusterMoments.add(seen.timeUs, seen),
-        linkChanged: (...change) => listeners?.reportBuilder?.links.change(...change),
+        changed: (seen) => reading?.changed?.(seen),
+        linkChanged: (...change) => reading?.linkChanged?.(...change),
       }),
     });
     this.listeners = listeners ?? fail('the experiment did not call prepare');
+    this.reading = reading!;
   }
 
   /** The cluster over time, up to now. */
@@ -169,7 +175,7 @@ export class OpenRun {
    * Ends the experiment and judges the run. `again` makes the same run a second time; it is needed if the seed alone
    * does not.
    */
-  close(again?: RunAgain): RunWithHistory {
+  close(again?: RunAgain): Run {
     const steps = this.closeInSteps(again);
     for (;;) {
       const { done, value } = steps.next();
@@ -178,7 +184,7 @@ export class OpenRun {
   }
 
   /** The same, with pauses between the parts of the analysis that are slow for a large cluster. */
-  *closeInSteps(again = createRerun(this.scenario, this.seed, this.plan)): Generator<void, RunWithHistory> {
+  *closeInSteps(again = createRerun(this.scenario, this.seed, this.plan)): Generator<void, Run> {
     const { listeners, plan } = this;
     const recorded = gatherFacts(this.end(), listeners);
     yield;
@@ -186,17 +192,14 @@ export class OpenRun {
     const routes = yield* tryRoutes(recorded, listeners.routes, canContinue ? { fastForward: plan } : null);
     const facts = settleFacts(recorded, routes, listeners);
     yield;
-    const verdict = describeVerdict(reachVerdict(facts, listeners));
-    const answer = yield* answerRun(facts, verdict, listeners, {
-      version: this.version,
-      isChanged: this.options.isChanged === true,
-      rerun: (listen, onProgress) => again(listen, onProgress).simulation.journal,
-    });
+    const verdict = reachVerdict(facts, listeners);
+    const { timeline, handlerLog, ledger } = listeners;
+    const isChanged = this.options.isChanged === true;
+    const { analysis, traced } = analyseRun(facts, verdict, { timeline, handlerLog, isChanged });
     const { flows, events, history, resourceSeries } = facts;
-    const { judgement, coverage } = verdict;
     const { outcomes, outcomeSeries } = facts.metrics;
-    return {
-      ...answer,
+    const run = {
+      ...analysis,
       flows,
       events,
       history,
@@ -205,12 +208,13 @@ export class OpenRun {
         waits: listSubscriberWaits(history, facts.metrics.waits).map(writeSubscriberWait),
         [Symbol.iterator]: outcomes.listRows.bind(outcomes),
       },
-      judgement,
+      judgement: verdict.judgement,
       ...(this.experiment.rehearsal && { rehearsal: this.experiment.rehearsal }),
       ...(listeners.stages && { stages: listeners.stages.close() }),
-      ...(coverage && { coverage }),
       ...(resourceSeries && { resourceSeries }),
     };
+    const rerun: FinishedRun['rerun'] = (listen, onProgress) => again(listen, onProgress).simulation.journal;
+    return yield* this.reading.read({ run, facts, verdict, traced, ledger, rerun });
   }
 
   private end(): EndedRun {

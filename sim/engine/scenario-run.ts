@@ -1,19 +1,16 @@
 /** Options and result of one run: one scenario with one seed. Types only. */
-import type { ChainLink } from '../analysis/result/chain.ts';
-import type { RunFlows, SetupCoverage } from '../analysis/result/flows.ts';
+import type { RunFlows } from '../analysis/result/flows.ts';
 import type { History } from '../analysis/facts/cluster/history.ts';
 import type { RehearsalOutcome } from '../scenario/rehearsal.ts';
 import type { Journal } from '../kernel/journal.ts';
 import type { ResourceSeries } from '../world/records/resource-metrics.ts';
-import type { Judgement } from '../analysis/checks/expectations.ts';
-import type { RecordedProblem } from '../analysis/problems/problem.ts';
-import type { MessageMetrics, RunResult } from '../analysis/result/result.ts';
-import type { DescribedCause } from '../analysis/causes/chain/cause-list.ts';
+import type { MessageMetrics } from '../analysis/result/result.ts';
 import type { SubscriberWait } from '../analysis/causes/waits/subscriber-waits.ts';
-import type { FixedRunReport, RunReport, TimelineStep } from '../output/report-data/format/run-report.ts';
 import type { OutcomeRow } from '../analysis/result/outcome-rows.ts';
 import type { OutcomeSeries } from '../analysis/result/job-outcomes.ts';
 import type { PilotStages } from '../analysis/result/message-stage.ts';
+import type { JudgedRun } from '../analysis/checks/expectations.ts';
+import type { RunAnalysis } from '../analysis/analyse-run.ts';
 
 export interface SimulateOptions {
   /** Seed, a safe integer; the scenario's own seed if absent. */
@@ -68,40 +65,17 @@ export interface RunOptions extends SimulateOptions {
   readonly keepsResourceSeries?: boolean;
 }
 
-/** Run of one scenario with one seed, judged by the expectations that hold for every seed. */
-export interface ScenarioRun {
-  readonly result: RunResult;
-  readonly verdictSentence: string;
-  /** Causes, the worst first, one sentence each; empty if nothing went wrong. */
-  readonly causeSentences: readonly string[];
-  /** Causes with the queues and clients that each one concerns, for the search for remedies. */
-  readonly causes: readonly DescribedCause[];
-  /** What went wrong, worst first. The answer, the search for fixes and `find` all read this list. */
-  readonly problems: readonly RecordedProblem[];
-  /** The steps of `chaos` that have happened and can be blamed, for the reruns that confirm the blame. */
-  readonly faults?: readonly ChainLink[];
+/** Run of one scenario with one seed, judged by the expectations that hold for every seed. It has no sentence. */
+export interface AnalysedRun extends RunAnalysis {
   /** Which consumers got which routing keys. */
   readonly flows?: RunFlows;
-  /** What the run left untested in the setup. Absent without expectations, and if a limit ended the run. */
-  readonly coverage?: SetupCoverage;
   /** Only of Watership's own rehearsals of a recovery, and with `takesInventory`. */
   readonly rehearsal?: RehearsalOutcome;
   /** Only of the pilot runs of a check. */
   readonly stages?: PilotStages;
   /** Number of events that the engine executed. This measure of work is the same on every machine. */
   readonly events: number;
-  /** The key events of the run in at most fifteen lines. Each line names the line that caused it. */
-  readonly story: readonly TimelineStep[];
-  readonly judgement: Judgement;
-  /**
-   * Makes the report; null if the run was made without `forReport`. `replayCommand` is the command that repeats this
-   * run. If the steps of messages were too many to keep, the seed is run a second time, which `onProgress` follows.
-   */
-  readonly report: ((replayCommand: string, onProgress?: (timeUs: number) => void) => RunReport) | null;
-  /** Runs the same seed with the advised change, for the page. Absent without `report`, or without such a change. */
-  readonly reportFixed?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
-  /** The same for the plan under "Recover". */
-  readonly reportRecovered?: (onProgress?: (timeUs: number) => void) => FixedRunReport;
+  readonly judgement: JudgedRun;
 }
 
 /** What became of each message for each subscriber. The rows are made as they are read, as often as you like. */
@@ -111,8 +85,8 @@ export interface RunOutcomes extends Iterable<OutcomeRow> {
   readonly waits: readonly SubscriberWait[];
 }
 
-/** Run of this process. Its history and its outcomes stay here: they cannot be sent to another process. */
-export interface RunWithHistory extends ScenarioRun {
+/** What a run of this process has besides. It cannot be sent to another process. */
+export interface RunRecords {
   readonly outcomes: RunOutcomes;
   /** The nodes, queues, faults and clients of the cluster over time. */
   readonly history: History;

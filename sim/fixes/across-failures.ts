@@ -1,6 +1,6 @@
 /** Searches for one fix of several failures, and tests which of them it and each of its steps prevent. */
 import type { RunResult } from '../analysis/result/result.ts';
-import { type Rounds, runTogether } from '../runs/rounds.ts';
+import { type Rounds, runTogether } from '../runner/rounds.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, tryIfValid } from './edits/change.ts';

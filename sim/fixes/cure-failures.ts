@@ -6,8 +6,7 @@ import type { RunResult } from '../analysis/result/result.ts';
 import { toScorecardColumn } from '../analysis/result/scorecard-columns.ts';
 import type { RunTotals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
-import type { ScenarioRun } from '../runs/engine-types.ts';
-import type { Rounds } from '../runs/rounds.ts';
+import type { Rounds } from '../runner/rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
 import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
@@ -32,6 +31,7 @@ import {
   type TriedRun,
   toRounds,
 } from './trials/trials.ts';
+import type { ScenarioRun } from '../output/scenario-run.ts';
 
 export interface JudgedFailure {
   /** A noun phrase. */

@@ -30,7 +30,7 @@ import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
-import type { Answer } from '../analysis/result/answer.ts';
+import type { SearchOutcome } from '../output/describe-run.ts';
 
 type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
@@ -42,8 +42,8 @@ export function* cureRun(
   run: CheckedRun,
   tools: ReductionTools,
   options: FixSearchOptions,
-): Pausing<Answer> {
-  if (run.result.verdict === 'unknown') return run.result.answer;
+): Pausing<SearchOutcome> {
+  if (run.result.verdict === 'unknown') return {};
   const runner = tools.createRunner(scenario);
   const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
   const present = measures.filter(
@@ -58,9 +58,10 @@ export function* cureRun(
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
   const { trials } = context.cure.searcher;
-  const answer = yield* performSteps(writeAnswer(context), trials, runner);
+  const outcome = yield* performSteps(writeOutcome(context), trials, runner);
 
-  return recovery === null ? answer : { ...answer, do_this: addRecovery(answer.do_this, recovery) };
+  if (recovery === null) return outcome;
+  return { ...outcome, do_this: addRecovery(outcome.do_this ?? run.result.answer.do_this, recovery) };
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
@@ -152,11 +153,9 @@ function isWorse(before: TriedRun, after: TriedRun): boolean {
   return isWorseRun(measureTotals(before.result), sizes, failureMeasures);
 }
 
-function* writeAnswer(context: CureContext): Steps<Answer> {
+function* writeOutcome(context: CureContext): Steps<SearchOutcome> {
   const worse = yield* findWorseCase(context);
   const advice = yield* adviseOnCure(context, worse);
   const varied = { ...(yield* describeVariedRuns(context)), ...(worse && { worse_run: worse.run }) };
-  const { answer } = context.run.result;
-  if (advice !== null) return { ...answer, ...varied, do_this: advice };
-  return Object.keys(varied).length === 0 ? answer : { ...answer, ...varied };
+  return { ...varied, ...(advice && { do_this: advice }) };
 }

@@ -1,6 +1,6 @@
 /** Runs the search for a fix on behalf of a command, optionally within a time limit. */
-import { defineProbe } from '../runs/probe.ts';
-import { measureAll, type Rounds } from '../runs/rounds.ts';
+import { defineProbe } from '../runner/probe.ts';
+import { measureAll, type Rounds } from '../runner/rounds.ts';
 import type { Answer } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';

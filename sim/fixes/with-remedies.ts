@@ -2,14 +2,16 @@
 import type { RereadOptions } from './edits/change.ts';
 import { createReader } from './edits/reread.ts';
 import type { Scenario } from '../scenario/model.ts';
-import type { ScenarioRun, SimulateOptions } from '../engine/scenario-run.ts';
-import { simulate } from '../engine/simulate.ts';
+import type { SimulateOptions } from '../engine/scenario-run.ts';
+import { simulate } from '../runner/simulate.ts';
 import type { Representatives } from './edits/representatives.ts';
 import { cureRun } from './cure-run.ts';
 import type { ScenarioRunner } from './trials/trials.ts';
 import type { Pausing } from './trials/perform-steps.ts';
 import type { FixSearchOptions } from './search-request.ts';
 import { keepOneOfEachClass } from './large-clusters/groups.ts';
+import type { ScenarioRun } from '../output/scenario-run.ts';
+import { describeRun } from '../output/describe-run.ts';
 
 export interface RemedyOptions extends FixSearchOptions {
   /** Returns the command that repeats the run with a change, for people to copy. */
@@ -50,10 +52,6 @@ export function* addRemediesInSteps(
     representatives: options.representatives,
   });
   const tools = { createRunner, keepQueues: keepOneOfEachClass };
-  const answer = yield* cureRun(scenario, run, tools, options);
-  if (answer === run.result.answer) return run;
-  const result = { ...run.result, answer };
-  const { report } = run;
-  if (report === null) return { ...run, result };
-  return { ...run, result, report: (...given) => ({ ...report(...given), result }) };
+  const search = yield* cureRun(scenario, run, tools, options);
+  return Object.keys(search).length === 0 ? run : describeRun(run, { search });
 }

@@ -16,9 +16,9 @@ import { computeLongestWorkUs, hasRandomArrivals, isOriginator } from '../scenar
 import { SECOND_US } from '../time.ts';
 import { chooseInstants, type StageTarget } from './choose-instants.ts';
 import { describeOwnRun, type FaultVariation, listFaults, moveSteps } from './fault-lengths.ts';
-import type { Round } from './rounds.ts';
+import type { AnalysedRound } from './analysed-rounds.ts';
 
-type StageRound = Round<{ readonly stages?: PilotStages }>;
+type StageRound = AnalysedRound<{ readonly stages?: PilotStages }>;
 
 /** The steps of one instant, which move together. */
 interface FaultInstant {

@@ -2,7 +2,7 @@
  * Chooses the seeds and fault lengths with which a scenario is tried again. Pilot runs, with a long fault and thin
  * traffic, show when the cluster reacts. They only aim: each variation is a run of the real scenario.
  */
-import type { RunResult, TimelineEvent } from '../analysis/result/result.ts';
+import type { AnalysedResult, TimelineEvent } from '../analysis/result/result.ts';
 import {
   describeOwnRun,
   type FaultVariation,
@@ -15,9 +15,9 @@ import {
 } from './fault-lengths.ts';
 import { thinTraffic } from './lower-rates.ts';
 import { type AimedEnd, aimEnds, listReactionGaps, type ReactionGap } from './reactions.ts';
-import type { Round } from './rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { computePlannedEndUs, countPlannedMessages } from '../scenario/queries/planned-size.ts';
+import type { AnalysedRound } from './analysed-rounds.ts';
 
 export interface VariationBudget {
   /** The most runs whose fault ends between two reactions. */
@@ -35,8 +35,8 @@ export const RUN_BUDGET: VariationBudget = { aimed: 10, endsPerSeed: 1, asWritte
 
 type ChangeReader = (changes: readonly TimeChange[]) => Scenario | null;
 
-type PilotResult = Pick<RunResult, 'timeline'> & Partial<Pick<RunResult, 'failures'>>;
-type PilotRound = Round<{ readonly result: PilotResult }>;
+type PilotResult = Pick<AnalysedResult, 'timeline'> & Partial<Pick<AnalysedResult, 'failures'>>;
+type PilotRound = AnalysedRound<{ readonly result: PilotResult }>;
 
 /** Without a length to vary, further seeds soon repeat each other. */
 const SEEDS_ONLY = 5;

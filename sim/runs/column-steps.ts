@@ -2,11 +2,11 @@
 import { groupBy } from '../kernel/get-or-insert.ts';
 import { SECOND_US } from '../time.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
-import type { RunResult } from '../analysis/result/result.ts';
+import type { AnalysedResult } from '../analysis/result/result.ts';
 import type { ScorecardColumn } from '../analysis/result/scorecard-columns.ts';
 import type { ChaosRow } from '../scenario/model.ts';
 import type { Reruns } from './reruns.ts';
-import type { Rounds } from './rounds.ts';
+import type { AnalysedRounds } from './analysed-rounds.ts';
 
 /** A step that the records name stays a cause if this share of the damage goes with it. */
 const KEPT_SHARE_MIN = 0.1;
@@ -25,7 +25,7 @@ export class ColumnSteps {
   constructor(
     private readonly reruns: Reruns,
     private readonly rows: readonly ChaosRow[],
-    private readonly result: RunResult,
+    private readonly result: AnalysedResult,
     private readonly column: ScorecardColumn,
   ) {
     const alike = groupBy(rows, ({ action, forUs }) => JSON.stringify([action, forUs]));
@@ -34,7 +34,7 @@ export class ColumnSteps {
   }
 
   /** The `named` lines without those that make no difference, and with those that the damage needs. */
-  *correct(named: readonly number[]): Rounds<readonly number[]> {
+  *correct(named: readonly number[]): AnalysedRounds<readonly number[]> {
     const lines: number[] = [];
     for (const step of this.steps) {
       const own = step.filter((line) => named.includes(line));
@@ -45,7 +45,7 @@ export class ColumnSteps {
   }
 
   /** For damage that needs the steps, but no single one: the lines of those that add to what the earlier ones do. */
-  *findContributing(): Rounds<readonly number[]> {
+  *findContributing(): AnalysedRounds<readonly number[]> {
     const { steps } = this;
     if (!steps.every((step) => this.hasOwnLines(step)) || !(yield* this.needs(steps.flat()))) return [];
     const lines: number[] = [];
@@ -60,7 +60,7 @@ export class ColumnSteps {
     return rows.length === step.length;
   }
 
-  private *needs(without: readonly number[]): Rounds<boolean> {
+  private *needs(without: readonly number[]): AnalysedRounds<boolean> {
     const { reruns, size } = this;
     // "Why" has no line for a short wait.
     if (this.column === 'outage' && size < LONG_DELAY_US / SECOND_US) return false;
@@ -74,7 +74,7 @@ export class ColumnSteps {
   }
 
   /** Another step may do the same damage in its place, so the others are left out too. */
-  private *isIdle(step: StepLines): Rounds<boolean> {
+  private *isIdle(step: StepLines): AnalysedRounds<boolean> {
     const others = this.steps.filter((other) => !other.includes(step[0]!));
     const later = others.slice(this.steps.indexOf(step));
     for (const absent of [[], others.flat(), later.flat(), ...others])
@@ -83,18 +83,18 @@ export class ColumnSteps {
   }
 
   /** Null if the runs could not be made. */
-  private *shrinksWithout(step: StepLines, absent: readonly number[]): Rounds<boolean | null> {
+  private *shrinksWithout(step: StepLines, absent: readonly number[]): AnalysedRounds<boolean | null> {
     const { seed } = this.result;
     const before = yield* this.reruns.run({ without: absent, seed });
     const after = yield* this.reruns.run({ without: [...absent, ...step], seed });
-    const { chain, lead } = this.result.answer;
+    const { chain, lead } = this.result.diagnosis;
     // The chain may explain only a part of its own column.
     const share = lead?.column === this.column ? chain?.share : undefined;
     const explained = Math.min(share?.messages ?? Infinity, this.size);
     return before && after && this.measure(before) - this.measure(after) >= explained * KEPT_SHARE_MIN;
   }
 
-  private measure({ scorecard }: RunResult): number {
+  private measure({ scorecard }: AnalysedResult): number {
     const { column } = this;
     if (column === 'ends') return Number(scorecard.ends.includes(this.result.scorecard.ends[0]!));
     return column === 'outage' ? scorecard.outage.seconds : scorecard[column];

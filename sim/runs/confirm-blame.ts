@@ -9,28 +9,29 @@
 import { SECOND_US } from '../time.ts';
 import { LONG_DELAY_US } from '../analysis/result/ordering.ts';
 import type { ProblemCause } from '../analysis/result/problems.ts';
-import type { RunResult } from '../analysis/result/result.ts';
+import type { AnalysedResult } from '../analysis/result/result.ts';
 import { type ScorecardColumn, scorecardColumns } from '../analysis/result/scorecard-columns.ts';
 import { getPeriod } from '../analysis/result/wait-cause.ts';
 import { type BlameClaim, listClaims, type RerunFinding } from '../analysis/causes/chain/blame.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { ColumnSteps } from './column-steps.ts';
-import type { ScenarioRun } from './engine-types.ts';
 import { Reruns, type VariantPair } from './reruns.ts';
-import type { Rounds } from './rounds.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
-import { assignBlame } from '../output/single-run/assign-blame.ts';
+import { assignBlame, type Blame } from '../analysis/diagnosis/assign-blame.ts';
 import { hasProblem } from '../analysis/scorecard/scorecard.ts';
-import { findMainCause } from '../output/words/main-cause.ts';
+import type { AnalysedRounds } from './analysed-rounds.ts';
+import type { AnalysedRun } from '../engine/scenario-run.ts';
+import type { Unworded } from '../analysis/result/unworded.ts';
+import { findMainCause } from '../analysis/diagnosis/main-cause.ts';
 
-/** Returns the run with the faults that its problems needed. A run that is too long for reruns is returned as it is. */
-export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<ScenarioRun> {
+/** Finds the faults that the problems of a run needed. Null if there is nothing to choose, or if the run is too long. */
+export function* confirmBlame(scenario: Scenario, run: AnalysedRun): AnalysedRounds<Blame | null> {
   const { result, faults = [] } = run;
   const claims = listClaims(result, scenario.workloads);
   const lines = [...new Set(faults.map(({ fault }) => fault!.line))];
   // With a single step, a run that only has a short wait leaves nothing to choose between.
-  const hasChoice = result.answer.lead !== undefined || lines.length > 1;
-  if ((claims.length === 0 && !hasChoice) || result.verdict === 'unknown' || lines.length === 0) return run;
+  const hasChoice = result.diagnosis.lead !== undefined || lines.length > 1;
+  if ((claims.length === 0 && !hasChoice) || result.verdict === 'unknown' || lines.length === 0) return null;
   const reruns = new Reruns(scenario, run);
   const rows = lines.flatMap((line) =>
     scenario.chaos.filter((row) => row.line === line && !isStaging(row.action)),
@@ -46,12 +47,15 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     { without, seed: withSeed },
   ];
   const blamed = lines.filter((line) => claims.some((claim) => claim.lines.includes(line)));
-  if (!(yield* reruns.make(blamed.map((line) => removal(line))))) return run;
+  if (!(yield* reruns.make(blamed.map((line) => removal(line))))) return null;
   // A rerun that hit a limit neither clears a fault nor confirms one.
-  if (blamed.some((line) => reruns.getResult({ without: [line], seed }) === null)) return run;
+  if (blamed.some((line) => reruns.getResult({ without: [line], seed }) === null)) return null;
 
   /** One seed may differ by chance, so each of them has to. */
-  function* mattersWithOtherSeeds(without: readonly number[], claim: BlameClaim): Rounds<boolean | null> {
+  function* mattersWithOtherSeeds(
+    without: readonly number[],
+    claim: BlameClaim,
+  ): AnalysedRounds<boolean | null> {
     for (const other of reruns.otherSeeds) {
       const trial = removeAll(without, other);
       if (!(yield* reruns.make([trial]))) return null;
@@ -63,7 +67,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
    * A wait that had begun before a fault, and that an earlier fault makes last as long without it and all later ones,
    * is not due to that fault, even if it would also have caused one.
    */
-  function* isPreempted(line: number, claim: BlameClaim): Rounds<boolean> {
+  function* isPreempted(line: number, claim: BlameClaim): AnalysedRounds<boolean> {
     const { entry, measure } = claim;
     const { time } = faults.find(({ fault }) => fault!.line === line)!;
     if (entry === null || 'outcome' in entry || getPeriod(entry).from >= time) return false;
@@ -78,13 +82,13 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   }
   /** The first fault of a wait stays its cause if its own part is long too, however much later faults add. */
   function beginsWait(line: number, claim: BlameClaim): boolean {
-    const isOutage = claim.isOfHeadline && result.answer.lead?.column === 'outage';
+    const isOutage = claim.isOfHeadline && result.diagnosis.lead?.column === 'outage';
     if (!isOutage || line !== blamed.find((each) => claim.lines.includes(each))) return false;
     const rest = reruns.getResult({ without: [line], seed })!.scorecard.outage;
     return result.scorecard.outage.seconds - rest.seconds >= LONG_DELAY_US / SECOND_US;
   }
   /** Null if the budget ends first. */
-  function* isNeeded(line: number, claim: BlameClaim): Rounds<boolean | null> {
+  function* isNeeded(line: number, claim: BlameClaim): AnalysedRounds<boolean | null> {
     if (reruns.matters(removal(line), claim) || beginsWait(line, claim)) return true;
     if (yield* isPreempted(line, claim)) return false;
     const others = lines.filter((other) => other !== line);
@@ -95,7 +99,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
     return isMasked === false ? yield* mattersWithOtherSeeds([line], claim) : isMasked;
   }
   /** For a problem that goes away without all faults, although it needs none that its records lead to. */
-  function* findNeededSteps(claim: BlameClaim): Rounds<RerunFinding> {
+  function* findNeededSteps(claim: BlameClaim): AnalysedRounds<RerunFinding> {
     const open = lines.filter((line) => !claim.lines.includes(line));
     const unknown = { cause: 'unknown', lines } as const;
     if (!(yield* reruns.make(open.map((line) => removal(line))))) return unknown;
@@ -136,7 +140,7 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
   if (finding?.cause === 'step') needed.set(ofHeadline!, [...finding.lines]);
 
   // The headline's column needs further steps than its chain has if, say, a restart discards what a partition stranded.
-  const { chain, lead } = result.answer;
+  const { chain, lead } = result.diagnosis;
   const main = claims.find(({ isOfHeadline }) => isOfHeadline);
   const column = chain?.column ?? lead?.column;
   if (main !== undefined && column !== undefined && isMeasured(result, column)) {
@@ -155,33 +159,26 @@ export function* confirmBlame(scenario: Scenario, run: ScenarioRun): Rounds<Scen
 
   const isConfirmed = !reruns.isExhausted;
 
-  const otherCauses = new Map<ProblemCause, readonly number[]>();
+  const otherCauses = new Map<ProblemCause<Unworded>, readonly number[]>();
   for (const other of scorecardColumns.filter((each) => each !== column && isMeasured(result, each))) {
-    const cause = findMainCause(result.answer, other);
+    const cause = findMainCause(result.diagnosis, other);
     // A cause that only sums up the chain has been confirmed with it.
-    if (cause === undefined || !result.answer.problems!.some(({ causes }) => causes.includes(cause)))
+    if (cause === undefined || !result.diagnosis.problems.some(({ causes }) => causes.includes(cause)))
       continue;
     const steps = new ColumnSteps(reruns, rows, result, other);
     const corrected = yield* steps.correct(cause.faults.map(({ line }) => line));
     otherCauses.set(cause, corrected.length > 0 ? corrected : yield* steps.findContributing());
   }
 
-  const confirmed = assignBlame(result, faults, needed, {
+  return assignBlame(result, faults, needed, {
     confirmed: isConfirmed,
     otherCauses,
     needsFault,
     finding,
-    findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.answer.chain,
+    findChainWithout: (line) => reruns.getResult({ without: [line], seed })?.diagnosis.chain,
   });
-
-  const { report } = run;
-  return {
-    ...run,
-    result: confirmed,
-    report: report && ((...given) => ({ ...report(...given), result: confirmed })),
-  };
 }
 
-function isMeasured({ scorecard }: RunResult, column: ScorecardColumn): boolean {
+function isMeasured({ scorecard }: AnalysedResult, column: ScorecardColumn): boolean {
   return column === 'outage' ? scorecard.outage.seconds > 0 : hasProblem(scorecard, column);
 }

@@ -1,12 +1,12 @@
 /** Runs of a scenario without some of its steps. Each is made once, within a budget. */
-import type { RunResult } from '../analysis/result/result.ts';
+import type { AnalysedResult } from '../analysis/result/result.ts';
 import { type BlameClaim, countMessages, type ProblemMeasure } from '../analysis/causes/chain/blame.ts';
 import { findProblemLink } from '../analysis/causes/chain/shorten.ts';
 import { fixEnd } from '../engine/run/schedule.ts';
 import { isStaging } from '../scenario/chaos/clients.ts';
 import type { Scenario } from '../scenario/model.ts';
-import type { ScenarioRun } from './engine-types.ts';
-import type { Rounds } from './rounds.ts';
+import type { AnalysedRounds } from './analysed-rounds.ts';
+import type { AnalysedRun } from '../engine/scenario-run.ts';
 
 /** "Why" waits for the reruns, so together they may execute only this many events: a few seconds of work. */
 const EVENTS_MAX = 6_000_000;
@@ -33,30 +33,30 @@ export class Reruns {
   /** True once the budget has refused a run. */
   isExhausted = false;
   /** Null for a run that could not be made, or that hit a limit. */
-  private readonly results = new Map<string, RunResult | null>();
+  private readonly results = new Map<string, AnalysedResult | null>();
   private runsLeft: number;
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly original: ScenarioRun,
+    private readonly original: AnalysedRun,
   ) {
     this.results.set(formatVariant({ without: [], seed: original.result.seed }), original.result);
     this.otherSeeds = Array.from({ length: OTHER_SEEDS }, (_, nth) => original.result.seed + 1 + nth);
     this.runsLeft = countAffordableReruns(original);
   }
 
-  getResult(variant: Variant): RunResult | null {
+  getResult(variant: Variant): AnalysedResult | null {
     return this.results.get(formatVariant(variant)) ?? null;
   }
 
   /** Null if the run cannot be made, or hits a limit. */
-  *run(variant: Variant): Rounds<RunResult | null> {
+  *run(variant: Variant): AnalysedRounds<AnalysedResult | null> {
     yield* this.make([[variant]]);
     return this.getResult(variant);
   }
 
   /** Makes the runs of these trials that are still missing. Returns false, and makes none, if they are too many. */
-  *make(trials: readonly (readonly Variant[])[]): Rounds<boolean> {
+  *make(trials: readonly (readonly Variant[])[]): AnalysedRounds<boolean> {
     const variants = new Map(trials.flat().map((variant) => [formatVariant(variant), variant]));
     const missing = [...variants].filter(([key]) => !this.results.has(key));
     if (missing.length > this.runsLeft) {
@@ -81,7 +81,7 @@ export class Reruns {
    * first. Halving it is not enough here: among many subsets, one does that by chance, while its real cause is still at
    * work.
    */
-  *unmask(trials: readonly VariantPair[], claim: BlameClaim): Rounds<boolean | null> {
+  *unmask(trials: readonly VariantPair[], claim: BlameClaim): AnalysedRounds<boolean | null> {
     const restMax = claim.measure(this.original.result) * UNMASKED_SHARE_MAX;
     for (const trial of trials) {
       if (!(yield* this.make([trial]))) return null;
@@ -111,8 +111,8 @@ export class Reruns {
   /** True if the variant has most of the problem, and for the same reason. Leaving out steps can cause a new one. */
   recurs(variant: Variant, { measure }: BlameClaim): boolean {
     const [rerun, { result }] = [this.getResult(variant), this.original];
-    const findKind = ({ answer }: RunResult): string | undefined =>
-      findProblemLink(answer.chain?.links ?? [])?.kind;
+    const findKind = ({ diagnosis }: AnalysedResult): string | undefined =>
+      findProblemLink(diagnosis.chain?.links ?? [])?.kind;
     const size = measure(result);
     return (
       rerun !== null &&
@@ -148,7 +148,7 @@ export class Reruns {
   }
 }
 
-function countAffordableReruns({ events }: ScenarioRun): number {
+function countAffordableReruns({ events }: AnalysedRun): number {
   return Math.min(RERUNS_MAX, Math.floor(EVENTS_MAX / Math.max(1, events)));
 }
 

@@ -298,7 +298,8 @@ chaos:
 
   test('every fault that "Why" names must be a cause', () => {
     const { result } = alarmAndKill().run;
-    const kill = alarmAndKill().run.faults!.at(-1)!;
+    const { faults, narration } = alarmAndKill().run;
+    const kill = fillInText(narration.texts, faults!.at(-1)!);
     const chain = { ...result.answer.chain!, links: [...result.answer.chain!.links, kill] };
     expect(checkBlame(result, alarmAndKill())).toEqual([]);
     expect(kinds(checkBlame({ ...result, answer: { ...result.answer, chain } }, alarmAndKill()))).toEqual([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { renderHtmlReport } from '../../sim/engine/html-report.ts';
+import { renderHtmlReport } from '../../sim/runner/html-report.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { deviations } from '../../bench/fast-forward/against-exact.ts';
 import { compareGraphs, drawSteadySystem } from '../../bench/fast-forward/systems.ts';

@@ -1,11 +1,11 @@
 /** Runs one scenario, written like a user's file, and returns its result. The tests of the scenario language use it. */
 import { readFileSync } from 'node:fs';
-import type { ScenarioRun } from '../../sim/runs/engine-types.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { ScenarioError } from '../../sim/scenario/problem.ts';
 import { type DataMap, toMap } from '../../sim/scenario/text/document.ts';
 import { inspectText, loadText, simulate } from '../simulation.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 /** The run of a text with a single scenario. Each tests one behaviour, so only its written expectations count. */
 export function runText(text: string): ScenarioRun {

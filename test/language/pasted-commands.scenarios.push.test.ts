@@ -1,6 +1,6 @@
 // A pasted command line does what the real tool does, or says that it does not.
 import { describe, expect, test } from 'vitest';
-import { listScenarioWarnings } from '../../sim/engine/scenario-warnings.ts';
+import { listScenarioWarnings } from '../../sim/runner/scenario-warnings.ts';
 import { findCommandPurpose, listCliCommands, simulatedCommands } from '../../sim/scenario/commands.ts';
 import { parseKubectlLine } from '../../sim/scenario/kubernetes/kubectl-line.ts';
 import {

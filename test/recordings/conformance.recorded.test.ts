@@ -9,10 +9,10 @@ import { collectEvidence } from '../../sim/tools/conform/conformance/evidence.ts
 import { judge, type ConformanceRow } from '../../sim/tools/conform/conformance/judge.ts';
 import { sumPublishingRate } from '../../sim/tools/conform/conformance/tolerance.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
-import type { RunWithHistory } from '../../sim/engine/scenario-run.ts';
 import { claimsNotHeld } from '../../bench/rules/claims.ts';
 import { simulate } from '../simulation.ts';
 import { isWhole } from '../share.ts';
+import type { RunWithHistory } from '../../sim/output/scenario-run.ts';
 
 /**
  * Numbers of seeds. A few seeds agree with most recordings. Where they do not, more seeds show the full range of

@@ -1,13 +1,13 @@
 /** A run with given advice, so that tests of its page need no search. */
 import type { Advice } from '../../sim/analysis/result/answer.ts';
 import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
-import type { ScenarioRun } from '../../sim/engine/scenario-run.ts';
 import { offerFixedRun } from '../../sim/commands/run/fixed-run.ts';
 import type { StepTable } from '../../sim/analysis/result/advice-steps.ts';
 import type { ProblemChange } from '../../sim/analysis/result/problems.ts';
 import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
 import { loadText, simulate } from '../simulation.ts';
 import { createRuns } from '../analysis/scorecard/create-runs.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 export const TRANSIENT = `name: transient
 rabbitmq: "3.13"

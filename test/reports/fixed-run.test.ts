@@ -1,6 +1,6 @@
 // The fixed run in the report of a run.
 import { expect, test } from 'vitest';
-import { renderHtmlReport } from '../../sim/engine/html-report.ts';
+import { renderHtmlReport } from '../../sim/runner/html-report.ts';
 import { makeAdvisedRun, TRANSIENT } from './advised-run.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { nameChangedRun } from '../../reports/sections/changed-run.ts';

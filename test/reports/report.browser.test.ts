@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { renderReport, type ReportForm } from '../../reports/write-report.ts';
 import { TABS } from '../../reports/page/tab-names.ts';
-import { renderHtmlReport } from '../../sim/engine/html-report.ts';
+import { renderHtmlReport } from '../../sim/runner/html-report.ts';
 import { NO_CHROMIUM, launchChromium } from '../../bench/shared/chromium.ts';
 import { barriers } from './accessible.ts';
 import { makeAdvisedRun } from './advised-run.ts';

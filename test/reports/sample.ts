@@ -137,6 +137,7 @@ export function sampleReport(): RunReport {
   const running = Object.fromEntries(NODES.map((node) => [node, NODES]));
   return {
     result: {
+      diagnosis: { gravity: 'bad', problems: [], faults: [], hazard: 'HAZ-8', rule: 'PAR-26' },
       scenario: 't05-autoheal-minority-master',
       seed: 1,
       matrix: {},

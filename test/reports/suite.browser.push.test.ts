@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
-import type { Simulate } from '../../sim/runs/engine-types.ts';
+import type { Simulate } from '../../sim/runner/engine-types.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../app/cli/captured.ts';
 import { byName, hostile, scenario } from '../app/cli/test/setting.ts';
 import { launchChromium } from '../../bench/shared/chromium.ts';

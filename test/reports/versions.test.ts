@@ -5,9 +5,10 @@ import { renderReportBar } from '../../reports/sections/bar.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { runToVerdict } from '../../sim/engine/run-to-verdict.ts';
+import { createNarrator } from '../../sim/output/narrate-run.ts';
 
 function simulateReport(text: string): RunReport {
-  return runToVerdict('0', parse(text)[0]!, { forReport: true, seed: 1 }).report!('');
+  return runToVerdict(createNarrator('0'), parse(text)[0]!, { forReport: true, seed: 1 }).report!('');
 }
 
 const extractText = (html: string): string => html.replaceAll(/<[^>]*>/g, ' ').replaceAll(/\s+/g, ' ');

@@ -7,7 +7,7 @@ import { listNodeConditions } from '../../reports/replay/node-conditions.ts';
 import { renderClusterSection } from '../../reports/sections/cluster.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
 import { checkWitnessed } from '../../bench/laws/witnessed.ts';
-import { findMainCause } from '../../sim/output/words/main-cause.ts';
+import { findMainCause } from '../../sim/analysis/diagnosis/main-cause.ts';
 
 function simulateWitnessed(text: string) {
   const trial = new AnswerTrial(`name: shop\nrabbitmq: "3.13"\nnodes: [a, b, c]\nsettle: 10s\n${text}`);

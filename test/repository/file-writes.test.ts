@@ -18,8 +18,8 @@ const exempt = [
   'sim/scenario/files/ordinary-file.ts',
   'sim/tools/readers/file-sample.ts',
   // These keep working files in folders of their own.
-  'sim/runs/answer-cache.ts',
-  'sim/runs/cache-folder.ts',
+  'sim/runner/answer-cache.ts',
+  'sim/runner/cache-folder.ts',
   'sim/tools/conform/',
   'sim/tools/alerts/promtool.ts',
   'sim/app/cli/run/picture.ts',

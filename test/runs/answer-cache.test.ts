@@ -10,8 +10,8 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, inject, test } from 'vitest';
-import { AnswerCache, openAnswerCache } from '../../sim/runs/answer-cache.ts';
-import { findCacheFolder, openCachePart } from '../../sim/runs/cache-folder.ts';
+import { AnswerCache, openAnswerCache } from '../../sim/runner/answer-cache.ts';
+import { findCacheFolder, openCachePart } from '../../sim/runner/cache-folder.ts';
 import { needPosix } from '../posix.ts';
 
 const createFolder = (): string => mkdtempSync(path.join(inject('temporaryFolder'), 'cache-'));

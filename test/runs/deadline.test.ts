@@ -1,6 +1,6 @@
 // Promise: a deadline ends synchronous work, and otherwise leaves its result and its errors alone.
 import { expect, test } from 'vitest';
-import { Deadline } from '../../sim/runs/deadline.ts';
+import { Deadline } from '../../sim/runner/deadline.ts';
 
 const reason = new Error('out of time');
 

@@ -1,8 +1,8 @@
 /** Workers in this process whose messages are copied, as between real processes. */
-import { getDefaultHost, type FeatureHost } from '../../sim/runs/host.ts';
-import { toErrorReply, type WorkerReply } from '../../sim/runs/job.ts';
-import { runProbe } from '../../sim/runs/probe.ts';
-import type { StartWorker } from '../../sim/runs/worker.ts';
+import { getDefaultHost, type FeatureHost } from '../../sim/runner/host.ts';
+import { toErrorReply, type WorkerReply } from '../../sim/runner/job.ts';
+import { runProbe } from '../../sim/runner/probe.ts';
+import type { StartWorker } from '../../sim/runner/worker.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { simulate } from '../simulation.ts';
 

@@ -1,7 +1,7 @@
 // Promise: a check runs five seeds if anything in its scenario is random, also without a fault.
 import { expect, test } from 'vitest';
 import { parse } from '../../sim/inputs/load.ts';
-import { planChecks } from '../../sim/runs/plan.ts';
+import { planChecks } from '../../sim/runner/plan.ts';
 
 test.each([
   ['nothing random', {}, 1],

@@ -2,9 +2,9 @@
 // have different speeds or die.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { WorkerReply, RunJob, JobEnd } from '../../sim/runs/job.ts';
-import { Pool } from '../../sim/runs/pool.ts';
-import { createWorkerStarter, type StartWorker, type WorkerListener } from '../../sim/runs/worker.ts';
+import type { WorkerReply, RunJob, JobEnd } from '../../sim/runner/job.ts';
+import { Pool } from '../../sim/runner/pool.ts';
+import { createWorkerStarter, type StartWorker, type WorkerListener } from '../../sim/runner/worker.ts';
 import { watership } from '../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../sim/app/cli/terminal.ts';
 import { loadText } from '../simulation.ts';

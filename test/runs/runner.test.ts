@@ -1,14 +1,15 @@
 // The runner gives a feature the same outputs with and without workers, and owns progress, cancellation and budgets.
 import { describe, expect, test } from 'vitest';
-import type { ScenarioRun, Simulate } from '../../sim/runs/engine-types.ts';
-import { getDefaultHost } from '../../sim/runs/host.ts';
-import { defineProbe } from '../../sim/runs/probe.ts';
-import type { FeatureProgress } from '../../sim/runs/progress.ts';
-import { measureAll, type Rounds, runUntil } from '../../sim/runs/rounds.ts';
-import { runFeature } from '../../sim/runs/runner.ts';
-import type { StartWorker } from '../../sim/runs/worker.ts';
+import type { Simulate } from '../../sim/runner/engine-types.ts';
+import { getDefaultHost } from '../../sim/runner/host.ts';
+import { defineProbe } from '../../sim/runner/probe.ts';
+import type { FeatureProgress } from '../../sim/runner/progress.ts';
+import { measureAll, type Rounds, runUntil } from '../../sim/runner/rounds.ts';
+import { runFeature } from '../../sim/runner/runner.ts';
+import type { StartWorker } from '../../sim/runner/worker.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import { hostWithWorkers } from './in-process-workers.ts';
+import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
 
 const scenario = parse('name: idle\nnodes: [rabbit1]\n')[0]!;
 

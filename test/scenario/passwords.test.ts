@@ -3,7 +3,7 @@ import { printScenarioError, ScenarioError } from '../../sim/scenario/problem.ts
 import { maskExcerpt, maskPasswords } from '../../sim/scenario/redaction/passwords.ts';
 import { redactScenarioText, redactSetOptions } from '../../sim/scenario/redaction/scenario-text.ts';
 import { readYaml } from '../../sim/scenario/text/document.ts';
-import { formatCell } from '../../sim/runs/plan.ts';
+import { formatCell } from '../../sim/runner/plan.ts';
 import { loadChosenCell } from '../../sim/tools/adapters/playground/experiment.ts';
 import { migrateExperiment } from '../../sim/tools/adapters/playground/migrate-experiment.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';

@@ -1,7 +1,7 @@
 /** Windowed: if `lost: 0` or `duplicates: 0` fails, so does the same limit in a window over the whole run. */
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckedExpectation } from '../../../sim/analysis/result/checked-expectation.ts';
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { simulate } from '../../../sim/runner/simulate.ts';
 import { loadText } from '../../../sim/scenario/load.ts';
 import type { Violation } from '../../checker/violation.ts';
 import { formatIncident } from '../incidents/incident.ts';

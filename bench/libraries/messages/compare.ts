@@ -1,5 +1,5 @@
 /** Compares what real libraries and their models did with messages. It needs no broker. */
-import { simulate } from '../../../sim/engine/simulate.ts';
+import { simulate } from '../../../sim/runner/simulate.ts';
 import { type FateCounts, FATES, readSituationRecording } from './counts.ts';
 import { type DriverName, type LibraryCell, listCells } from './drivers.ts';
 import { buildCellScenario } from './scenarios.ts';

@@ -28,7 +28,7 @@ import { accountForClients, outlastsClients } from './waits/client-endings.ts';
 import { listAbsences, listReplyWaits } from './waits/starved-clients.ts';
 import { Consumers } from './waits/waits.ts';
 import { type JobLedger, type WorkMetrics } from '../facts/jobs/job-ledger.ts';
-import type { AvailabilityMetrics, RunResult } from '../result/result.ts';
+import type { AvailabilityMetrics, AnalysedResult } from '../result/result.ts';
 import { pickLongest } from '../result/waits.ts';
 import { BusyPeriods } from '../facts/waits/busy-periods.ts';
 import { PublisherPace } from '../facts/waits/publisher-pace.ts';
@@ -53,10 +53,10 @@ export interface SettledWaits extends Omit<AvailabilitySummary, 'byClient' | 'wa
   readonly waits: readonly ClientWait[];
   /** The part that each workload has in `waits`. */
   readonly waitsByWorkload: ReadonlyMap<string, readonly ClientWait[]>;
-  readonly deliveryPause: RunResult['delivery_pause'];
+  readonly deliveryPause: AnalysedResult['delivery_pause'];
   readonly waitCauses: readonly FoundWaitCause[];
   /** How each client ended the run. Absent if the ledger does not know the whole scenario. */
-  readonly clients?: RunResult['clients'];
+  readonly clients?: AnalysedResult['clients'];
   readonly subscribers: readonly MeasuredSubscriber[];
   readonly busy: Pick<BusyPeriods, 'listBusyParts' | 'listIdleParts'>;
   readonly outboxWaits: readonly OutboxWait[];
@@ -288,7 +288,7 @@ export class WaitLedger {
     { endUs, routes }: SettledMessages,
     waitCauses: readonly FoundWaitCause[],
     byClient: ReadonlyMap<string, AvailabilityMetrics>,
-  ): RunResult['clients'] {
+  ): AnalysedResult['clients'] {
     const { scenario, reasons } = this;
     if (reasons === null || !isWhole(scenario)) return undefined;
     const hasWaited = (client: string): boolean =>

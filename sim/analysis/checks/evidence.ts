@@ -8,7 +8,7 @@ import type { RunFlows } from '../result/flows.ts';
 import type { OutcomeBreakdown } from '../result/outcome-breakdown.ts';
 import type { Work } from '../result/work.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
-import type { Verdict, CauseSummary, RunResult } from '../result/result.ts';
+import type { Verdict, CauseSummary, AnalysedResult } from '../result/result.ts';
 import type { FoundGap } from '../notes/found-gap.ts';
 import { type ClusterAtEnd, measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import type { MetricSet } from './expect-metrics.ts';
@@ -42,7 +42,7 @@ export interface RunEvidence {
   readonly doubted?: (workload?: string) => Pick<Scorecard, 'dropped' | 'parked' | 'duplicates'>;
   /** The run's totals: lost messages, duplicates, the outage and so on. */
   readonly scorecard: Scorecard;
-  readonly services?: RunResult['services'];
+  readonly services?: AnalysedResult['services'];
   /** What the run did not test, such as a fault that met no traffic. */
   readonly gaps?: readonly FoundGap[];
   /** What the run lacks to prove a `guarantee`. */
@@ -55,7 +55,7 @@ export interface RunEvidence {
   readonly flows?: RunFlows;
   /** The routes that are out of service at the end. */
   readonly brokenRoutes?: readonly BrokenRoute[];
-  readonly resources?: RunResult['resources'];
+  readonly resources?: AnalysedResult['resources'];
   /** The virtual time until the drain, in which the remaining messages are collected from the queues. */
   readonly durationUs: number;
 }

@@ -20,7 +20,7 @@ import { checkSeries } from './expect-series.ts';
 import { checkTimeline } from './expect-timeline.ts';
 import { checkUnwritten, foldUnwritten } from './passing-rule.ts';
 import { checkServices } from './expect-services.ts';
-import type { ExpectationCounts, Failure, Verdict } from '../result/result.ts';
+import type { ExpectationCounts, Failure, Verdict, FailureFacts } from '../result/result.ts';
 import { type JudgedCheck, prefixPaths, makeDemand, makeSighting } from './judged-check.ts';
 import type { CheckedExpectation, ExpectedProblem } from '../result/checked-expectation.ts';
 
@@ -199,4 +199,16 @@ export function countExpectations(
   if (verdict === 'unknown') return { held: 0, failed: 0, undecided: checked.length + ofSeeds };
   const held = checked.filter((check) => check.held).length;
   return { held, failed: checked.length - held + moreFailures, undecided: ofSeeds };
+}
+
+/** What a result says of a check that has not held, besides its sentences. */
+export function toFailureFacts(check: JudgedCheck): FailureFacts {
+  const { line, gap, impliedBy, origins, column, brokenColumns = column ? [column] : [] } = check;
+  return {
+    line,
+    ...(brokenColumns.length > 0 && { columns: brokenColumns }),
+    ...(gap && { gap }),
+    ...(impliedBy === 'default' && { by_default: true }),
+    ...(origins && { origins }),
+  };
 }

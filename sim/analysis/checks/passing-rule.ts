@@ -14,7 +14,7 @@
  * rule off, unless the check would then test nothing.
  *
  * This file only adds checks to the written ones. `../reach-verdict.ts` adds the faults that never happened, and
- * `decideVerdict` in sim/output/single-run/run-result.ts makes the final decision: `unknown` if a limit aborted the
+ * `decideVerdict` in sim/analysis/measure-result.ts makes the final decision: `unknown` if a limit aborted the
  * run, `failed` if anything failed, and otherwise `passed`.
  */
 import type { ColumnExpectation, ExpectBlock, Expectations } from '../../scenario/expect-model.ts';

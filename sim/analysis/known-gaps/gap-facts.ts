@@ -4,14 +4,14 @@ import { getVersion } from '../../catalog/versions/versions.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { History } from '../facts/cluster/history.ts';
-import type { RunResult } from '../result/result.ts';
+import type { AnalysedResult } from '../result/result.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 
 export interface GapFacts {
   readonly scenario: Scenario;
   readonly history: History;
   readonly metrics: LedgerMetrics;
-  readonly resources: RunResult['resources'];
+  readonly resources: AnalysedResult['resources'];
   /** The ids of the rules that the run used. A gap whose condition only the model sees can mark a rule. */
   readonly rules: readonly string[];
 }

@@ -10,29 +10,33 @@ import type { DamageFault } from '../result/damage-shares.ts';
 import type { Scorecard } from '../result/measured-run.ts';
 import type { MeasuredProblem } from '../result/problems.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
-import type { WaitCause } from '../result/wait-cause.ts';
-import type { WaitDivision } from '../result/wait-parts.ts';
+import type { WaitCause, MeasuredWaitCause } from '../result/wait-cause.ts';
 import type { JobGroup } from '../result/work.ts';
-import type { DescribedCause, TracedCause } from '../causes/chain/cause-list.ts';
+import type { DescribedCause, TracedCause, RecordedCause } from '../causes/chain/cause-list.ts';
 import type { TracingFacts } from '../causes/chain/problem-tracer.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import type { CheckedDamage } from './checked-damage.ts';
 import { findProblemColumn } from '../result/problem-column.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
+import type { FoundDivision } from '../result/wait-parts.ts';
+import type { Unworded } from '../result/unworded.ts';
 
-export interface RecordedProblem extends MeasuredProblem {
-  readonly evidence: Evidence;
+export interface AnalysedProblem<Cause = RecordedCause, Wait = MeasuredWaitCause> extends MeasuredProblem {
+  readonly evidence: Evidence<Cause, Wait & { readonly reasonKind?: string | undefined }>;
 }
 
-export interface Evidence {
+/** The same, with the sentences of its causes. */
+export type RecordedProblem = AnalysedProblem<DescribedCause, WaitCause>;
+
+export interface Evidence<Cause = RecordedCause, Wait = MeasuredWaitCause> {
   /**
    * `adverse` problems can be the headline. So can `contained` ones, which are parked poison messages, and messages in
    * a queue that has no consumer by design. The others are `slight`, such as a short wait or redeliveries.
    */
   readonly weight: 'adverse' | 'contained' | 'slight';
   readonly groups: readonly JobGroup[];
-  readonly waitCauses: readonly (WaitCause & { readonly reasonKind?: string | undefined })[];
+  readonly waitCauses: readonly Wait[];
   /** The queue of a backlog that has drained by the end, but late. */
   readonly laggingQueue?: string;
   /** True if it has made a workload's `unprocessed`, `duplicates` or `outage` fail. */
@@ -41,7 +45,7 @@ export interface Evidence {
   /** The publishers of the messages, or the clients that waited. */
   readonly clients: readonly string[];
   /** Its entries in the run's list of causes. Empty if no record shows one, and for what a setting dropped. */
-  readonly causes: readonly DescribedCause[];
+  readonly causes: readonly Cause[];
   /** True if no record shows a cause for one of the ways in which its messages ended. */
   readonly lacksCause?: true;
   /** The hazard of its first cause, or of the setting that dropped its messages. Empty if the catalog has none. */
@@ -50,10 +54,7 @@ export interface Evidence {
 
 /** A problem whose wait causes are still linked to their records, and so cannot leave the process. */
 export interface FoundProblem extends MeasuredProblem {
-  readonly evidence: Omit<Evidence, 'waitCauses' | 'causes'> & {
-    readonly waitCauses: readonly FoundWaitCause[];
-    readonly causes: readonly TracedCause[];
-  };
+  readonly evidence: Evidence<TracedCause, FoundWaitCause>;
 }
 
 /** A problem with its messages and wait causes, from which the rest of its evidence follows. */
@@ -70,8 +71,8 @@ export interface ProblemFacts
     > {
   readonly scorecard: Pick<Scorecard, 'unroutable' | 'ends'>;
   /** Traces the parts of a service's longest wait. Undefined if it is not worth dividing. */
-  readonly divideWait: (service: string) => WaitDivision | undefined;
-  readonly faults: readonly DamageFault[];
+  readonly divideWait: (service: string) => FoundDivision | undefined;
+  readonly faults: readonly DamageFault<Unworded>[];
   readonly checked: readonly JudgedCheck[];
   readonly checkedDamage?: CheckedDamage;
   /** The limit that ended the run early, if any. */
@@ -85,20 +86,48 @@ export interface ProblemFacts
 }
 
 /** The problems that the scorecard sums up in this column, without the slight ones. */
-export function selectColumn(
-  problems: readonly RecordedProblem[],
+export function selectColumn<Problem extends AnalysedProblem>(
+  problems: readonly Problem[],
   column: ScorecardColumn,
-): readonly RecordedProblem[] {
+): readonly Problem[] {
   return problems.filter(
     ({ kind, evidence }) => evidence.weight !== 'slight' && findProblemColumn(kind) === column,
   );
 }
 
-export function selectAdverse(problems: readonly RecordedProblem[]): readonly RecordedProblem[] {
+export function selectAdverse<Problem extends AnalysedProblem>(
+  problems: readonly Problem[],
+): readonly Problem[] {
   return problems.filter(({ evidence }) => evidence.weight === 'adverse');
 }
 
 /** The recorded causes of some problems, each once, in their order. */
-export function listCauses(problems: readonly RecordedProblem[]): readonly DescribedCause[] {
+export function listCauses<Cause>(problems: readonly AnalysedProblem<Cause>[]): readonly Cause[] {
   return [...new Set(problems.flatMap(({ evidence }) => evidence.causes))];
+}
+
+/** Replaces the causes that are linked to their records with plain data, which can leave the process. */
+export function detachProblems<Cause, Wait>(
+  {
+    causes,
+    problems,
+  }: { readonly causes: readonly TracedCause[]; readonly problems: readonly FoundProblem[] },
+  detachCause: (cause: TracedCause) => Cause,
+  detachWait: (waitCause: FoundWaitCause) => Wait,
+): { readonly causes: readonly Cause[]; readonly problems: readonly AnalysedProblem<Cause, Wait>[] } {
+  const detached = new Map(causes.map((cause) => [cause, detachCause(cause)]));
+  return {
+    causes: [...detached.values()],
+    problems: problems.map(({ evidence, ...problem }) => ({
+      ...problem,
+      evidence: {
+        ...evidence,
+        waitCauses: evidence.waitCauses.map((each) => ({
+          ...detachWait(each),
+          reasonKind: each.reason?.kind,
+        })),
+        causes: evidence.causes.map((cause) => detached.get(cause)!),
+      },
+    })),
+  };
 }

@@ -6,12 +6,12 @@ import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import type { WaitCause } from '../result/wait-cause.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
-import type { RunResult } from '../result/result.ts';
+import type { AnalysedResult } from '../result/result.ts';
 import { type UnavoidableHazardName, unavoidableHazardNames } from '../../scenario/results.ts';
 import { type RecordedProblem, listCauses, selectColumn } from './problem.ts';
 
 interface RunWithProblems {
-  readonly result: RunResult;
+  readonly result: AnalysedResult;
   readonly problems: readonly RecordedProblem[];
 }
 

@@ -15,7 +15,7 @@ import { isLongWait } from '../result/service-tree.ts';
 import { type ServiceNode, listSourceQueues } from '../result/services.ts';
 import { getPeriod, lastsToEnd, listWaitingWorkloads } from '../result/wait-cause.ts';
 import { isSubstantial } from '../result/substantial.ts';
-import type { WaitDivision, WaitPart } from '../result/wait-parts.ts';
+import type { WaitPart, FoundDivision } from '../result/wait-parts.ts';
 import { compareWaits, measureWait } from '../result/waits.ts';
 import type { FurtherWait } from '../causes/chain/divided-waits.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
@@ -26,6 +26,7 @@ import { failsOn, listFailedWorkloads, failsOnLatency, failsOnWait } from './fai
 import { findLatenessOrigin, listLateSources } from './lateness-origin.ts';
 import type { ProblemDraft, ProblemFacts } from './problem.ts';
 import { findWorkloadName } from '../result/client-names.ts';
+import type { Unworded } from '../result/unworded.ts';
 
 export function listWaitProblems(facts: ProblemFacts): readonly ProblemDraft[] {
   const lister = new WaitLister(facts);
@@ -216,7 +217,7 @@ class WaitLister {
 }
 
 function nameFault(
-  { fault: step, ...part }: WaitPart,
+  { fault: step, ...part }: WaitPart<Unworded>,
   faults: ProblemFacts['faults'],
 ): NonNullable<MeasuredProblem['parts']>[number] {
   const fault = step && faults.findLast(({ line, time }) => line === step.line && time <= step.time);
@@ -228,16 +229,16 @@ function nameFault(
  * no verdict, so only an answer lists them.
  */
 export function addFurtherWaits(
-  problems: readonly RunProblem[],
+  problems: readonly RunProblem<Unworded>[],
   { services, faults }: Pick<ProblemFacts, 'services' | 'faults'>,
-  listFurther: (service: string) => readonly FurtherWait<WaitDivision>[],
-): readonly RunProblem[] {
+  listFurther: (service: string) => readonly FurtherWait<FoundDivision>[],
+): readonly RunProblem<Unworded>[] {
   const found = problems.flatMap(({ service, parts }) =>
     parts ? listFurther(service).map((each) => ({ ...each, service })) : [],
   );
   const further = found.map(({ service, cause, wait, division, recurrence }) => {
     const source = services.nodes.find(({ workloads }) => workloads.includes(division.behind ?? ''));
-    const problem: RunProblem = {
+    const problem: RunProblem<Unworded> = {
       key: `wait:${service}:${cause}`,
       kind: 'wait',
       service,
@@ -272,7 +273,7 @@ export function addFurtherWaits(
 }
 
 /** True if the service spent most of its wait in a deployment or a handover, and then worked again. */
-function isPlanned(wait: LaneWait, { parts }: WaitDivision): boolean {
+function isPlanned(wait: LaneWait, { parts }: FoundDivision): boolean {
   const seconds = parts.reduce((sum, part) => sum + (part.is_planned ? measureWait(part) : 0), 0);
   return wait.end === 'recovered' && 2 * seconds > measureWait(wait);
 }

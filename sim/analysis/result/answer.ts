@@ -7,7 +7,7 @@ import type { Claim } from './claim.ts';
 import type { RecoveryPlan } from './recovery.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
-import type { Rating, HeadlineKind } from './headline-kind.ts';
+import type { Rating } from './headline-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { AdviceStep, StepTable } from './advice-steps.ts';
@@ -15,7 +15,7 @@ import type { OtherRuns, WorseRun } from './other-runs.ts';
 import type { HitServices } from './hit-services.ts';
 import type { DamageFault } from './damage-shares.ts';
 import type { RunProblem } from './problems.ts';
-import type { JobGroup } from './work.ts';
+import type { ChainSubject } from './diagnosis.ts';
 
 /** What happened, why, and what to do. */
 export interface Answer {
@@ -31,7 +31,7 @@ export interface Answer {
   /** For one run: `sentence` in parts. The first is the headline. */
   readonly statements?: readonly AnswerStatement[];
   /** For one run: the messages or the wait that `why` is about. Absent if it is about neither, as for redeliveries. */
-  readonly lead?: AnswerLead;
+  readonly lead?: ChainSubject;
   /** Effects on the service that the sentences above do not state. Absent if there are none. */
   readonly service_effects?: readonly ServiceEffect[];
   /** For a system of several subscribers: who was hit over all seeds, or on each side of `compare`. */
@@ -114,23 +114,6 @@ export interface AnswerStatement {
   readonly cause_sentences?: readonly string[];
   /** The key of the problem that the statement is about. */
   readonly problem?: string;
-}
-
-export interface AnswerLead {
-  /** The key of its problem. */
-  readonly problem: string;
-  readonly kind: HeadlineKind;
-  /** The column of the scorecard that counts it. Absent if there is none, as for a backlog that drains late. */
-  readonly column?: ScorecardColumn;
-  /** For a wait cause: its index in `listWaitCauses`. */
-  readonly waitCause?: number;
-  /** For messages: their entries in `work.groups`. */
-  readonly groups?: readonly JobGroup[];
-  /** The number of messages in the headline, and the number that it compares them with. */
-  readonly count?: number;
-  readonly of?: number;
-  /** True if they have broken the limit of a workload. The same damage elsewhere is not meant. */
-  readonly fails_workload?: true;
 }
 
 export interface ServiceEffect {

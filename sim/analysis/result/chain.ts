@@ -1,7 +1,7 @@
 /** The causal chain behind the worst problem of a run, as `answer.chain` has it. Types only. */
 import type { JobReason } from './work.ts';
 
-export interface Chain<Link extends LinkFacts = ChainLink> {
+export interface Chain<Link extends LinkFacts = ChainLink, Text = string> {
   /** The whole chain in order of time, from its roots to the problem. */
   readonly links: readonly Link[];
   /** False if the earliest link has a cause that no record shows. */
@@ -9,12 +9,12 @@ export interface Chain<Link extends LinkFacts = ChainLink> {
   /** True if reruns without each of its faults have checked which of them were needed. */
   readonly confirmed: boolean;
   /** Present if the records omit a step that the problem needs, or lead to none and have no other explanation. */
-  readonly attribution?: Attribution;
+  readonly attribution?: Attribution<Text>;
   /** How many of the problem's messages have this cause. Absent if the records do not tell them apart. */
   readonly share?: ChainShare;
   /** For a wait that is over: when it ended, in seconds. */
   readonly wait_ended?: number;
-  readonly factors?: readonly ChainFactor[];
+  readonly factors?: readonly ChainFactor<Text>[];
   /** Set if the chain explains an outage that failed an expectation, although it is too short for a headline. */
   readonly column?: 'outage';
   /** The bursts in which a repeated fault lost or duplicated messages, if there were several. The links explain one. */
@@ -34,7 +34,7 @@ export interface ChainShare {
   readonly recurred_at?: readonly number[];
 }
 
-export interface Attribution {
+export interface Attribution<Text = string> {
   /**
    * `step`: the problem disappears without any one of `steps`. `setup`: it stays without all of them, or there are
    * none. `several_steps`: it disappears without all of them, but with no single one. `unknown`: reruns were not made,
@@ -43,7 +43,7 @@ export interface Attribution {
   readonly cause: 'step' | 'setup' | 'several_steps' | 'unknown';
   readonly steps: readonly { readonly line: number; readonly time: number }[];
   /** For `several_steps`: what the first one did, if the chain shows none. */
-  readonly example?: string;
+  readonly example?: Text;
 }
 
 /**
@@ -53,9 +53,9 @@ export interface Attribution {
  */
 export type LinkRole = 'detection' | 'failover' | 'strategy' | 'condition' | 'impact';
 
-export interface ChainLink extends LinkFacts {
+export interface ChainLink<Text = string> extends LinkFacts {
   /** What happened, as a sentence. */
-  readonly text: string;
+  readonly text: Text;
 }
 
 /** A link without its sentence. */
@@ -112,4 +112,4 @@ export interface ChainSetting {
 }
 
 /** A setting, or the lack of one, that let the events of a chain do their damage. */
-export type ChainFactor = Pick<ChainLink, 'kind' | 'text' | 'settings'>;
+export type ChainFactor<Text = string> = Pick<ChainLink<Text>, 'kind' | 'text' | 'settings'>;

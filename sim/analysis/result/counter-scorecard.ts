@@ -1,6 +1,6 @@
 /** Judges a stored run of which only the broker's counters are known. */
 import type { JsonResult, JsonScorecard } from './json-result.ts';
-import type { HeadlineKind, RunResult } from './result.ts';
+import type { HeadlineKind, AnalysedResult } from './result.ts';
 
 /** The counters only know what was delivered, and not what was processed, parked or refused. */
 export function scoreCounters({
@@ -32,7 +32,10 @@ export function scoreCounters({
 }
 
 /** The headline of a result that has none, by the worst of its counts. */
-export function classifyCounts({ verdict }: Pick<RunResult, 'verdict'>, counts: JsonScorecard): HeadlineKind {
+export function classifyCounts(
+  { verdict }: Pick<AnalysedResult, 'verdict'>,
+  counts: JsonScorecard,
+): HeadlineKind {
   const kinds = [
     ['undecided', Number(verdict === 'unknown')],
     ['confirmed_lost', counts.lost],

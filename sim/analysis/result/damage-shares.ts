@@ -14,10 +14,10 @@ export interface DamagedService {
 }
 
 /** A step of `chaos`, with the time in seconds at which it began. */
-export interface DamageFault {
+export interface DamageFault<Text = string> {
   readonly line: number;
   readonly time: number;
-  readonly text: string;
+  readonly text: Text;
 }
 
 export function sumCounts(items: readonly { readonly count: number }[]): number {

@@ -1,6 +1,6 @@
 /** Maps protocols to dialects. A dialect is a set of terms for confirms, channels and so on, which sentences use. */
 import type { ProtocolName } from '../../world/records/protocols.ts';
-import type { RunResult } from './result.ts';
+import type { AnalysedResult } from './result.ts';
 
 /** Selects a protocol's terms. It is empty for AMQP 0-9-1, and `common` for clients of several protocols. */
 export type Dialect = '' | 'common' | 'mqtt' | 'stomp' | 'amqp10';
@@ -29,7 +29,7 @@ export interface StoredVocabulary {
   readonly vocabulary?: string;
 }
 
-export type WordedResult = Partial<Pick<RunResult, 'publisher_protocols'>>;
+export type WordedResult = Partial<Pick<AnalysedResult, 'publisher_protocols'>>;
 
 export function storeDialect(dialect: Dialect): StoredVocabulary {
   return dialect === '' ? {} : { vocabulary: dialect };

@@ -4,7 +4,7 @@
  */
 import type { JobGroup, JobReasons } from './work.ts';
 import { sortByProblem } from './problem-order.ts';
-import type { RunResult, SeriesPoint } from './result.ts';
+import type { AnalysedResult, SeriesPoint } from './result.ts';
 
 /** A publisher handles each kind of refusal differently, so each is an outcome of its own. */
 export const REFUSALS = {
@@ -35,7 +35,7 @@ export type OutcomeSeries = Readonly<Partial<Record<JobOutcome, readonly SeriesP
 
 type EndedJobs = Pick<JobGroup, 'state' | 'reason' | 'queue' | 'had_route'>;
 /** The messages that no queue was meant to take. */
-export type RoutingCounts = Pick<RunResult['messages'], 'unroutable'>;
+export type RoutingCounts = Pick<AnalysedResult['messages'], 'unroutable'>;
 
 /** A failure destroyed the message unprocessed, or took its route away, and its publisher was not told. */
 export function isLost({ reason, queue, had_route: hadRoute }: EndedJobs, routing: RoutingCounts): boolean {
@@ -94,7 +94,7 @@ export function classifyGroup(job: EndedJobs, routing: RoutingCounts): JobOutcom
  * many subscribers share it.
  */
 export function countJobOutcomes(
-  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
+  { work, messages }: Pick<AnalysedResult, 'work' | 'messages'>,
   unit: 'jobs' | 'messages' = 'jobs',
 ): JobOutcomeCounts {
   const counts = Object.fromEntries(jobOutcomes.map((name) => [name, 0])) as Record<JobOutcome, number>;
@@ -109,7 +109,7 @@ export function countJobOutcomes(
 export function countOutcomesByQueue({
   work,
   messages,
-}: RunResult): ReadonlyMap<string, Partial<JobOutcomeCounts>> {
+}: AnalysedResult): ReadonlyMap<string, Partial<JobOutcomeCounts>> {
   const byQueue = new Map<string, Partial<JobOutcomeCounts>>();
   for (const group of work.groups) {
     const outcome = classifyGroup(group, messages);
@@ -122,7 +122,7 @@ export function countOutcomesByQueue({
 
 /** As in the headline, a message counts once, however many subscribers it was meant for. */
 export function countMessages(
-  { work, messages }: Pick<RunResult, 'work' | 'messages'>,
+  { work, messages }: Pick<AnalysedResult, 'work' | 'messages'>,
   outcome: JobOutcome,
   { confirmed }: { readonly confirmed?: boolean } = {},
 ): number {

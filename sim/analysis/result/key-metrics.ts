@@ -1,6 +1,6 @@
 /** The metrics with which pages and comparisons lead. Like the headline, they count the messages of `result.work`. */
 import type { LongestOutage } from './measured-run.ts';
-import type { RunResult } from './result.ts';
+import type { AnalysedResult } from './result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from './job-outcomes.ts';
 import { OUTAGE_MIN_SECONDS } from './ordering.ts';
 import { measureOutage, type WaitedResult } from './waits.ts';
@@ -14,7 +14,7 @@ export interface KeyMetrics {
 }
 
 /** What the ledger knows before the expectations are judged. */
-export type MeasuredResult = WaitedResult & Pick<RunResult, 'work' | 'messages'>;
+export type MeasuredResult = WaitedResult & Pick<AnalysedResult, 'work' | 'messages'>;
 
 export function measureKeyMetrics(result: MeasuredResult): KeyMetrics {
   const messages = countJobOutcomes(result, 'messages');

@@ -5,6 +5,7 @@ import type { HeadlineKind } from './headline-kind.ts';
 import type { BadEnding } from './measured-run.ts';
 import { type ProblemKind, rankKind } from './problem-order.ts';
 import type { WaitPart, WaitRecurrence } from './wait-parts.ts';
+import type { Unworded } from './unworded.ts';
 
 export interface ProblemSize {
   /** Messages, or seconds for `wait` and `late`. `not_recovered` counts clients, and a bad ending is 1. */
@@ -36,9 +37,9 @@ export interface ProblemMetrics extends ProblemSize {
 }
 
 /** A problem as the facts of its run show it. */
-export interface MeasuredProblem extends ProblemMetrics {
+export interface MeasuredProblem<Text = Unworded> extends ProblemMetrics {
   /** For a wait: its parts, each with the step that held up the work. Absent unless it was long enough to divide. */
-  readonly parts?: readonly (WaitPart & { readonly fault?: DamageFault })[];
+  readonly parts?: readonly (WaitPart<Text> & { readonly fault?: DamageFault<Text> })[];
   /** With `parts`: how much of the wait the records explain. */
   readonly recorded_seconds?: number;
   /** The services that inherit it. Absent if there are none. */
@@ -52,22 +53,25 @@ export interface MeasuredProblem extends ProblemMetrics {
 }
 
 /** A problem with its causes, as an answer has it. */
-export interface RunProblem extends MeasuredProblem {
+export interface RunProblem<Text = string> extends MeasuredProblem<Text> {
   /** For a wait: how often the service waited for the same reason, if it did more than once. */
   readonly recurrence?: WaitRecurrence;
   /** The headline if it is about this problem. Absent if it is too small for one. */
-  readonly headline?: { readonly kind: HeadlineKind; readonly sentence: string };
+  readonly headline?: { readonly kind: HeadlineKind; readonly sentence: Text };
   /** True if the chain of "Why" explains it, or a part of it. */
   readonly in_chain?: true;
   /** The largest first. Empty if none was traced, as for most waits, whose `parts` explain them. */
-  readonly causes: readonly ProblemCause[];
+  readonly causes: readonly ProblemCause<Text>[];
 }
 
 /** `kind` and `text` are empty if no record shows a cause. */
-export interface ProblemCause extends Pick<ChainLink, 'kind' | 'text' | 'settings' | 'timers' | 'ended_at'> {
+export interface ProblemCause<Text = string> extends Pick<
+  ChainLink<Text>,
+  'kind' | 'text' | 'settings' | 'timers' | 'ended_at'
+> {
   readonly actor?: string;
   /** The earlier link without which `text` would not be understood, such as the error that closed a channel. */
-  readonly decided_by?: Pick<ChainLink, 'text' | 'settings'>;
+  readonly decided_by?: Pick<ChainLink<Text>, 'text' | 'settings'>;
   /** True if this is only the most frequent cause of these messages. */
   readonly is_mixed?: true;
   /** True for lost messages whose publishers asked for no confirms. */
@@ -82,7 +86,7 @@ export interface ProblemCause extends Pick<ChainLink, 'kind' | 'text' | 'setting
   /** With several subscribers: equal for causes that differ only in their queue. */
   readonly number?: number;
   /** The steps of `chaos` to which its records lead. */
-  readonly faults: readonly DamageFault[];
+  readonly faults: readonly DamageFault<Text>[];
   /** True if the chain of "Why" states this cause, and all steps that led to it. */
   readonly in_chain?: true;
 }
@@ -156,6 +160,10 @@ export function needsAttention(problem: ProblemMetrics): boolean {
 }
 
 /** True if a consumer keeps working, but is so far behind that a headline could say so. */
-export function hasBacklog({ problems = [] }: { readonly problems?: readonly RunProblem[] }): boolean {
+export function hasBacklog({
+  problems = [],
+}: {
+  readonly problems?: readonly RunProblem<unknown>[];
+}): boolean {
   return problems.some(({ kind, headline }) => kind === 'late' && headline !== undefined);
 }

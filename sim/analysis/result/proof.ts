@@ -4,11 +4,11 @@
  */
 import type { ProofGapKind } from '../../scenario/results.ts';
 
-export interface RunProof {
+export interface RunProof<Gap = ProofGap> {
   /** Messages that were processed. With fan-out, a message counts once for each subscriber. */
   readonly processed: number;
   /** What the run did not test. Empty if it has tested everything in the scenario. */
-  readonly gaps: readonly ProofGap[];
+  readonly gaps: readonly Gap[];
 }
 
 /** Something that the run did not test. Each consumer, row of `chaos` and policy has an entry of its own. */

@@ -19,11 +19,11 @@ import type {
 import type { DamageLevel } from './damage-levels.ts';
 import type { MessagesAtStake, Scorecard } from './measured-run.ts';
 import type { RunLanes } from './lanes.ts';
-import type { RunProof } from './proof.ts';
+import type { RunProof, ProofGap } from './proof.ts';
 import type { QueueRisks } from './queue-risks.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { ServiceGraph } from './services.ts';
-import type { RunWaitCauses } from './wait-cause.ts';
+import type { RunWaitCauses, Disruption, SharedCause } from './wait-cause.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import type { Rating, HeadlineKind, WaitCauseKind } from './headline-kind.ts';
@@ -169,26 +169,42 @@ export interface TimelineEvent {
   readonly [field: string]: Scalar | readonly Scalar[];
 }
 
-/** The result of one run, field by field. */
-export interface RunResult extends RunWaitCauses {
+export type FailureFacts = Omit<Failure, 'expected' | 'observed' | 'cause'>;
+
+/** A result with its sentences. Nothing below sim/output reads them. */
+export interface RunResult extends AnalysedResult {
   readonly answer: Answer;
-  readonly scenario: string;
-  /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
-  readonly rabbitmq?: BrokerVersion;
   /** The scenario's release, if it is older than any model. The run then used the model that `rabbitmq` names. */
   readonly release?: string;
   /** With `release`: the issue numbers of its known bugs that this run can meet. They are not simulated. */
   readonly known_bugs?: readonly string[];
+  readonly failures: readonly Failure[];
+  readonly proof: RunProof;
+  readonly disruptions: readonly Disruption[];
+  readonly wait_causes: readonly SharedCause[];
+  readonly notes: readonly NoteSummary[];
+  /** The timeline of the first screen. Absent from results of real clusters. */
+  readonly lanes?: RunLanes;
+  /** What the rules of `audit` find. Only `run` adds it, to a single run of three or more queues. */
+  readonly queue_risks?: QueueRisks;
+}
+
+/** The result of one run as data, field by field. */
+export interface AnalysedResult extends RunWaitCauses {
+  readonly diagnosis: RunDiagnosis;
+  readonly scenario: string;
+  /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
+  readonly rabbitmq?: BrokerVersion;
   readonly seed: number;
   /** The values of the matrix cell; empty if the scenario has no matrix. */
   readonly matrix: Readonly<Record<string, Scalar>>;
   readonly verdict: Verdict;
-  readonly failures: readonly Failure[];
+  readonly failures: readonly FailureFacts[];
   readonly headline: Headline;
   readonly expectations: ExpectationCounts;
   /** The figures that tables show and `expect` checks. */
   readonly scorecard: Scorecard;
-  readonly proof: RunProof;
+  readonly proof: RunProof<Omit<ProofGap, 'sentence'>>;
   /** The steps that ran, in order. Absent from results of real clusters. */
   readonly steps?: readonly StepOutcome[];
   /** Virtual seconds up to the drain. */
@@ -202,8 +218,6 @@ export interface RunResult extends RunWaitCauses {
   readonly messages: MessageMetrics;
   readonly series: RunSeries;
   readonly breakdown: OutcomeBreakdown;
-  /** The timeline of the first screen. Absent from results of real clusters. */
-  readonly lanes?: RunLanes;
   /** What was fast-forwarded, if the run was made with `fast_forward`. */
   readonly fast_forward?: FastForwardSummary;
   /** The messages that only the winning side of a split-brain had, if there were any. */
@@ -225,12 +239,10 @@ export interface RunResult extends RunWaitCauses {
   readonly publisher_protocols?: Readonly<Record<string, ProtocolName | 'amqp091'>>;
   readonly by_workload: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly by_queue: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** What the rules of `audit` find. Only `run` adds it, to a single run of three or more queues. */
-  readonly queue_risks?: QueueRisks;
   readonly causes: readonly CauseSummary[];
   readonly unroutable: readonly UnroutableSummary[];
   /** The notes on the run. Notes that explain a problem come first. */
-  readonly notes: readonly NoteSummary[];
+  readonly notes: readonly Omit<NoteSummary, 'sentence' | 'advice'>[];
   /** The members of the cluster, as the metadata of each node lists them. */
   readonly members: Readonly<Record<string, readonly string[]>>;
   /** The nodes that each node considers running. */
@@ -263,3 +275,4 @@ import type { OutboxWait } from './outage.ts';
 import type { ClientWait } from './wait.ts';
 import type { StepOutcome } from './step-outcome.ts';
 import type { OutcomeBreakdown } from './outcome-breakdown.ts';
+import type { RunDiagnosis } from './diagnosis.ts';

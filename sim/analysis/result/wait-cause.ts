@@ -44,7 +44,7 @@ export interface MeasuredSharedCause extends TracedWaitCause {
 
 export type MeasuredWaitCause = MeasuredDisruption | MeasuredSharedCause;
 
-interface WaitCauseSentences {
+export interface WaitCauseSentences {
   /** What is stalled, and for whom. */
   readonly sentence: string;
   /** The reason; empty if no record shows it. */
@@ -57,11 +57,11 @@ export type Disruption = MeasuredDisruption & WaitCauseSentences;
 export type SharedCause = MeasuredSharedCause & WaitCauseSentences;
 export type WaitCause = Disruption | SharedCause;
 
-export interface RunWaitCauses {
+export interface RunWaitCauses<Words = unknown> {
   /** What is wrong with the cluster, its nodes and its queues, the worst first. */
-  readonly disruptions: readonly Disruption[];
+  readonly disruptions: readonly (MeasuredDisruption & Words)[];
   /** Why clients waited for long, the worst first. */
-  readonly wait_causes: readonly SharedCause[];
+  readonly wait_causes: readonly (MeasuredSharedCause & Words)[];
 }
 
 type WithWaits = Pick<TracedWaitCause, 'waits'>;
@@ -78,14 +78,19 @@ export function compareWaitCauses(a: MeasuredWaitCause, b: MeasuredWaitCause): n
 }
 
 /** The disruptions and the causes of waits in one order, the worst first. */
-export function listWaitCauses({ disruptions, wait_causes: causes }: RunWaitCauses): readonly WaitCause[] {
-  return [...causes, ...disruptions].toSorted(compareWaitCauses);
+export function listWaitCauses<Each extends MeasuredWaitCause, Other extends MeasuredWaitCause>(result: {
+  readonly disruptions: readonly Each[];
+  readonly wait_causes: readonly Other[];
+}): readonly (Each | Other)[] {
+  return [...result.wait_causes, ...result.disruptions].toSorted(compareWaitCauses);
 }
 
-export function divideWaitCauses(waitCauses: readonly WaitCause[]): RunWaitCauses {
+export function divideWaitCauses<Words>(
+  waitCauses: readonly (MeasuredWaitCause & Words)[],
+): RunWaitCauses<Words> {
   return {
     disruptions: waitCauses.filter(isDisruption),
-    wait_causes: waitCauses.filter((waitCause): waitCause is SharedCause => !isDisruption(waitCause)),
+    wait_causes: waitCauses.filter((each): each is MeasuredSharedCause & Words => !isDisruption(each)),
   };
 }
 

@@ -1,12 +1,13 @@
 /** The parts of a service's longest wait, as its problem has them. Times are seconds. Types only. */
 import type { ChainSetting } from './chain.ts';
 import type { LanePeriod } from './lanes.ts';
+import type { Unworded } from './unworded.ts';
 
-export interface WaitPart extends LanePeriod {
+export interface WaitPart<Text = string> extends LanePeriod {
   /** What ended the part, such as `net_tick_timeout` or `fault_ended`. It is `unknown` if no record shows that. */
   readonly kind: string;
   /** The words that follow its length, such as `until rabbit3 declared rabbit1 down`. */
-  readonly text: string;
+  readonly text: Text;
   /** True for the downtime of a deployment or a handover. */
   readonly is_planned?: true;
   /** How many pieces in a row the same event ended, such as attempts to connect. Absent for a single one. */
@@ -37,3 +38,5 @@ export interface WaitRecurrence {
   /** True if there were too many waits to examine them all. */
   readonly is_lower_bound?: true;
 }
+
+export type FoundDivision = WaitDivision<WaitPart<Unworded>>;

@@ -2,14 +2,14 @@
 import { SECOND_US } from '../../time.ts';
 import type { LanePeriod, LaneWait } from './lanes.ts';
 import type { LongestOutage } from './measured-run.ts';
-import type { RunResult } from './result.ts';
+import type { AnalysedResult } from './result.ts';
 import { type RunWaitCauses, listWaitCauses, lastsToEnd } from './wait-cause.ts';
 import type { WaitedFor, ClientWait } from './wait.ts';
 
 /** One length describes waits of which the shorter has this share of the longer. */
 export const ALIKE_SHARE = 0.8;
 
-export type WaitedResult = Pick<RunResult, 'waits'>;
+export type WaitedResult = Pick<AnalysedResult, 'waits'>;
 
 export function measureOutage({ waits }: WaitedResult): LongestOutage {
   const endless = pickLongest(waits.filter(({ end }) => end === 'never'));
@@ -88,7 +88,7 @@ export function hasOpenWait(result: WaitedResult & RunWaitCauses): boolean {
  * Real recordings and baselines before 2.3.0 know neither when deliveries were due nor when consumers were busy. They
  * only see the pause in the deliveries of a queue that has messages.
  */
-export function omitQueueWaits<Result extends Pick<RunResult, 'waits' | 'delivery_pause'>>(
+export function omitQueueWaits<Result extends Pick<AnalysedResult, 'waits' | 'delivery_pause'>>(
   result: Result,
 ): Result {
   const { waits, delivery_pause: pause } = result;

@@ -1,6 +1,6 @@
 /** Measures how much work a run did, so that a comparison does not reward a run for simply handling fewer messages. */
 import { isUnfinished, rateWaitCause } from './ordering.ts';
-import type { RunResult } from './result.ts';
+import type { AnalysedResult } from './result.ts';
 import { type RunWaitCauses, listWaitCauses } from './wait-cause.ts';
 import type { JobGroup } from './work.ts';
 
@@ -20,7 +20,7 @@ export interface WorkDone {
   readonly backlog?: number;
 }
 
-export function measureWork(result: Pick<RunResult, 'work' | 'services'> & RunWaitCauses): WorkDone {
+export function measureWork(result: Pick<AnalysedResult, 'work' | 'services'> & RunWaitCauses): WorkDone {
   const { work } = result;
   return {
     jobs: countDistinctJobs(result),
@@ -34,7 +34,7 @@ export function measureWork(result: Pick<RunResult, 'work' | 'services'> & RunWa
 }
 
 /** The jobs that the broker had confirmed, and that a failure destroyed or no queue took. */
-export function countConfirmedLost({ work }: Pick<RunResult, 'work'>): number {
+export function countConfirmedLost({ work }: Pick<AnalysedResult, 'work'>): number {
   return sumJobs(work.groups.filter((group) => group.confirmed && hasVanished(group)));
 }
 
@@ -43,7 +43,7 @@ export function measureLatency({
   work,
   availability,
   duration,
-}: Pick<RunResult, 'work' | 'availability' | 'duration'>): number {
+}: Pick<AnalysedResult, 'work' | 'availability' | 'duration'>): number {
   const ages = work.groups.flatMap(({ reason, from }) => (reason === 'draining' ? duration - from : []));
   return Math.max(availability.end_to_end_latency_max ?? 0, work.time_to_drain, ...ages);
 }
@@ -74,12 +74,12 @@ export function countEvaded(a: WorkDone, b: WorkDone): number {
 }
 
 /** Counts the jobs without the outputs that services repeated, because a run that avoids those does no less work. */
-function countDistinctJobs(result: Pick<RunResult, 'work' | 'services'>): number {
+function countDistinctJobs(result: Pick<AnalysedResult, 'work' | 'services'>): number {
   return Math.min(result.work.total, countDueJobs(result));
 }
 
 /** Counts all jobs, including outputs that were never published because their input did not arrive. */
-export function countDueJobs({ work, services }: Pick<RunResult, 'work' | 'services'>): number {
+export function countDueJobs({ work, services }: Pick<AnalysedResult, 'work' | 'services'>): number {
   if (services === undefined || work.end_to_end === undefined) return work.total;
   const unowed = sumJobs(work.groups.filter(({ consumers }) => consumers.length === 0));
   const due = services.nodes.reduce((sum, node) => sum + (node.kind === 'subscriber' ? node.due : 0), 0);
@@ -87,7 +87,7 @@ export function countDueJobs({ work, services }: Pick<RunResult, 'work' | 'servi
 }
 
 /** The jobs that would never finish, although the scenario has not stopped their consumers. */
-function countStuck({ work }: Pick<RunResult, 'work'>): number {
+function countStuck({ work }: Pick<AnalysedResult, 'work'>): number {
   const unattended = work.groups.filter((group) => isUnfinished(group) && group.reason === 'unattended');
   return work.unfinished - sumJobs(unattended);
 }

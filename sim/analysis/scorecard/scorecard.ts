@@ -13,7 +13,7 @@ import {
 } from '../result/job-outcomes.ts';
 import { problemKinds } from '../result/problem-order.ts';
 import { isBadEnding } from '../result/problems.ts';
-import type { RunResult, WaitCauseKind } from '../result/result.ts';
+import type { AnalysedResult, WaitCauseKind } from '../result/result.ts';
 import { type MeasuredWaitCause, type MeasuredDisruption, isDisruption } from '../result/wait-cause.ts';
 import {
   type CountColumn,
@@ -56,7 +56,7 @@ export function findEnding(waitCause: MeasuredWaitCause): BadEnding | undefined 
   return isDisruption(waitCause) && waitCause.until === null ? ENDINGS[waitCause.kind] : undefined;
 }
 
-export type ClusterAtEnd = Pick<RunResult, 'nodes' | 'members' | 'running'>;
+export type ClusterAtEnd = Pick<AnalysedResult, 'nodes' | 'members' | 'running'>;
 
 /**
  * Finds the members that running nodes miss, as `cluster_status` shows them. In a partition, that is the smallest side.
@@ -74,7 +74,7 @@ export function measureScorecard(
   result: MeasuredResult &
     WordedResult &
     ClusterAtEnd &
-    Pick<RunResult, 'at_stake' | 'verdict' | 'clients'> & {
+    Pick<AnalysedResult, 'at_stake' | 'verdict' | 'clients'> & {
       readonly disruptions: readonly MeasuredDisruption[];
     },
 ): Scorecard {

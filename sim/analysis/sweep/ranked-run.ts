@@ -4,7 +4,7 @@ import { measureLatency, measureWork, type WorkDone } from '../result/work-done.
 import { compareSeverity } from '../scorecard/run-order.ts';
 import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../result/key-metrics.ts';
-import type { HeadlineKind, RunResult, Verdict } from '../result/result.ts';
+import type { HeadlineKind, AnalysedResult, Verdict } from '../result/result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from '../result/job-outcomes.ts';
 import { findLongestWait, measureLongestWait, measureSeconds } from '../result/waits.ts';
 import { findRunHits, type RunHits } from '../result/hit-services.ts';
@@ -34,8 +34,8 @@ export interface RankedRun extends StoredVocabulary {
   readonly hits?: RunHits | undefined;
 }
 
-export function rankRun(result: RunResult): RankedRun {
-  const { seed, verdict, headline, answer, expectations } = result;
+export function rankRun(result: AnalysedResult): RankedRun {
+  const { seed, verdict, headline, diagnosis, expectations } = result;
 
   return {
     seed,
@@ -58,7 +58,7 @@ export function rankRun(result: RunResult): RankedRun {
         : measureSeconds(findLongestWait(result, 'delivery')),
     endsPartitioned: Object.values(result.nodes).some(({ partitions }) => partitions.length > 0),
     hasReacted: result.timeline.some(({ event }) => event === 'nodedown' || event === 'queue_promoted'),
-    isGreen: answer.gravity === 'good',
+    isGreen: diagnosis.gravity === 'good',
     failedExpectations: expectations.failed,
     hits: findRunHits(result.services),
     ...storeDialect(findPublisherDialect(result)),

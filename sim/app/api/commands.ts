@@ -1,5 +1,5 @@
 /** The commands of the command line as functions. They print nothing and write no files. */
-import type { CommandOptions } from '../../runs/runner.ts';
+import type { CommandOptions } from '../../runner/runner.ts';
 import { find, type FindResult } from '../../commands/find/find.ts';
 import type { SearchRequest } from '../../commands/find/search-plan.ts';
 import { gallery, type GalleryRequest, type GalleryResult } from '../../commands/gallery/gallery.ts';

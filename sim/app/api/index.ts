@@ -31,7 +31,7 @@ export type { LibraryRun as ScenarioRun } from './library-run.ts';
 export type { FindFixOptions } from './find-fix.ts';
 export type { JsonResult as RunResult } from '../../analysis/result/json-result.ts';
 
-export type { CommandOptions } from '../../runs/runner.ts';
+export type { CommandOptions } from '../../runner/runner.ts';
 export type { Finding } from '../../analysis/result/finding.ts';
 export type { GalleryRequest, GalleryResult } from '../../commands/gallery/gallery.ts';
 export type { TestRequest, TestResult } from '../../commands/test/test.ts';

@@ -2,8 +2,9 @@
 import type { ReportForm } from '../../../reports/write-report.ts';
 import type { JsonResult } from '../../analysis/result/json-result.ts';
 import { writeResult } from '../../output/document/json/write-result.ts';
-import { renderHtmlReport } from '../../engine/html-report.ts';
-import type { RunOutcomes, ScenarioRun } from '../../engine/scenario-run.ts';
+import { renderHtmlReport } from '../../runner/html-report.ts';
+import type { RunOutcomes } from '../../engine/scenario-run.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface LibraryRun {
   /** What `watership run --json` prints. */

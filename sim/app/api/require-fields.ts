@@ -1,5 +1,5 @@
 /** Makes a feature a function of the library: checks its request, and adds the gate for fixes. */
-import type { CommandOptions, FeatureOptions } from '../../runs/runner.ts';
+import type { CommandOptions, FeatureOptions } from '../../runner/runner.ts';
 import { describeArgument, isObject, warnOfUnknownOptions } from '../../inputs/check-arguments.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { findMeantWord } from '../../scenario/text/suggest.ts';

@@ -1,5 +1,5 @@
 import type { SimulateOptions } from '../../engine/scenario-run.ts';
-import { simulate as simulateRun } from '../../engine/simulate.ts';
+import { simulate as simulateRun } from '../../runner/simulate.ts';
 import { pickKnownOptions } from '../../inputs/check-arguments.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type LibraryRun, toLibraryRun } from './library-run.ts';

@@ -2,10 +2,10 @@
 import type { Failure } from '../../analysis/result/result.ts';
 import { checkResultFile, writeWhole } from '../shared/output-file.ts';
 import { renderTerminal } from '../../output/document/terminal/render-terminal.ts';
-import { renderHtmlReport } from '../../engine/html-report.ts';
+import { renderHtmlReport } from '../../runner/html-report.ts';
 import { checkCount } from '../../runs/check-count.ts';
-import { getDefaultHost } from '../../runs/host.ts';
-import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import { getDefaultHost } from '../../runner/host.ts';
+import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import { SEEDS_MAX } from '../../commands/run/plan.ts';
 import { repeatForReport } from '../../commands/run/repeat-for-report.ts';
 import { formatFaultId, planCell } from '../../commands/survival/index.ts';

@@ -4,7 +4,7 @@ import { describeChoice, describeTried } from '../../output/document/tried-chang
 import { describeAnswer } from '../../output/document/answer.ts';
 import { command, firstScreen, only, TERMINAL } from '../../output/document/blocks.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
-import type { FeatureOptions } from '../../runs/runner.ts';
+import type { FeatureOptions } from '../../runner/runner.ts';
 import { callFeature } from './call-feature.ts';
 import type { ParsedArguments, Perform } from './command.ts';
 import { ExitCode } from '../shared/errors.ts';

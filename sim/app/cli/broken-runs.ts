@@ -3,7 +3,7 @@ import path from 'node:path';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { toPrintable } from '../../output/words/printable.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
-import type { BrokenRun } from '../../runs/runner.ts';
+import type { BrokenRun } from '../../runner/runner.ts';
 import type { CommandContext } from './command.ts';
 import { describeDefect } from '../shared/errors.ts';
 import { isDisposable, findUnusedName, writeWhole } from '../shared/output-file.ts';

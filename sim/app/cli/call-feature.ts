@@ -1,6 +1,6 @@
 /** Calls a feature of the library for a command: with a progress line, Ctrl-C and `--jobs`. */
-import type { FeatureHost } from '../../runs/host.ts';
-import type { FeatureOptions } from '../../runs/runner.ts';
+import type { FeatureHost } from '../../runner/host.ts';
+import type { FeatureOptions } from '../../runner/runner.ts';
 import type { CommandContext } from './command.ts';
 import { Interrupted } from '../shared/errors.ts';
 import type { OutputOptions } from './presenter.ts';

@@ -1,7 +1,7 @@
 /** The shape of a command. `commands.ts` lists them. */
 import type { Options } from 'yargs';
-import type { Simulate } from '../../runs/engine-types.ts';
-import type { Workers } from '../../runs/worker.ts';
+import type { Simulate } from '../../runner/engine-types.ts';
+import type { Workers } from '../../runner/worker.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ParsedArguments {

@@ -1,6 +1,6 @@
 /** Declares options of commands, and reads their values. Yargs leaves all values as text. */
 import type { Options } from 'yargs';
-import type { Budget } from '../../runs/runner.ts';
+import type { Budget } from '../../runner/runner.ts';
 import type { TextLoadOptions } from '../../scenario/load.ts';
 import type { Override } from '../../scenario/settings/overrides.ts';
 import { amount, describeExcess, parseQuantity, time } from '../../scenario/units.ts';

@@ -1,11 +1,11 @@
 /** Program of Watership: the command line, and the work of worker processes. */
 import { availableParallelism } from 'node:os';
 import { collectSeldom, COMPACT_HEAP, keepHeapCompact } from './launch/v8-options.ts';
-import { createWorkerStarter } from '../../runs/worker.ts';
+import { createWorkerStarter } from '../../runner/worker.ts';
 import { compileSparingly } from './sparing-compiler.ts';
 import { createProcessTerminal } from './terminal.ts';
 import { watership } from './watership.ts';
-import { importEngine } from '../../runs/engine.ts';
+import { importEngine } from '../../runner/engine.ts';
 
 /** Runs the command line of this process. `workerProgram` is the file with which worker processes start. */
 export async function main(workerProgram: string): Promise<void> {
@@ -26,7 +26,7 @@ export async function main(workerProgram: string): Promise<void> {
 }
 
 export async function work(): Promise<void> {
-  const worker = await import('../../runs/work.ts');
+  const worker = await import('../../runner/work.ts');
   // Loading the public API defines the probes of all features but `conform`, which is only a command.
   worker.work(() =>
     Promise.all([import('../api/index.ts'), import('../../tools/conform/simulate-seeds.ts')]),

@@ -2,7 +2,7 @@
 import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
 import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
 import type { Terminal } from './terminal.ts';
-import type { FeatureProgress, RunProgress } from '../../runs/progress.ts';
+import type { FeatureProgress, RunProgress } from '../../runner/progress.ts';
 
 /** Time until the line first appears. Shorter waits need no explanation. */
 const delayMs = 1_000;

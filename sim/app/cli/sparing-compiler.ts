@@ -9,7 +9,7 @@
 import process from 'node:process';
 import type { Scenario } from '../../scenario/model.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
-import type { SeededRunOptions, Simulate } from '../../runs/engine-types.ts';
+import type { SeededRunOptions, Simulate } from '../../runner/engine-types.ts';
 import {
   compileForLongWork,
   compileForManyMessages,

@@ -1,10 +1,10 @@
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
-import { simulate } from '../../engine/simulate.ts';
+import { simulate } from '../../runner/simulate.ts';
 import { selectCritical } from '../../runs/setup-risks.ts';
 import { offerFixedRun } from '../../commands/run/fixed-run.ts';
 import { addRemedies, type RemedyOptions } from '../../fixes/with-remedies.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findSetupRisks } from '../../tools/rules/setup-risks.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Searches for a fix as `watership run` does, with the rules of `audit` in its gate. */
 export function findFix(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {

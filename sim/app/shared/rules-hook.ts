@@ -1,5 +1,5 @@
 /** Gives the core the rules for static risks. */
-import type { FeatureOptions } from '../../runs/runner.ts';
+import type { FeatureOptions } from '../../runner/runner.ts';
 
 export const rulesHook: FeatureOptions = {
   loadRules: async () => (await import('../../tools/rules/setup-risks.ts')).findSetupRisks,

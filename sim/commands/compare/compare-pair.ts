@@ -1,5 +1,5 @@
 /** Compares the two runs of a pair. With one seed they have the same random numbers, as long as they draw alike. */
-import { defineProbe } from '../../runs/probe.ts';
+import { defineProbe } from '../../runner/probe.ts';
 import {
   buildPairAnswer,
   comparePair,

@@ -1,6 +1,6 @@
 /** Compares two scenarios or saved results, seed by seed. */
-import { measureAll, type Rounds } from '../../runs/rounds.ts';
-import { type CommandOptions, type FeatureOptions, runFeature, type Session } from '../../runs/runner.ts';
+import { measureAll, type Rounds } from '../../runner/rounds.ts';
+import { type CommandOptions, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { checkCount } from '../../runs/check-count.ts';
 import type { DrawnConfiguration } from '../../output/document/stacked-runs.ts';

@@ -1,6 +1,6 @@
 /** Finds the record at which two runs part. Only hashes of the first run are kept, so it is then repeated. */
 import { rules } from '../../catalog/rules/registry.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Record of the journal, as `--trace` writes it. */
 export type TraceRecord = Readonly<Record<string, string | number | boolean>>;

@@ -8,7 +8,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { readNamedFile } from '../../scenario/files/named-file.ts';
 import { UnreadableError } from '../../scenario/files/ordinary-file.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { formatCellValues } from '../../runs/plan.ts';
+import { formatCellValues } from '../../runner/plan.ts';
 import { tryParseJson } from '../../scenario/text/json.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
 import { headlineKinds } from '../../analysis/result/headlines.ts';

@@ -14,7 +14,7 @@ import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { Weaknesses, type Weakness, describeFaults } from './weaknesses.ts';
 import { ProblemJudge, type WeaknessProblem, type JudgeOptions } from './problem-judge.ts';
 import type { Racks } from '../../faults/racks.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { planSingleFaults } from './space.ts';
 import { computeSettledUs, Stage } from './stage.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,7 +1,7 @@
 /** Turns the weaknesses of a cluster into scenarios, without minimising them or testing fixes. */
-import { ENGINE } from '../../runs/engine-key.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import type { Session } from '../../runs/runner.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import type { Session } from '../../runner/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { explore } from './search.ts';
 import type { TimedFault } from './stage.ts';

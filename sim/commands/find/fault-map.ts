@@ -8,7 +8,7 @@ import {
   type Draft,
 } from '../../fixes/edits/draft.ts';
 import { ProblemJudge, isContainedIn, type JudgeOptions } from './problem-judge.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { loadScenario, type Reproduction } from './shrink.ts';
 import type { TimedFault } from './stage.ts';
 import { parseQuantity, time } from '../../scenario/units.ts';

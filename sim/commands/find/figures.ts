@@ -6,7 +6,7 @@ import { buildReplay } from '../../../reports/replay/build-replay.ts';
 import { renderTimelinesFigure } from '../../../reports/sections/timelines.ts';
 import { buildChartData } from '../../../reports/views/chart-data.ts';
 import type { RunReport } from '../../output/report-data/format/run-report.ts';
-import { simulate } from '../../engine/simulate.ts';
+import { simulate } from '../../runner/simulate.ts';
 import { type HandlerModules, listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { loadText } from '../../scenario/load.ts';
 import type { InternalFindResult } from './find.ts';

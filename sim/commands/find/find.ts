@@ -1,6 +1,6 @@
 /** Searches a cluster for the failures that cost messages, and for their remedies. */
-import { ENGINE } from '../../runs/engine-key.ts';
-import { type AsyncFeature, type Rounds, runUntil } from '../../runs/rounds.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
+import { type AsyncFeature, type Rounds, runUntil } from '../../runner/rounds.ts';
 import {
   type BrokenRun,
   type Budget,
@@ -8,10 +8,10 @@ import {
   getClock,
   runFeature,
   type Session,
-} from '../../runs/runner.ts';
+} from '../../runner/runner.ts';
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
-import type { Deadline } from '../../runs/deadline.ts';
+import type { Deadline } from '../../runner/deadline.ts';
 import { guardPlanning, guardRuns, startDeadline } from './time-limit.ts';
 import { buildSearchAnswer, buildUnreadAnswer } from './answer-of-search.ts';
 import type { Scenario } from '../../scenario/model.ts';

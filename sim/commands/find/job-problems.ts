@@ -1,5 +1,5 @@
 /** Weaknesses that only the jobs of a run show: a message can be delivered, and still never be processed. */
-import { countJobs, describeJobs } from '../../output/single-run/message-sentences.ts';
+import { describeMessageSymptom } from '../../output/single-run/message-sentences.ts';
 import { joinSentence } from '../../output/single-run/problem-sentences.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { classifyGroup, type JobOutcome } from '../../analysis/result/job-outcomes.ts';
@@ -8,6 +8,7 @@ import type { JobGroup } from '../../analysis/result/work.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { ExpectedCount } from '../../scenario/results.ts';
 import type { WeaknessProblem, WeaknessKind } from './problem-judge.ts';
+import { countJobs, listMessageSymptoms } from '../../analysis/diagnosis/message-symptoms.ts';
 
 /** Refused jobs are no weakness, because their publishers know of them. */
 const KINDS: Partial<Record<JobOutcome, readonly [WeaknessKind, ExpectedCount]>> = {
@@ -42,7 +43,7 @@ export function listJobProblems(
     return {
       kind,
       subjects: classify(queues),
-      sentence: joinSentence(describeJobs(own, facts)[0]!),
+      sentence: joinSentence(describeMessageSymptom(listMessageSymptoms(own, facts)[0]!, facts)),
       hazard: '',
       messages: countJobs(own),
       queues,

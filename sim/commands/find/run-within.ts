@@ -1,5 +1,5 @@
 /** Keeps the fault-free run of a search within a time budget. */
-import { AbandonedRun } from '../../runs/executor.ts';
+import { AbandonedRun } from '../../runner/executor.ts';
 import type { Scenario } from '../../scenario/model.ts';
 
 /** A run is slow until the engine has been optimised, so its pace says little before this time. */

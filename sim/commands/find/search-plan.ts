@@ -1,6 +1,6 @@
 /** Checks the request of a search, and reads its cluster. */
-import type { Deadline } from '../../runs/deadline.ts';
-import type { Budget } from '../../runs/runner.ts';
+import type { Deadline } from '../../runner/deadline.ts';
+import type { Budget } from '../../runner/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { DataMap } from '../../scenario/text/document.ts';

@@ -23,7 +23,7 @@ import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { Racks } from '../../faults/racks.ts';
-import { type Rounds, runTogether, runUntil } from '../../runs/rounds.ts';
+import { type Rounds, runTogether, runUntil } from '../../runner/rounds.ts';
 import { listReached } from './memory.ts';
 import { loadScenario, shrink, type Reproduction } from './shrink.ts';
 import { planAfterRestarts, planPairs, planSingleFaults, planSuddenFaults } from './space.ts';

@@ -26,7 +26,7 @@ import {
   losses,
 } from './problem-judge.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import type { TimedFault } from './stage.ts';
 import type { Weakness } from './weaknesses.ts';
 

@@ -2,10 +2,10 @@
  * The end of a time budget. Looking at the clock between runs is not enough: with a large cluster, reading it, forming
  * it, planning the experiments or analysing one run can each take longer than the whole budget.
  */
-import { Deadline } from '../../runs/deadline.ts';
-import { AbandonedRun } from '../../runs/executor.ts';
-import type { Rounds } from '../../runs/rounds.ts';
-import { type FeatureOptions, getClock } from '../../runs/runner.ts';
+import { Deadline } from '../../runner/deadline.ts';
+import { AbandonedRun } from '../../runner/executor.ts';
+import type { Rounds } from '../../runner/rounds.ts';
+import { type FeatureOptions, getClock } from '../../runner/runner.ts';
 
 export function startDeadline(afterMs: number, options: FeatureOptions = {}): Deadline {
   return new Deadline(afterMs, new AbandonedRun(), getClock(options), options.host?.runFor);

@@ -5,22 +5,22 @@ import { notShown } from '../../catalog/rules/rule-status.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import { checkCount } from '../../runs/check-count.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { RunJob } from '../../runs/job.ts';
-import { type Rounds, runEach } from '../../runs/rounds.ts';
+import type { RunJob } from '../../runner/job.ts';
+import { type Rounds, runEach } from '../../runner/rounds.ts';
 import {
   type BrokenRun,
   type CommandOptions,
   type FeatureOptions,
   runFeature,
   type Session,
-} from '../../runs/runner.ts';
-import { sketchRuns } from '../../runs/sketch-runs.ts';
+} from '../../runner/runner.ts';
+import { sketchRuns } from '../../runner/sketch-runs.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { describeGallery } from './document.ts';
 import { type HazardDemoFile, readHazardDemoFiles } from './hazard-demos.ts';
 import { runHazardDemo, countSeeds } from './run-hazard-demo.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export const GALLERY_SEEDS_MAX = 10_000;
 

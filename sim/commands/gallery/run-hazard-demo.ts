@@ -3,9 +3,9 @@ import type { ExhibitCell, HazardDemo } from '../../output/report-data/gallery.t
 import { describeSeedChecks } from '../../output/checks/describe-check.ts';
 import { getHazard, toCauseHazardId } from '../../catalog/rules/registry.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import { formatCellValues } from '../../runs/plan.ts';
+import { formatCellValues } from '../../runner/plan.ts';
 import type { HazardDemoFile, HazardScenario } from './hazard-demos.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export type RunOne = (scenario: HazardScenario, seed: number) => ScenarioRun;
 

@@ -1,15 +1,16 @@
 /** `survives` in `run`: the whole grid after the scenario as it is written, or one fault instead of its steps. */
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import type { FeatureOptions, Session } from '../../runs/runner.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import type { FeatureOptions, Session } from '../../runner/runner.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { assessCoverage, formatFaultId, planCell, runGrids, SurvivalCheck } from '../survival/index.ts';
 import type { RunPlan } from './plan.ts';
 import { repeatForReport } from './repeat-for-report.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
-import { type PlannedSet, planRuns } from '../../runs/plan.ts';
+import { type PlannedSet, planRuns } from '../../runner/plan.ts';
 import { planFault } from './plan-fault.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
 
 /** `--fault`. Throws UsageError if a scenario has no such fault. */
 export function planAddedFault(
@@ -86,14 +87,11 @@ export async function showSurvival(
     observed,
     held: false,
   }));
-  const report: ScenarioRun['report'] = (...given) => {
-    const { result, expectations, ...rest } = run.report!(...given);
-    // The expectations of a cell are derived, and have no line in the file.
-    const all = [...(worst === null ? expectations : []), ...checks];
-    const failed = all.filter(({ held }) => !held).length;
-    const counts = { held: all.length - failed, failed, undecided: 0 };
-    const verdict = result.verdict === 'passed' ? 'failed' : result.verdict;
-    return { ...rest, result: { ...result, verdict, expectations: counts }, expectations: all };
-  };
-  return { ...place, run: { ...run, report } };
+  // The expectations of a cell are derived, and have no line in the file.
+  const checked = [...(worst === null ? run.judgement.checked : []), ...checks];
+  const failed = checked.filter(({ held }) => !held).length;
+  const expectations = { held: checked.length - failed, failed, undecided: 0 };
+  const verdict = run.result.verdict === 'passed' ? 'failed' : run.result.verdict;
+  const result = { ...run.result, verdict, expectations };
+  return { ...place, run: describeRun({ ...run, result, judgement: { ...run.judgement, checked } }) };
 }

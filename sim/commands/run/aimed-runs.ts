@@ -1,8 +1,8 @@
 /** Plans the runs of a check in which a fault meets a message at its worst instants. */
 import type { Expectations } from '../../scenario/model.ts';
 import { aimInstants } from '../../runs/aim-instants.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { allowsNone, selectUpperLimits } from '../../analysis/checks/upper-limits.ts';
 import { keepUpperLimits } from './varied-expectations.ts';
 import { planVariedRun, type VariedRun } from './varied-run.ts';

@@ -1,15 +1,24 @@
 /** Confirms the faults of "Why" by reruns. */
 import { confirmBlame } from '../../runs/confirm-blame.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
 import { isLargeRun } from '../../fixes/measures/needs-fix.ts';
 import type { Scenario } from '../../scenario/model.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { Blame } from '../../analysis/diagnosis/assign-blame.ts';
+import type { RunDiagnosis } from '../../analysis/result/diagnosis.ts';
+import { describeRun } from '../../output/describe-run.ts';
+
+/** Returns the run as it is described with its blame. */
+export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
+  const blame = yield* findBlame(scenario, run);
+  return blame === null ? run : describeRun(run, { blame });
+}
 
 /** A large run is spared its reruns if its representatives need the same faults. */
-export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
-  const { answer, headline, seed } = run.result;
-  const { chain } = answer;
-  const blamed = listBlamedSteps(scenario, run);
+async function* findBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<Blame | null> {
+  const { diagnosis, headline, seed, causes, disruptions, wait_causes: waitCauses } = run.result;
+  const { chain } = diagnosis;
+  const blamed = listBlamedSteps(scenario, diagnosis);
   const reduced =
     isLargeRun(run) && blamed.length > 0
       ? (await import('../../fixes/large-clusters/reduce-large-run.ts')).reduceLargeRun(scenario, run)
@@ -22,20 +31,17 @@ export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFe
   };
   const small = made[0] ? yield* confirmBlame(reduced, made[0]) : null;
   const agrees =
-    small?.result.answer.chain?.confirmed === true &&
-    listBlamedSteps(reduced, small).join() === blamed.join();
+    small?.diagnosis.chain?.confirmed === true &&
+    listBlamedSteps(reduced, small.diagnosis).join() === blamed.join();
   if (!agrees) return yield* confirmBlame(scenario, run);
   // A problem that takes many queues keeps the chain of its records, and is not called confirmed.
-  if (small.result.headline.kind !== headline.kind) return run;
-  const result = { ...run.result, answer: { ...answer, chain: { ...chain, confirmed: true } } };
-  const { report } = run;
-  return { ...run, result, report: report && ((...given) => ({ ...report(...given), result })) };
+  if (made[0]!.result.headline.kind !== headline.kind) return null;
+  const confirmed = { ...diagnosis, chain: { ...chain, confirmed: true } };
+  return { diagnosis: confirmed, causes, disruptions, wait_causes: waitCauses };
 }
 
 /** By their places in `chaos`, since a reduced scenario has other lines. */
-function listBlamedSteps({ chaos }: Scenario, { result }: ScenarioRun): readonly number[] {
-  const lines = (result.answer.chain?.links ?? []).flatMap(({ key, fault }) =>
-    key && fault ? fault.line : [],
-  );
+function listBlamedSteps({ chaos }: Scenario, { chain }: RunDiagnosis): readonly number[] {
+  const lines = (chain?.links ?? []).flatMap(({ key, fault }) => (key && fault ? fault.line : []));
   return [...new Set(chaos.flatMap(({ line, index }) => (lines.includes(line) ? index : [])))];
 }

@@ -1,8 +1,9 @@
 /** The runs with the recovery and with the advised change, which a report draws below the run as written. */
-import type { ScenarioRun, SeededRunOptions } from '../../runs/engine-types.ts';
+import type { SeededRunOptions } from '../../runner/engine-types.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { applyAdvice } from './apply-advice.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Repeating a larger run would delay the report by more than a few seconds. */
 const EVENTS_MAX = 2_000_000;

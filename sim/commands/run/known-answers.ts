@@ -1,13 +1,13 @@
 /** What earlier commands have computed for a scenario and a seed: the run, and the run with its fix. */
-import type { RunResult } from '../../analysis/result/result.ts';
-import type { AnswerCache } from '../../runs/answer-cache.ts';
-import { ENGINE } from '../../runs/engine-key.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { Session } from '../../runs/runner.ts';
+import type { AnswerCache } from '../../runner/answer-cache.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { Session } from '../../runner/runner.ts';
 import type { MadeTrials } from '../../fixes/trials/trials.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { SearchGoalName } from '../../fixes/search/goals.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
 
 /** How far a run has been worked out: as simulated, with its blame confirmed, or with its fix. */
 export type AnswerStage = 'simulated' | 'blamed' | 'fixed';
@@ -37,6 +37,7 @@ export class KnownAnswers {
     const data = {
       ...run,
       report: null,
+      buildReport: undefined,
       reportFixed: undefined,
       reportRecovered: undefined,
       history: undefined,
@@ -66,11 +67,7 @@ export class KnownAnswers {
     const known = this.recall('fixed', subject, run.result.seed);
     if (known === null || run.report === null) return known;
     const { offerFixedRun } = await import('./fixed-run.ts');
-    return offerFixedRun(
-      subject.scenario,
-      replaceResult(run, known.result),
-      await this.session[ENGINE].load(),
-    );
+    return offerFixedRun(subject.scenario, restoreRun(run, known), await this.session[ENGINE].load());
   }
 
   /** A scenario holds its text, its overrides and the texts of its imports. Answers quote the name of its file. */
@@ -84,7 +81,7 @@ export class KnownAnswers {
   }
 }
 
-export function replaceResult(run: ScenarioRun, result: RunResult): ScenarioRun {
-  const { report } = run;
-  return { ...run, result, report: report && ((...given) => ({ ...report(...given), result })) };
+/** Gives a run that was made again, for its report or its trace, what an earlier command had found out about it. */
+export function restoreRun(run: ScenarioRun, { result, findings }: ScenarioRun): ScenarioRun {
+  return describeRun({ ...run, result }, findings);
 }

@@ -2,8 +2,8 @@
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import { checkCount } from '../../runs/check-count.ts';
-import { type PlannedSet, planRuns } from '../../runs/plan.ts';
-import type { Session } from '../../runs/runner.ts';
+import { type PlannedSet, planRuns } from '../../runner/plan.ts';
+import type { Session } from '../../runner/runner.ts';
 import { toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { type LoadedFile, loadFiles } from '../../inputs/scenario-files.ts';
 import { UsageError } from '../../inputs/usage-error.ts';

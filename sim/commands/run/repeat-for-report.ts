@@ -1,13 +1,13 @@
 /** Repeats one run of many to collect the data of its report, which is too large to keep for every run. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { addFix } from './with-fix.ts';
 import { checkBlame } from './check-blame.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export function repeatForReport(
   plan: PlannedSet,

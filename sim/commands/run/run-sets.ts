@@ -5,21 +5,23 @@ import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
-import { ENGINE } from '../../runs/engine-key.ts';
-import type { SeededRunOptions, ScenarioRun } from '../../runs/engine-types.ts';
-import type { RunJob, JobEnd } from '../../runs/job.ts';
-import { type AsyncFeature, runEach } from '../../runs/rounds.ts';
-import type { BrokenRun, Session } from '../../runs/runner.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
+import type { SeededRunOptions } from '../../runner/engine-types.ts';
+import type { RunJob, JobEnd } from '../../runner/job.ts';
+import { type AsyncFeature, runEach } from '../../runner/rounds.ts';
+import type { BrokenRun, Session } from '../../runner/runner.ts';
 import type { BrokenTrial } from './trial-command.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import { type KnownAnswers, replaceResult } from './known-answers.ts';
+import { type KnownAnswers, restoreRun } from './known-answers.ts';
 import type { RunPlan, RunRequest } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
 import { addFix } from './with-fix.ts';
-import { addWrittenFaultCaveat } from './written-fault-caveat.ts';
 import { WorstRuns } from './worst-runs.ts';
 import { checkBlame } from './check-blame.ts';
-import { addSettingCaveats } from './with-setting-caveats.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
+import { describeWrittenFault } from '../../runs/fault-lengths.ts';
+import { listSettingRisks } from './setting-risks.ts';
 
 /** The events that let the command line print results as they arrive. A listener that throws ends the feature. */
 export interface RunListener {
@@ -106,12 +108,13 @@ export class SetRunner {
         },
       });
       for (const each of held) {
-        if (known !== null) each.run = replaceResult(each.run, known.result);
+        if (known !== null) each.run = restoreRun(each.run, known);
         else {
           if (remedies) each.run = yield* checkBlame(each.set.plan.scenario, each.run);
           answers.keep(stage, each.set.plan, each.run);
         }
-        each.run = await addSettingCaveats(each.run, each.set.plan.scenario, this.session);
+        const settingRisks = await listSettingRisks(each.run, each.set.plan.scenario, this.session);
+        each.run = describeRun(each.run, { settingRisks });
         if (remedies) each.run = await this.fixed(each.run, each.set);
         each.run = await this.surveyQueues(each.run, each.set);
       }
@@ -130,9 +133,12 @@ export class SetRunner {
       this.worst.add(set, outcome.run);
       const { result } = outcome.run;
       const { scenario, file } = set.plan;
+      // Programs get a matrix run by run, without its map, so each of those answers has the caveat of the comparison.
       if (!set.isExtra(result.seed))
         this.request.onResult?.(
-          this.plan.isComparison ? addWrittenFaultCaveat(result, scenario) : result,
+          this.plan.isComparison
+            ? describeRun(outcome.run, { writtenFault: { fault: describeWrittenFault(scenario) } }).result
+            : result,
           file,
         );
     } else if (outcome.kind === 'broken') {
@@ -181,9 +187,9 @@ export class SetRunner {
     const { scenario } = set.plan;
     const isShown = !this.plan.isSweep && this.listener.showsFix?.(set, run.result.verdict) !== false;
     if (!isShown || !loadRules || scenario.topology.queues.length < SURVEYED_QUEUES_MIN) return run;
-    const [findRisks, { addQueueRisks }] = await Promise.all([loadRules(), import('./with-queue-risks.ts')]);
+    const [findRisks, { findQueueRisks }] = await Promise.all([loadRules(), import('./queue-risks.ts')]);
     return this.tryToExtend(run, set, async () =>
-      interruptibly(() => addQueueRisks(run, scenario, findRisks)),
+      interruptibly(() => describeRun(run, { queueRisks: findQueueRisks(run, scenario, findRisks) })),
     );
   }
 

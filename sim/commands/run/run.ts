@@ -5,16 +5,15 @@ import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import type { ReportForm } from '../../../reports/write-report.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Failure, RunResult, Scalar, Verdict } from '../../analysis/result/result.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import { formatCellValues } from '../../runs/plan.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
+import { formatCellValues } from '../../runner/plan.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
 import {
   type BrokenRun,
   type CommandOptions,
   type FeatureOptions,
   runFeature,
   type Session,
-} from '../../runs/runner.ts';
+} from '../../runner/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
 import { KnownAnswers } from './known-answers.ts';
@@ -32,6 +31,8 @@ import { type RunListener, SetRunner } from './run-sets.ts';
 import type { RunbookStep } from './runbook/try-runbook.ts';
 import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
 import { refuseOversized } from '../../engine/oversized.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
 
 /** One scenario, or one cell of its matrix, over all its seeds. */
 export interface ConfigurationResult {
@@ -109,7 +110,7 @@ export function runScenarios(
     listener.onPlan?.(plan);
     if (kind === 'matrix') requireMatrix(plan);
     const cache =
-      request.cache === true ? (await import('../../runs/answer-cache.ts')).openAnswerCache() : null;
+      request.cache === true ? (await import('../../runner/answer-cache.ts')).openAnswerCache() : null;
     const answers = new KnownAnswers(cache, session, request.harden === false ? 'damage' : 'hardening');
     const runner = new SetRunner(plan, request, listener, session, answers);
     yield* runner.rounds();
@@ -187,16 +188,7 @@ export function runScenarios(
 /** The page of one of several seeds has the other runs of all, as the terminal has. */
 function showVariations(run: ScenarioRun, sweep: SweepReport | null): ScenarioRun {
   const { variations } = sweep ?? {};
-  if (variations === undefined) return run;
-  const result = { ...run.result, answer: { ...run.result.answer, variations } };
-  return { ...run, report: (...given) => ({ ...run.report!(...given), result }) };
-}
-
-/** A single run that is repeated for its page has the same queues at risk. */
-function keepQueueRisks(run: ScenarioRun, { queue_risks: risks }: RunResult): ScenarioRun {
-  if (risks === undefined) return run;
-  const result = { ...run.result, queue_risks: risks };
-  return { ...run, result, report: (...given) => ({ ...run.report!(...given), result }) };
+  return variations ? describeRun(run, { search: { ...run.findings?.search, variations } }) : run;
 }
 
 /** The page of a run. If the run was too long to keep the steps of its messages, this repeats it. */
@@ -301,6 +293,8 @@ function getShownRun(
   return {
     scenario: set.plan.scenario,
     command: rerun(set, result.seed),
-    load: async (options) => (loaded ??= keepQueueRisks(await repeat(options), first.result)),
+    // A single run that is repeated for its page has the same queues at risk.
+    load: async (options) =>
+      (loaded ??= describeRun(await repeat(options), { queueRisks: first.result.queue_risks })),
   };
 }

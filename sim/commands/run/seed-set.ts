@@ -8,13 +8,13 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import { findWorstKind } from '../../analysis/result/headlines.ts';
 import type { Failure, HeadlineKind, RunResult, Verdict } from '../../analysis/result/result.ts';
 import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../scenario/results.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import { type SetupEvidence, type SurvivalCheck, toSetupEvidence } from '../survival/index.ts';
 import { DrawableRuns, toDrawnRun } from '../../output/sweep/endings.ts';
 import { describeSeedChecks } from '../../output/checks/describe-check.ts';
 import { type CheckedRunSummary, summariseChecks } from '../../output/checks/accepting-line.ts';
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;

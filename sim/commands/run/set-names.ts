@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { SweepCell } from '../../analysis/sweep/sweep.ts';
 import { nameConfigurations } from '../../output/words/configuration-names.ts';
-import { formatCellValues } from '../../runs/plan.ts';
+import { formatCellValues } from '../../runner/plan.ts';
 import type { SeedSet } from './seed-set.ts';
 
 /** The name of the file if there are several files, and what distinguishes a configuration from others of its file. */

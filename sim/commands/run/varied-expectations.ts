@@ -3,9 +3,9 @@ import { findHazardsOfColumns } from '../../analysis/problems/unavoidable-hazard
 import { keepRule } from '../../analysis/checks/passing-rule.ts';
 import { omitBans, openExactLimits, selectUpperLimits } from '../../analysis/checks/upper-limits.ts';
 import type { ExpectBlock, Expectations, Scenario } from '../../scenario/model.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { type CheckedExpectation, listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { toHazardBlock } from '../../analysis/checks/expectations.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Null if no expectation holds for other faults. */
 export function keepUpperLimits(expect: Expectations): Expectations | null {

@@ -1,6 +1,6 @@
 /** A run that a check adds to its own, with another seed or with its faults at other times. */
 import { type FaultVariation } from '../../runs/fault-lengths.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
 import { toRereadOptions } from '../../fixes/edits/change.ts';
 import { applyVariation } from '../../fixes/trials/try-variations.ts';

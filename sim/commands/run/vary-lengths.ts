@@ -3,7 +3,7 @@ import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { RUN_BUDGET, type VariationBudget } from '../../runs/aim-variations.ts';
 import { applyVariation, planVariations, recordVariation } from '../../fixes/trials/try-variations.ts';
 import type { RunPlan } from './plan.ts';

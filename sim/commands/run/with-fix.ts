@@ -1,9 +1,8 @@
 /** The search for a fix as part of a feature: it reports progress and can be cancelled. */
 import { formatReplayCommand } from '../../engine/replay.ts';
-import { ENGINE } from '../../runs/engine-key.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { Session } from '../../runs/runner.ts';
+import { ENGINE } from '../../runner/engine-key.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { Session } from '../../runner/runner.ts';
 import { hasMoreToTry } from '../../fixes/measures/needs-fix.ts';
 import type { BatchRuns, TrialBatch } from '../../fixes/trials/trials.ts';
 import type { BrokenTrial } from './trial-command.ts';
@@ -11,6 +10,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../runs/setup-risks.ts';
 import type { FixSearchOptions } from '../../fixes/search-request.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** Returns the run with its fix as the advice of its answer. */
 export async function addFix(

@@ -1,8 +1,8 @@
 /** Keeps a fixed number of the worst runs, however many there are. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../analysis/sweep/ranked-run.ts';
 import type { SeedSet } from './seed-set.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface KeptRun extends Pick<RunResult, 'expectations'> {
   readonly set: SeedSet;

@@ -2,7 +2,6 @@
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';
 import { listChannelErrors } from './channel-errors.ts';
@@ -15,6 +14,7 @@ import {
   type StoredRisk,
 } from '../../runs/setup-risks.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface CheckCoverage {
   /** The nodes that no fault hit. */

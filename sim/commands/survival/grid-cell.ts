@@ -9,7 +9,8 @@ import type { CellFailure, JudgedCellRun } from './judge-cell.ts';
 import { takesClientsDown } from './failover.ts';
 import { compareFailures, findWorstFailure } from './failure-order.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
-import { findMainCause, formatMainCause } from '../../output/words/main-cause.ts';
+import { formatMainCause } from '../../output/words/main-cause.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 /** A cell as the grid shows it. */
 export interface CellOutcome extends GridPlace {

@@ -2,8 +2,7 @@
 import { parse } from 'yaml';
 import type { Advice } from '../../analysis/result/answer.ts';
 import { formatCounted, list, listFew } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { AsyncFeature, Rounds } from '../../runs/rounds.ts';
+import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { createReader } from '../../fixes/edits/reread.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
@@ -20,6 +19,7 @@ import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts
 import type { Scenario } from '../../scenario/model.ts';
 import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
 import { adviseOnHazard } from '../../output/words/unavoidable-hazards.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 interface JudgedFix {
   /** With the fix. */

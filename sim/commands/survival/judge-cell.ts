@@ -6,7 +6,6 @@ import { findHazardsOfColumns } from '../../analysis/problems/unavoidable-hazard
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
 import { type Scorecard, type ScorecardColumn, hasProblem } from '../../analysis/scorecard/scorecard.ts';
 import { formatSeconds } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { MetricLimit } from '../../scenario/expect-model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
@@ -25,8 +24,9 @@ import {
 } from './failover.ts';
 import { measureWorkloadOutage } from '../../analysis/result/workload-outage.ts';
 import type { MeasuredService } from '../../analysis/result/checked-expectation.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
 import { listPlacedDamage, type PlacedDamage } from '../../output/checks/damage-places.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */

@@ -1,11 +1,11 @@
 /** The risks with which a failure opens, because they are what the user can change. */
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { Block } from '../../output/document/document.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { SetupRisk } from '../../runs/setup-risks.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type CheckCoverage, listForbiddenGaps, listNotedRisks } from './coverage.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 export interface LeadingRisk {
   /** Its name in `accept`. */

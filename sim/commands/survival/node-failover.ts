@@ -7,13 +7,13 @@ import { computeLongestTurnUs } from '../../analysis/facts/messages/availability
 import type { ConsumerFlows, FaultEffect, MeasuredFailover } from '../../analysis/result/flows.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
 import { listTargetQueues } from '../../scenario/queries/retired-clients.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import { hasNoAddressLeft } from './failover.ts';
 import type { SurvivalGrid } from './grid.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface MissingFailover {
   readonly clients: readonly string[];

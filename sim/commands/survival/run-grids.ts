@@ -1,5 +1,5 @@
 /** Runs the grids of `survives` after the scenarios as they are written. `test` mixes both kinds of run instead. */
-import { type Rerun, runEach, type Rounds } from '../../runs/rounds.ts';
+import { type Rerun, runEach, type Rounds } from '../../runner/rounds.ts';
 import type { CellJob, SurvivalCheck } from './survival-check.ts';
 import { formatFaultId } from '../../faults/selections/survives.ts';
 

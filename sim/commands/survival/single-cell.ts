@@ -1,13 +1,13 @@
 /** One cell outside its grid, as `run --fault` and reports repeat it. Its verdict must agree with the grid's. */
-import { list } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { SurvivalGrid } from './grid.ts';
 import { judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { findWorstFailure } from './failure-order.ts';
-import { focusAnswer } from './focus-answer.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
+import { findCellFocus } from './cell-focus.ts';
 
 /** The scenario must expect `survives`. Throws UsageError if it has no such fault. */
 export function planCell(scenario: Scenario, faultId: string): Pick<PlannedSet, 'scenario' | 'rejudge'> {
@@ -24,7 +24,7 @@ export function planCell(scenario: Scenario, faultId: string): Pick<PlannedSet, 
 function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun, line: number): ScenarioRun {
   const { verdict, expectations } = run.result;
   if (verdict === 'unknown') return run;
-  const answer = focusAnswer(run, added, findWorstFailure(cell.failures));
+  const failure = findCellFocus(added, findWorstFailure(cell.failures));
   const isInForce = ({ expected }: { readonly expected: string }): boolean =>
     ![...cell.waived, ...cell.exempt].some((each) => each.expected === expected);
   const further = cell.failures
@@ -34,22 +34,15 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
   const failures = [...run.result.failures.filter(isInForce).map((each) => ({ ...each, line })), ...further];
   const checked = [
     ...run.judgement.checked.filter(isInForce).map((each) => ({ ...each, line })),
-    ...further.map((failure) => ({ ...failure, path: [], held: false })),
+    ...further.map((each) => ({ ...each, path: [], held: false })),
   ];
-  const names = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
-  const accepted = names.length === 0 ? [] : [`This run shows ${list(names)}, which the scenario accepts.`];
+  const accepted = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
   const result: ScenarioRun['result'] = {
     ...run.result,
     verdict: failures.length === 0 ? 'passed' : 'failed',
     failures,
     expectations: { ...expectations, failed: failures.length },
-    answer: { ...answer, caveats: [...accepted, ...answer.caveats] },
   };
-  const { report } = run;
-  return {
-    ...run,
-    result,
-    judgement: { ...run.judgement, checked, failures },
-    report: report && ((...given) => ({ ...report(...given), result, expectations: checked })),
-  };
+  const judgement = { ...run.judgement, checked, failures };
+  return describeRun({ ...run, result, judgement }, { cell: { failure, accepted } });
 }

@@ -3,9 +3,8 @@ import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
 import { formatCounted, list } from '../../output/words/phrases.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { RunJob } from '../../runs/job.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { RunJob } from '../../runner/job.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { cellVerdicts } from './cell-state.ts';
@@ -19,8 +18,10 @@ import { listZones } from '../../scenario/zones.ts';
 import { listSurvivalScopes } from '../../faults/selections/survives.ts';
 import { survivalScopes } from '../../scenario/results.ts';
 import { compareFailures, findWorstFailure, rankDamage } from './failure-order.ts';
-import { focusAnswer } from './focus-answer.ts';
 import { abridgeRisks, type LeadingRisk, listLeadingRisks } from './leading-risks.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
+import { findCellFocus } from './cell-focus.ts';
 
 export interface CellJob extends RunJob {
   readonly cell: GridCell;
@@ -126,7 +127,7 @@ export class SurvivalCheck {
 
     const failure = findWorstFailure(cell.failures);
     if (failure === undefined || !judged.failures.includes(failure)) return judged;
-    const result = { ...run.result, answer: focusAnswer(run, cell.added, failure) };
+    const { result } = describeRun(run, { cell: { failure: findCellFocus(cell.added, failure) } });
     // Its report would keep the whole history in memory.
     this.worstRuns.set(cell, { cell, failure, run: { ...run, result, report: null } });
     return judged;

@@ -1,6 +1,6 @@
 /** A baseline during a test run: it judges each case against its entry, or records the cases for an update. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCell } from '../../runs/plan.ts';
+import { formatCell } from '../../runner/plan.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCounted, list } from '../../output/words/phrases.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';

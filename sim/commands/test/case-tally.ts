@@ -8,10 +8,9 @@ import { findLeadCause } from '../../output/words/main-cause.ts';
 import type { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatReplayCommand, type Replayable } from '../../engine/replay.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import { formatCellValues, type PlannedSet } from '../../runs/plan.ts';
-import type { AsyncFeature, Rounds } from '../../runs/rounds.ts';
-import type { RunJob, JobEnd } from '../../runs/job.ts';
+import { formatCellValues, type PlannedSet } from '../../runner/plan.ts';
+import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
+import type { RunJob, JobEnd } from '../../runner/job.ts';
 import { CaseChecks } from './case-checks.ts';
 import { GridTally } from './grid-tally.ts';
 import {
@@ -78,6 +77,7 @@ import { listUnmodelledNames } from '../../output/caveats/ignored-settings.ts';
 import { listCheckedColumns } from '../../analysis/result/checked-expectation.ts';
 import { type StoredService, storeServices } from './stored-problems.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export type LoadWords = Pick<Replayable, 'overrides' | 'allowUnmodelled'>;
 

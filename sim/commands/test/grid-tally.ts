@@ -1,8 +1,8 @@
 /** Collects what a baseline compares under `survives`: for all seeds together, and for each by itself. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { GridCell, type SurvivalCheck } from '../survival/index.ts';
 import { DamagedServices } from './damaged-services.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface TalliedCells {
   readonly firstSeed: number;

@@ -1,6 +1,6 @@
 /** The scenarios that a baseline has, and that the suite no longer has. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCell } from '../../runs/plan.ts';
+import { formatCell } from '../../runner/plan.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import { type BaselineEntry, entryFileExists, locateEntry, toBaselineName } from './baseline-file.ts';
 import { type CaseIdentity, findSameCase, toCaseName } from './case-identity.ts';

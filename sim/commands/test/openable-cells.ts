@@ -1,7 +1,7 @@
 /** What the page of a suite needs to simulate the cells of a grid, or one run of another scenario. */
 import { toExperiment } from '../../../reports/page/experiment.ts';
 import type { OpenableGrid } from '../../../reports/suite/openable-grid.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { redactCell } from '../../scenario/redaction/scenario-text.ts';
 import { formatCellVerdict, formatFaultId, SurvivalCheck } from '../survival/index.ts';

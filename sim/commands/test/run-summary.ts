@@ -1,12 +1,12 @@
 /** What a test report keeps of the answer of a run. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import { formatAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
 import type { ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatNounWithNames } from '../../output/words/phrases.ts';
 import { writeHeadline, writeProblems } from '../../output/document/json/write-answer.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 const KEY_EVENTS_MAX = 15;
 const timelineRemarks = 3;

@@ -1,20 +1,20 @@
 /** Reports each case in the order of the plan. `--bail` counts in this order, whatever the workers do. */
 import { ExpectationPlaces } from '../../scenario/queries/expectation-place.ts';
 import type { ScenarioError } from '../../scenario/problem.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
 import { addFix } from '../run/index.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import type { JobEnd } from '../../runs/job.ts';
+import type { JobEnd } from '../../runner/job.ts';
 import { CaseTally, type FileTally, type LoadWords, type TestJob } from './case-tally.ts';
 import { Durations, toReportedProblem, type CaseReport, type FileReport } from './report.ts';
 import type { PlannedCase, PlannedFile } from './test-plan.ts';
-import { type AsyncFeature, type Rounds, runEach } from '../../runs/rounds.ts';
-import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runs/runner.ts';
+import { type AsyncFeature, type Rounds, runEach } from '../../runner/rounds.ts';
+import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { formatFaultId } from '../survival/index.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { type RiskFinder } from '../../runs/setup-risks.ts';
 import type { Change } from '../../fixes/edits/change.ts';
 import { listEarlierValues } from './settings.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface TestOptions {
   readonly load: LoadWords;

@@ -1,9 +1,9 @@
 /** The HTML report of a test run. It repeats a few runs, to carry their reports too. */
 import type { ReportForm } from '../../../reports/write-report.ts';
-import { renderHtmlReport } from '../../engine/html-report.ts';
+import { renderHtmlReport } from '../../runner/html-report.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { FeatureOptions } from '../../runs/runner.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { FeatureOptions } from '../../runner/runner.ts';
 import { repeatForReport } from '../run/index.ts';
 import { formatFaultId, planCell } from '../survival/index.ts';
 import { describeVerdict } from './baseline-verdict.ts';

@@ -5,7 +5,6 @@ import type { Scenario } from '../../scenario/model.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
 import { ScenarioQueueSettings } from '../../scenario/queries/queue-settings.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import {
   type CellOutcome,
   type CellState,
@@ -26,6 +25,7 @@ import { surveyQueues } from '../../runs/setup-risks.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { computeDetectionUs } from '../../faults/catalog.ts';
 import { mergeScorecards } from '../../analysis/scorecard/scorecard.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 type GridRuns = NonNullable<SurvivalReport['by_seed']>[number];
 type ReplayCell = (seed: number, fault: string) => string;

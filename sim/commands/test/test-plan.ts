@@ -2,7 +2,7 @@
 import { refuseOversized } from '../../engine/oversized.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { formatCell, formatCellValues, type PlannedSet, planChecks } from '../../runs/plan.ts';
+import { formatCell, formatCellValues, type PlannedSet, planChecks } from '../../runner/plan.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import { listAddedFaults } from '../survival/index.ts';
 import type { Shard } from './report.ts';

@@ -1,5 +1,5 @@
 /** Runs scenario files as tests, and checks their expectations. */
-import type { BrokenRun, FeatureOptions } from '../../runs/runner.ts';
+import type { BrokenRun, FeatureOptions } from '../../runner/runner.ts';
 import { applyStrict, applySurvives, toReaderOptions, type SetOptions } from '../../inputs/load-options.ts';
 import { loadFiles } from '../../inputs/scenario-files.ts';
 import { readPackageVersion } from '../../engine/package.ts';

@@ -6,8 +6,8 @@ import {
   resizeFault,
   type TimeChange,
 } from '../../runs/fault-lengths.ts';
-import type { PlannedSet } from '../../runs/plan.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { PlannedSet } from '../../runner/plan.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import type { VariationBudget } from '../../runs/aim-variations.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { planVariations } from '../../fixes/trials/try-variations.ts';

@@ -6,7 +6,7 @@ import { describeLoss, describeWorst } from '../../output/words/outcome-words.ts
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
 import { toPrintable } from '../../output/words/printable.ts';
-import { formatCell } from '../../runs/plan.ts';
+import { formatCell } from '../../runner/plan.ts';
 import { formatSurvived } from '../survival/index.ts';
 import { readScorecard } from './stored-scorecard.ts';
 import { readCellState } from './survival-report.ts';

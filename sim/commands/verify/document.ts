@@ -15,7 +15,7 @@ import {
   pointToFile,
 } from '../../output/document/blocks.ts';
 import { describeHowToApply } from '../../output/document/advice.ts';
-import { formatCell } from '../../runs/plan.ts';
+import { formatCell } from '../../runner/plan.ts';
 import { parseOverride } from '../../scenario/settings/overrides.ts';
 import {
   announceFailure,

@@ -4,10 +4,9 @@ import type { CheckedExpectation } from '../../analysis/result/checked-expectati
 import type { RunResult } from '../../analysis/result/result.ts';
 import { refuseOversized } from '../../engine/oversized.ts';
 import { formatReplayCommand } from '../../engine/replay.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
-import { planChecks } from '../../runs/plan.ts';
-import { type AsyncFeature, runEach } from '../../runs/rounds.ts';
-import type { Session } from '../../runs/runner.ts';
+import { planChecks } from '../../runner/plan.ts';
+import { type AsyncFeature, runEach } from '../../runner/rounds.ts';
+import type { Session } from '../../runner/runner.ts';
 import {
   checkSurvival,
   SeedSet,
@@ -20,11 +19,12 @@ import { findGridFix, type SurvivalCheck } from '../survival/index.ts';
 import type { VerifiedScenario } from './subject.ts';
 import { StepRemarks } from '../../output/notes/step-remarks.ts';
 import { getCheckVerdict, isLeftOpen } from '../../analysis/result/check-verdict.ts';
-import type { RunJob } from '../../runs/job.ts';
+import type { RunJob } from '../../runner/job.ts';
 import { summariseChecks } from '../../output/checks/accepting-line.ts';
 import { claimsNoLoss } from './kept-expectations.ts';
 import type { ScenarioDefinition } from '../../scenario/scenario-definition.ts';
 import { GUARANTEED_COLUMNS } from '../../analysis/checks/expect-guarantee.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 type NamedExpectations = NonNullable<ScenarioDefinition['expect']>;
 

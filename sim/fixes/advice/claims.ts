@@ -20,7 +20,7 @@ import type { PairedRuns } from './evidence.ts';
 import { nameStillHit } from './still-hit.ts';
 import { nameAmount } from '../../output/scorecard/scorecard-table.ts';
 import { describeWayOut } from '../../output/words/unavoidable-hazards.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 const ENDINGS: Readonly<Record<BadEnding, string>> = {
   cluster_down: 'the cluster down',

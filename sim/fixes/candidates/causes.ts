@@ -14,7 +14,7 @@ import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { SECOND_US } from '../../time.ts';
 import { listShortages } from '../trials/affected.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 /** The nearest to the worst problem first. */
 function listLinks({ answer }: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {

@@ -1,6 +1,6 @@
 /** Plans only the recovery, as an experiment of a tool. It reads files, so pages cannot import it. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
-import { type Rounds, runAll } from '../../runs/rounds.ts';
+import { type Rounds, runAll } from '../../runner/rounds.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { createReader } from '../edits/reread.ts';
 import { toRounds, Trials } from '../trials/trials.ts';

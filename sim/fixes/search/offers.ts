@@ -41,7 +41,7 @@ import type { FixSearcher } from './searcher.ts';
 import { type DamageSigns, readSigns } from './signs.ts';
 import { admitMove } from './vetoes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 export interface FixOffer {
   readonly move: Edits;

@@ -25,7 +25,7 @@ import { findBlamedLine, listVariations, moveToOtherNodes } from '../trials/vari
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
 import { aimInstants } from '../../runs/aim-instants.ts';
-import type { Round } from '../../runs/rounds.ts';
+import type { Round } from '../../runner/rounds.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,

@@ -8,7 +8,7 @@ import { sumScorecard, type RunTotals } from '../../analysis/result/totals.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { countJobs } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
-import { findMainCause } from '../../output/words/main-cause.ts';
+import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
 const ENDLESS_S = 1e9;

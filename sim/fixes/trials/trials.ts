@@ -9,7 +9,7 @@ import type { RecordedProblem } from '../../analysis/problems/problem.ts';
 import type { DescribedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
 import { RATE_PER_SECOND_MIN, lowerRates } from '../../runs/lower-rates.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { hashText } from '../../kernel/digest.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -24,8 +24,8 @@ import {
 } from '../edits/change.ts';
 import { type Edits, formatLabel, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
-import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { PilotStages } from '../../analysis/result/message-stage.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 /** The parts of a run that the search uses. */
 export interface TriedRun {

@@ -1,5 +1,5 @@
 /** Words the checks of a run or of a set of seeds. */
-import type { Judgement, JudgedRun } from '../../analysis/checks/expectations.ts';
+import { type Judgement, type JudgedRun, toFailureFacts } from '../../analysis/checks/expectations.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type SeedsExpectation, judgeSeeds } from '../../analysis/checks/judge-seeds.ts';
 import type { JudgedCheck, SightingSubjects } from '../../analysis/checks/judged-check.ts';
@@ -21,28 +21,11 @@ export function describeJudgement(run: JudgedRun): Judgement {
   const checked = run.checked.map(describeCheck);
   const failures = checked
     .filter(({ held }) => !held)
-    .map(
-      ({
-        line,
-        expected,
-        observed,
-        gap,
-        impliedBy,
-        cause,
-        origins,
-        column,
-        brokenColumns = column ? [column] : [],
-      }) => ({
-        line,
-        expected,
-        observed,
-        ...(brokenColumns.length > 0 && { columns: brokenColumns }),
-        ...(gap && { gap }),
-        ...(impliedBy === 'default' && { by_default: true as const }),
-        ...(origins && { origins }),
-        ...(cause !== undefined && { cause }),
-      }),
-    );
+    .map((check) => {
+      const { line, ...facts } = toFailureFacts(check);
+      const { expected, observed, cause } = check;
+      return { line, expected, observed, ...facts, ...(cause !== undefined && { cause }) };
+    });
   return { ...run, checked, failures };
 }
 

@@ -7,7 +7,6 @@ import type { ChaosTime } from '../../scenario/chaos/row-model.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
 import type { RunProof } from '../../analysis/result/proof.ts';
 import type { SetupCoverage } from '../../analysis/result/flows.ts';
-import type { StepOutcome } from '../../analysis/result/step-outcome.ts';
 import type { RunVerdict, OtherFailure } from '../../analysis/reach-verdict.ts';
 import { describeJudgement } from './describe-check.ts';
 import { describeGap } from './describe-gap.ts';
@@ -18,7 +17,6 @@ export interface DescribedVerdict extends Pick<RunVerdict, 'notes' | 'knownGaps'
   readonly judgement: Judgement;
   readonly moreFailures: readonly Failure[];
   readonly proof: RunProof;
-  readonly stepOutcomes: readonly StepOutcome[];
   readonly coverage?: SetupCoverage;
 }
 
@@ -26,7 +24,6 @@ export function describeVerdict({
   judgement,
   moreFailures,
   proof,
-  stepOutcomes,
   notes,
   knownGaps,
   coverage,
@@ -35,12 +32,6 @@ export function describeVerdict({
     judgement: describeJudgement(judgement),
     moreFailures: moreFailures.map(describeOtherFailure),
     proof: { ...proof, gaps: proof.gaps.map(describeGap) },
-    stepOutcomes: stepOutcomes.map(({ line, time, action, ...outcome }) => ({
-      line,
-      time,
-      step: nameStep({ action, forUs: null }),
-      ...outcome,
-    })),
     notes,
     knownGaps,
     ...(coverage && { coverage: { ...coverage, gaps: coverage.gaps.map(describeGap) } }),

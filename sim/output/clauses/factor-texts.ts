@@ -3,11 +3,8 @@ import { createDescriber } from '../words/statement-texts.ts';
 import type { FactorSubjects } from '../../analysis/causes/factors/factor-statement.ts';
 import { formatSeconds } from '../words/phrases.ts';
 import { SECOND_US } from '../../time.ts';
-import type { FoundFactor } from '../../analysis/causes/factors/factor.ts';
-import type { ChainFactor } from '../../analysis/result/chain.ts';
-import type { ProblemCause } from '../../analysis/result/problems.ts';
 
-const describeFactorStatement = createDescriber<FactorSubjects>({
+export const describeFactorStatement = createDescriber<FactorSubjects>({
   // Publishers, and any client.
   lateDetection: (client, seconds) =>
     `Client "${client}" took ${formatSeconds(seconds)} to notice that its connection was dead.`,
@@ -55,23 +52,3 @@ const describeFactorStatement = createDescriber<FactorSubjects>({
     `The pods have no readiness probe, so the rollout had ${down} of ${pods} nodes down at once.`,
   emptyDir: () => 'Each pod keeps its data in an emptyDir volume, which is deleted with the pod.',
 });
-
-export function describeFactor({
-  kind,
-  statement,
-  settings,
-}: FoundFactor & { readonly kind: string }): ChainFactor {
-  return { kind, text: describeFactorStatement(statement), settings };
-}
-
-/** The cause, followed by the factor if there is one. */
-export function addFactor(
-  { text, settings }: Pick<ProblemCause, 'text' | 'settings'>,
-  factor: FoundFactor | null,
-): Pick<ProblemCause, 'text' | 'settings'> {
-  if (factor === null) return { text, settings };
-  return {
-    text: `${text} ${describeFactorStatement(factor.statement)}`,
-    settings: [...settings, ...factor.settings],
-  };
-}

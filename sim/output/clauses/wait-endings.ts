@@ -12,8 +12,6 @@ import { SECOND_US } from '../../time.ts';
 import type { SystemGroup } from '../../world/records/measured-waits.ts';
 import { nameHost } from './client-words.ts';
 import { describeWithoutLead } from './describe-reason.ts';
-import type { TracedDivision } from '../../analysis/causes/chain/divided-waits.ts';
-import type { WaitDivision } from '../../analysis/result/wait-parts.ts';
 
 const POD_ENDINGS: Readonly<Record<UnreadyPodState, (pod: string) => string>> = {
   terminating: (pod) => `until Kubernetes had removed the old pod ${pod}`,
@@ -128,7 +126,7 @@ const CLIENT_TEXTS: Readonly<
 };
 
 /** The text for an ending. It leaves out the clients in `named`, because a heading has already named them. */
-function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
+export function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): string {
   const { kind, subjects, client, alarm, rounds, before } = ending;
   const text =
     client === undefined
@@ -141,11 +139,4 @@ function describeWaitEnding(ending: WaitEnding, named?: ReadonlySet<string>): st
   if (rounds !== undefined) return `${text} (${formatTimes(rounds)})`;
   if (before === undefined) return text;
   return `${text}${kind === 'obstacle' ? ':' : '. Before that:'} ${describeWithoutLead(before)}`;
-}
-
-export function describeDivision({ parts, clients, ...division }: TracedDivision): WaitDivision {
-  return {
-    ...division,
-    parts: parts.map(({ ending, ...part }) => ({ ...part, text: describeWaitEnding(ending, clients) })),
-  };
 }

@@ -1,11 +1,9 @@
 /** Words the first routing key of a scenario that matches no binding. */
-import type { Scenario } from '../../scenario/model.ts';
-import { findUnboundKey } from '../../analysis/setup-notes/of-file.ts';
+import type { findUnboundKey } from '../../analysis/setup-notes/of-file.ts';
 import { noteSentence } from './note-texts.ts';
 
-export function describeUnboundKey(scenario: Scenario): string | undefined {
-  const found = findUnboundKey(scenario);
-  if (found?.kind !== 'unbound_alternate') return found && noteSentence(found);
+export function describeUnboundKey(found: NonNullable<ReturnType<typeof findUnboundKey>>): string {
+  if (found.kind !== 'unbound_alternate') return noteSentence(found);
   const { exchange, key, alternate, type, isMissing } = found;
   const problem = isMissing
     ? 'is not declared'

@@ -1,9 +1,5 @@
 /** What became of jobs, in sentences that name who suffered and how. */
-import { groupBy } from '../../kernel/get-or-insert.ts';
 import { delayStranded } from '../../world/records/delays.ts';
-import type { HeadlineKind } from '../../analysis/result/result.ts';
-import type { Evidence } from '../../analysis/problems/problem.ts';
-import { findGroupColumn } from '../../analysis/scorecard/scorecard.ts';
 import {
   capitalise,
   formatCounted,
@@ -14,52 +10,30 @@ import {
   list,
   NAMES_MAX,
 } from '../words/phrases.ts';
-import { MINOR_SHARE, rateGroup } from '../../analysis/result/ordering.ts';
-import { wasNeverPublished, isLost, findMostProcessed } from '../../analysis/result/job-outcomes.ts';
-import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
-import type { JobGroup, JobReason } from '../../analysis/result/work.ts';
+import { findMostProcessed } from '../../analysis/result/job-outcomes.ts';
+import type { JobGroup } from '../../analysis/result/work.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
-import type { Explainer } from '../../analysis/causes/chain/explainer.ts';
 import { SECOND_US } from '../../time.ts';
-import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
 import { sumCounts } from '../../analysis/result/damage-shares.ts';
 import type { DamageSentence } from './problem-sentences.ts';
-import { type AffectedRow, listAffectedRows, listSharingRows } from './sentence-rows.ts';
+import {
+  type AffectedRow,
+  listAffectedRows,
+  listSharingRows,
+} from '../../analysis/diagnosis/affected-rows.ts';
 import { formatDuplicateSize } from '../words/duplicate-size.ts';
-import type { CheckedDamage } from '../../analysis/problems/checked-damage.ts';
-import type { WordedResult } from '../../analysis/result/dialects.ts';
-
-export interface JobFacts
-  extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
-  readonly byQueue?: LedgerMetrics['byQueue'];
-  /** Damage that broke a workload's limit. It gets its own problems, so that the answer can focus on it. */
-  readonly checkedDamage?: CheckedDamage;
-  readonly confirmedCopies?: number;
-  readonly measureFlow?: LedgerMetrics['measureFlow'];
-  readonly byWorkload: ReadonlyMap<
-    string,
-    { readonly published?: number; readonly confirmed?: number; readonly calls?: number | null }
-  >;
-
-  readonly explainer?: Explainer | undefined;
-}
+import {
+  type AdverseReason,
+  type JobFacts,
+  countComparable,
+  findAdverseReason,
+  isBrokenPromise,
+  isOfCalls,
+  listClientsOfGroups,
+} from '../../analysis/diagnosis/message-symptoms.ts';
+import type { Symptom } from '../../analysis/diagnosis/symptoms.ts';
 
 type Phrases = ReturnType<typeof createPhrases>;
-type AdverseReason = Exclude<JobReason, 'lost_in_buffer' | 'draining' | 'not_due' | 'stored'>;
-
-/** The kind of a problem is that of its reason, or else that of its state. */
-const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
-  lost: 'confirmed_lost',
-  unroutable: 'unroutable',
-  skipped: 'missed',
-  unreachable: 'confirmed_unreachable',
-  gone: 'dropped',
-  waiting: 'not_consumed',
-  parked: 'parked',
-  refused: 'refused',
-  processed_repeatedly: 'duplicated',
-};
-
 const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>> = {
   lost: ({ share, were, before }) => `${share} ${were} lost${before}.`,
   unroutable: ({ share, were, publishers, isOfMqttTopic }) =>
@@ -124,19 +98,6 @@ function describePartialLoss({ share, were, queues, before }: Phrases): string {
   return `${share} ${were} lost${before || ` from ${queues}`}.`;
 }
 
-const CALL_REASONS: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);
-
-/** One sentence for each way in which jobs ended badly. */
-export function describeJobs(groups: readonly JobGroup[], facts: JobFacts): readonly DamageSentence[] {
-  const adverse = groups.filter((group) => rateGroup(group) !== 'none');
-  const byEnding = groupBy(adverse, (group) => {
-    const reason = classify(group, facts);
-    const isPromise = reason === 'lost' || reason === 'unreachable';
-    return `${reason} ${rateGroup(group)} ${isPromise && group.confirmed} ${facts.checkedDamage?.groups.has(group)}`;
-  });
-  return [...byEnding.values()].map((own) => describeEnding(own, facts));
-}
-
 /** One sentence for losses with and without a confirm. */
 export function describeWholeLoss(groups: readonly JobGroup[], facts: JobFacts): string {
   const rows = listAffectedRows(groups, facts, false);
@@ -187,35 +148,14 @@ function addPlaces(sentence: string, rows: readonly AffectedRow[]): string {
   return `${sentence.slice(0, -1)}: ${list([...places, others > 0 ? `more at ${formatCounted(others, 'other service')}` : ''])}.`;
 }
 
-function classify(group: JobGroup, { messages }: JobFacts): JobReason {
-  return isLost(group, messages) ? 'lost' : group.reason;
-}
-
-function describeEnding(groups: readonly JobGroup[], facts: JobFacts): DamageSentence {
+export function describeMessageSymptom(symptom: Symptom, facts: JobFacts): DamageSentence {
+  const { kind, level, groups = [], count = 0, of = 0, row, sharingRows = [] } = symptom;
   const first = groups[0]!;
-  const reason = classify(first, facts) as AdverseReason;
-  const count = facts.countMessages(groups);
-  const isOfConfirmed = (reason === 'lost' || reason === 'unreachable') && first.confirmed;
-  const total = isOfConfirmed ? countConfirmed(groups, facts) : countComparable(groups, facts);
-  const isOfPublishers = reason === 'unroutable' || (first.state === 'refused' && !CALL_REASONS.has(reason));
-  const publishers = listNames(groups, 'publishers');
-  // What a service publishes includes its retries, and stands for the messages of earlier stages.
-  const hasService =
-    facts.work.end_to_end && publishers.some((name) => Object.hasOwn(facts.work.by_consumer, name));
-  const of = isOfPublishers && !hasService ? countPlanned(publishers, facts) : total;
-  const level = reason === 'unsent' && count < total * MINOR_SHARE ? 'delayed' : rateGroup(first);
-  const noun = CALL_REASONS.has(reason) ? 'call' : `${isOfConfirmed ? 'confirmed ' : ''}message`;
-  const kind = chooseKind(KINDS[reason] ?? KINDS[first.state]!, first, facts);
+  const reason = findAdverseReason(first, facts);
+  const noun = isOfCalls(first) ? 'call' : `${isBrokenPromise(first, facts) ? 'confirmed ' : ''}message`;
   const describe =
     kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
-  const rows = listAffectedRows(groups, facts, isOfConfirmed);
-  const stated = rows.find(({ node }) => noun !== 'call' || node.kind === 'publisher') ?? {
-    groups,
-    count,
-    of,
-  };
-  // A caller and its server both count a failed call.
-  const sharingRows = noun === 'call' ? [] : listSharingRows(rows, count);
+  const stated = row ?? { groups, count, of };
   const isWhole = sharingRows.length > 0;
   const phrases = isWhole
     ? createWholePhrases(groups, sharingRows, noun, facts)
@@ -226,86 +166,7 @@ function describeEnding(groups: readonly JobGroup[], facts: JobFacts): DamageSen
           sentence: `${formatCounted(isWhole ? count : stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.`,
         }
       : addPoison(describe(phrases), isWhole ? groups : stated.groups, level, facts);
-  const column = findGroupColumn(first, facts.messages);
-  return {
-    kind,
-    level,
-    column,
-    ...text,
-    sentence: addPlaces(text.sentence, sharingRows),
-    count,
-    of: rows.length === 1 && stated.count === count ? stated.of : of,
-    share: count / Math.max(1, total),
-    groups,
-    ...('node' in stated && { row: stated }),
-    ...(isWhole && { sharingRows }),
-  };
-}
-
-/** `headline.kind` follows the broker's counters where these tell losses apart. */
-function chooseKind(
-  kind: HeadlineKind,
-  { confirmed, reason }: JobGroup,
-  { messages }: JobFacts,
-): HeadlineKind {
-  const lost = confirmed ? messages.confirmed_lost : messages.unconfirmed_lost;
-  if (kind === 'confirmed_lost' || (reason.startsWith('dead_letter') && lost > 0)) {
-    if (lost === 0 && messages.lost_from_queue > 0) return 'lost_from_queue';
-    return confirmed ? kind : 'unconfirmed_lost';
-  }
-  if (kind === 'confirmed_unreachable' && !confirmed) return 'unconfirmed_lost';
-  if (kind === 'not_consumed' && messages.held_back > 0) return 'held_back';
-  const wasSent = reason !== 'unsent' && reason !== 'returned';
-  return kind === 'refused' && wasSent && messages.unconfirmed_lost > 0 ? 'unconfirmed_lost' : kind;
-}
-
-function countConfirmed(groups: readonly JobGroup[], facts: JobFacts): number {
-  const { work, messages, confirmedCopies = 0 } = facts;
-  return work.end_to_end
-    ? countOfPublishers(groups, facts, 'confirmed')
-    : messages.confirmed - confirmedCopies;
-}
-
-/** Sums a metric over the groups' publishers. Like the groups, it includes every stage and repeat. */
-function countOfPublishers(
-  groups: readonly JobGroup[],
-  { byWorkload }: JobFacts,
-  metric: 'published' | 'confirmed',
-): number {
-  return listNames(groups, 'publishers').reduce(
-    (sum, name) => sum + (byWorkload.get(name)?.[metric] ?? 0),
-    0,
-  );
-}
-
-/** The calls of the callers, the messages of a stage, the jobs of the only subscriber, or else all messages. */
-function countComparable(groups: readonly JobGroup[], facts: JobFacts): number {
-  const { work, byWorkload, countMessages } = facts;
-  if (CALL_REASONS.has(groups[0]!.reason))
-    return listNames(groups, 'publishers').reduce(
-      (calls, name) => calls + (byWorkload.get(name)?.calls ?? 0),
-      0,
-    );
-  if (work.end_to_end && !wasNeverPublished(groups[0]!)) return countOfPublishers(groups, facts, 'published');
-  const subscribers = new Set(groups.map(({ consumers }) => consumers.join()));
-  const own = work.by_consumer[groups[0]!.consumers[0] ?? ''];
-  if (own !== undefined && subscribers.size === 1 && countJobs(groups) === countMessages(groups))
-    return own.total + own.intended;
-  return (
-    (work.end_to_end?.entered ?? facts.messages.published) +
-    countMessages(work.groups.filter(wasNeverPublished))
-  );
-}
-
-/** The messages that these publishers sent, or would have sent. */
-function countPlanned(publishers: readonly string[], { work, byWorkload, countMessages }: JobFacts): number {
-  const unsent = work.groups.filter(
-    (group) => wasNeverPublished(group) && group.publishers.some((name) => publishers.includes(name)),
-  );
-  return publishers.reduce(
-    (sum, name) => sum + (byWorkload.get(name)?.published ?? 0),
-    countMessages(unsent),
-  );
+  return { ...text, sentence: addPlaces(text.sentence, sharingRows) };
 }
 
 /** The parts of a sentence about some groups of jobs. */
@@ -331,7 +192,7 @@ function createPhrases(
     consumers: consumersText,
     publishers: formatNounWithNames(
       noun === 'call' ? 'RPC client' : 'publisher',
-      listNames(groups, 'publishers'),
+      listClientsOfGroups(groups, 'publishers'),
     ),
     before:
       Object.keys(facts.work.by_consumer).length > 1 && groups.every((group) => group.consumers.length > 0)
@@ -356,13 +217,13 @@ function createPhrases(
     hasLink: groups.some(({ queue }) => facts.explainer?.history.queue(queue).link),
     size: formatDuplicateSize(findMostProcessed(groups), count),
     isCutOff: groups.every((group) => group.cut_off),
-    words: findPublisherWords(facts, listNames(groups, 'publishers')),
+    words: findPublisherWords(facts, listClientsOfGroups(groups, 'publishers')),
   };
 }
 
 /** Names the consumers that missed all of these messages. Empty if every consumer did. */
 function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages }: JobFacts): string {
-  const names = listNames(groups, 'consumers');
+  const names = listClientsOfGroups(groups, 'consumers');
   if (groups[0]!.reason !== 'unconfirmed' || names.length === 0) return '';
   const count = countMessages(groups);
   const missing = names.filter(
@@ -378,9 +239,9 @@ function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages
 function addPoison(
   sentence: string,
   groups: readonly JobGroup[],
-  level: DamageSentence['level'],
+  level: Symptom['level'],
   { countMessages, work }: JobFacts,
-): Pick<DamageSentence, 'sentence' | 'detail'> {
+): DamageSentence {
   const extend = (clause: string) => ({ sentence: `${sentence.slice(0, -1)}, ${clause}.`, detail: '' });
   // Parked poison is a problem of its own, but it is in the same queue and the same lane.
   const isBeside = ({ poison, reason, queue }: JobGroup): boolean =>
@@ -397,22 +258,19 @@ function addPoison(
 }
 
 export function describeBacklog(
-  { groups: backlog, laggingQueue }: Pick<Evidence, 'groups' | 'laggingQueue'>,
+  { groups: backlog = [], count = 0, laggingQueue }: Symptom,
   facts: JobFacts,
-): DamageSentence {
-  const { work, countMessages } = facts;
+): string {
+  const { work } = facts;
   if (laggingQueue !== undefined) {
     const longest = facts.byQueue?.get(laggingQueue)?.end_to_end_latency_max;
     const wait = longest ? `: messages waited up to ${formatSeconds(longest)}` : '';
-    const sentence = `Processing fell behind in queue "${laggingQueue}"${formatRates(laggingQueue, facts)}${wait}.`;
-    return { kind: 'long_wait', level: 'delayed', sentence, laggingQueue };
+    return `Processing fell behind in queue "${laggingQueue}"${formatRates(laggingQueue, facts)}${wait}.`;
   }
-  const count = countMessages(backlog);
   const { some, are, queues, rates } = createPhrases(backlog, count, 0, 'message', facts);
-  const consumers = listNames(backlog, 'consumers');
+  const consumers = listClientsOfGroups(backlog, 'consumers');
   const who = consumers.length === 0 ? 'Processing' : formatSubject('consumer', consumers);
-  const sentence = `${who} fell behind${rates}: ${some} ${are} waiting in ${queues}, a backlog of ${formatSeconds(work.time_to_drain)}.`;
-  return { kind: 'long_wait', level: 'delayed', sentence, count, groups: backlog };
+  return `${who} fell behind${rates}: ${some} ${are} waiting in ${queues}, a backlog of ${formatSeconds(work.time_to_drain)}.`;
 }
 
 /** Empty unless the mean rates explain a backlog. */
@@ -423,12 +281,4 @@ function formatRates(queue: string, { measureFlow, work }: JobFacts): string {
   const rates = measureFlow?.(queue) ?? [];
   const [into = 0, out = 0] = rates.map((rate) => Number(rate.toPrecision(2)));
   return into > out ? ` (${formatNumber(into)}/s published, ${formatNumber(out)}/s processed)` : '';
-}
-
-export function countJobs(groups: readonly JobGroup[]): number {
-  return groups.reduce((total, { jobs }) => total + jobs, 0);
-}
-
-function listNames(groups: readonly JobGroup[], key: 'consumers' | 'publishers'): readonly string[] {
-  return [...new Set(groups.flatMap((group) => group[key]))];
 }

@@ -9,16 +9,16 @@ import {
 import { listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
-import type { StatedProblem } from './problem-sentences.ts';
-import type { AffectedRow } from './sentence-rows.ts';
-import { countJobs } from './message-sentences.ts';
+import type { AffectedRow } from '../../analysis/diagnosis/affected-rows.ts';
 import { formatCounted, formatNumber, formatSubject, quote } from '../words/phrases.ts';
+import type { ProblemSymptom } from '../../analysis/diagnosis/symptoms.ts';
+import { countJobs } from '../../analysis/diagnosis/message-symptoms.ts';
 
 /** A total that exceeds the headline's count by less than this share would only distract from it. */
 const FURTHER_SHARE_MIN = 0.1;
 
 export function describeReach(
-  { row, sharingRows = [], count, level, waitCause, groups }: StatedProblem,
+  { row, sharingRows = [], count, level, waitCause, groups }: ProblemSymptom,
   graph: ServiceGraph | undefined,
   allGroups: readonly JobGroup[],
 ): { readonly total?: readonly string[]; readonly others?: readonly string[] } {

@@ -3,49 +3,38 @@ import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
 import { stateAll } from '../words/headline.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
 import { formatCounted, formatMoment, formatSeconds } from '../words/phrases.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
-import { NOT_TESTED } from '../words/create-answer.ts';
 import {
-  explainShortage,
   findAlarm,
   listCrashLoop,
   type ShortageFacts,
 } from '../../analysis/causes/chain/explain-shortage.ts';
 import { describeShortage } from '../clauses/describe-shortage.ts';
-import type { RecordedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
+import type { LeadingShortage } from '../../analysis/diagnosis/worst-shortage.ts';
+import type { RunOpening } from './narration.ts';
 
 /** The headline that the problems of messages and clients give. */
-type HeadlineOfProblems = Pick<Answer, 'gravity' | 'tone' | 'statements'>;
+type HeadlineOfProblems = Pick<RunOpening, 'label' | 'sentence' | 'tone' | 'statements'>;
 
 export interface ShortageLead {
-  /** The headline, the citations and the advice, as far as the shortage decides them. */
-  readonly fields: Partial<Answer>;
+  readonly opening: HeadlineOfProblems;
   /** Present if "Why" begins with the shortage, because no damage leads to it. */
   readonly why?: string;
+  readonly advice?: string;
 }
 
-/**
- * `cause` is that of the headline, and `statesCrash` is true if the opening already says that a node crashed. Null if
- * no shortage belongs at the top of the answer.
- */
+/** `statesCrash` is true if the opening already says that a node crashed. */
 export function describeShortageLead(
   opening: HeadlineOfProblems,
-  cause: RecordedCause | undefined,
+  { shortage, role }: LeadingShortage,
   facts: ShortageFacts,
   statesCrash: boolean,
-): ShortageLead | null {
-  const worst = findWorstShortage(facts);
-  if (worst === undefined) return null;
-  const own = cause?.shortage;
-  if (own !== undefined) {
-    const ofCrash = own.effect === 'crash' && buildCrashHeadline(opening, own, facts, statesCrash);
-    return { fields: { ...ofCrash, ...explainShortage(own, facts).cited } };
-  }
-  if (opening.gravity !== 'good') return null;
+): ShortageLead {
+  if (role === 'warning')
+    return { ...describeWarning(opening, shortage, facts), why: describeShortage(shortage, facts) };
   return {
-    fields: { ...describeWarning(opening, worst, facts), ...explainShortage(worst, facts).cited },
-    why: describeShortage(worst, facts),
+    opening:
+      shortage.effect === 'crash' ? buildCrashHeadline(opening, shortage, facts, statesCrash) : opening,
   };
 }
 
@@ -55,7 +44,7 @@ function buildCrashHeadline(
   crash: Shortage,
   facts: ShortageFacts,
   statesCrash: boolean,
-): Partial<Answer> {
+): HeadlineOfProblems {
   const [first = crash] = listCrashLoop(crash, facts);
   const { node, resource, timeUs } = first;
   const when = formatMoment(timeUs / 1_000_000);
@@ -64,33 +53,18 @@ function buildCrashHeadline(
       ? `${node} ran out of disk space at ${when} and crashed.`
       : `${node} ran out of memory at ${when} and was OOM-killed.`;
   const label = getHeadlineLabel('node_down');
-  if (statesCrash) return opening.tone === 'lost' ? {} : { label };
-  if (opening.tone === 'lost') return stateAll([...(opening.statements ?? []), { text: sentence }]);
+  if (statesCrash) return opening.tone === 'lost' ? opening : { ...opening, label };
+  if (opening.tone === 'lost')
+    return { ...opening, ...stateAll([...(opening.statements ?? []), { text: sentence }]) };
   return openWith(opening, label, sentence);
 }
 
-function openWith(opening: HeadlineOfProblems, label: string, sentence: string): Partial<Answer> {
+function openWith(opening: HeadlineOfProblems, label: string, sentence: string): HeadlineOfProblems {
   return {
+    ...opening,
     label,
     ...stateAll([{ text: sentence }, ...(opening.statements ?? [])]),
   };
-}
-
-/** The first shortage beyond a limit, or else that of the longest alarm. */
-export function findWorstShortage(facts: ShortageFacts): Shortage | undefined {
-  const measureAlarm = (shortage: Shortage): number => {
-    const alarm = findAlarm(shortage, facts);
-    return alarm === undefined ? 0 : (alarm.until ?? Number.MAX_SAFE_INTEGER) - alarm.from;
-  };
-  const { shortages } = facts;
-  return (
-    shortages.find(({ effect }) => effect === 'crash') ??
-    shortages.find(({ effect }) => effect === 'exceeded') ??
-    // The metrics end before the final drain, and so list no alarm that only the drain raised.
-    shortages
-      .filter((each) => measureAlarm(each) > 0)
-      .toSorted((a, b) => measureAlarm(b) - measureAlarm(a))[0]
-  );
 }
 
 /** The headline of a run in which clients hardly noticed that a node raised an alarm or exceeded its limit. */
@@ -98,12 +72,11 @@ function describeWarning(
   opening: HeadlineOfProblems,
   shortage: Shortage,
   facts: ShortageFacts,
-): Partial<Answer> {
+): ShortageLead {
   const { node, resource, effect, owner } = shortage;
-  const warning = (sentence: string, advice: string): Partial<Answer> => ({
-    ...openWith(opening, SPECIFIC_LABELS.atRisk, sentence),
-    gravity: 'unsure',
-    do_this: { sentence: advice, gain: '', price: '', coverage: NOT_TESTED, lines: [], command: '' },
+  const warning = (sentence: string, advice: string): ShortageLead => ({
+    opening: openWith(opening, SPECIFIC_LABELS.atRisk, sentence),
+    advice,
   });
   const { peak_memory_bytes: peakBytes, limits, alarms, alarm_count: count } = facts.resources[node]!;
   if (effect !== 'alarm')
@@ -123,6 +96,5 @@ function describeWarning(
     count > 1 && areAlike
       ? `${node} raised ${formatCounted(count, `${resource} alarm`)}, which blocked publishers for up to ${formatSeconds(until - from)} each.`
       : `${node} raised a ${resource} alarm at ${formatMoment(from)}, which blocked publishers for ${formatSeconds(until - from)}.`;
-  // The alarm has cleared, and no client waited for long.
-  return { ...warning(sentence, advice), gravity: opening.gravity };
+  return warning(sentence, advice);
 }

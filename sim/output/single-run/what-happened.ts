@@ -3,7 +3,7 @@ import { compareLevels } from '../../analysis/result/damage-levels.ts';
 import { listWaitingWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/causes/messages/causes-of-shortages.ts';
-import type { AvailabilityMetrics, Headline } from '../../analysis/result/result.ts';
+import type { Headline } from '../../analysis/result/result.ts';
 import type { Reason } from '../../analysis/causes/evidence/explanation.ts';
 import type { FoundWaitCause } from '../../analysis/causes/waits/wait-causes.ts';
 import {
@@ -21,15 +21,13 @@ import { findPublisherWords } from '../words/vocabulary.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
 import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
-import type { JobGroup, JobReason, Work } from '../../analysis/result/work.ts';
+import type { JobReason, Work } from '../../analysis/result/work.ts';
 import type { Answer, ServiceEffect, AnswerStatement } from '../../analysis/result/answer.ts';
 import { outlastsClients } from '../../analysis/causes/waits/client-endings.ts';
 import { stateAll } from '../words/headline.ts';
 import { hasFanOut } from '../words/job-table.ts';
 import { describeWholeLoss } from './message-sentences.ts';
-import type { ServiceMetrics } from '../../analysis/facts/services/close-graph.ts';
-import { type SentenceFacts, type StatedProblem, isBacklog, joinSentence } from './problem-sentences.ts';
-import { listAffectedRows, listSharingRows } from './sentence-rows.ts';
+import { type StatedProblem, joinSentence } from './problem-sentences.ts';
 import { listDoubts } from '../../analysis/result/services.ts';
 import { isSameWorkDoubt } from '../../analysis/checks/doubts.ts';
 import { describeDoubts, describeReach } from './reach.ts';
@@ -40,15 +38,16 @@ import { describeWaitCause } from '../clauses/wait-texts.ts';
 import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 import { describeSameWorkDoubt } from '../checks/describe-doubt.ts';
+import { isBacklog, type SymptomFacts } from '../../analysis/diagnosis/symptoms.ts';
+import { findWholeLoss, widenToLoss } from '../../analysis/diagnosis/explained-row.ts';
 
-export interface SummaryFacts extends SentenceFacts {
+export interface SummaryFacts extends SymptomFacts {
   /** When the last publisher stops, or else the end of the run. */
   readonly publishingUs: number;
   readonly headline: Headline;
   readonly sentences: readonly StatedProblem[];
   readonly outage: LongestOutage;
 
-  readonly availability: AvailabilityMetrics;
   readonly chaos: readonly ChaosRow[];
   readonly serviceEffects?: readonly ServiceEffect[];
 }
@@ -56,8 +55,6 @@ export interface SummaryFacts extends SentenceFacts {
 type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
   /** Absent if it is that of the headline's kind. */
   readonly label?: string;
-  /** Present if it differs from that of the headline's kind. */
-  readonly gravity?: Answer['gravity'];
   /** True if the sentence says that a node ran out of memory or disk space. */
   readonly statesCrash?: boolean;
   /** The problems that the sentence leaves out. */
@@ -123,36 +120,6 @@ export function summarise(facts: SummaryFacts, explained?: StatedProblem): Answe
     minor,
     ...(count > 0 && level === 'gone' && column !== 'unroutable' && { tone: 'lost' }),
     ...(count > 0 && level === 'repeated' && { tone: 'duplicated' }),
-  };
-}
-
-/** The groups of all lost messages, if `lead` has only some of them. */
-export function findWholeLoss(
-  lead: StatedProblem,
-  sentences: readonly StatedProblem[],
-): readonly JobGroup[] | undefined {
-  const losses = sentences.filter(({ column }) => column === 'lost');
-  if (losses.some(({ failsWorkload }) => failsWorkload !== lead.failsWorkload)) return undefined;
-  return losses.length > 1 && losses.includes(lead) ? losses.flatMap(({ groups = [] }) => groups) : undefined;
-}
-
-export type JobRowFacts = Partial<ServiceMetrics> & Pick<SummaryFacts, 'countMessages'>;
-
-/** Widens the problem to all these groups of lost messages, for a headline that counts them together. */
-export function widenToLoss(
-  lead: StatedProblem,
-  groups: readonly JobGroup[],
-  facts: JobRowFacts,
-): StatedProblem {
-  const { row: _, ...problem } = lead;
-  const rows = listAffectedRows(groups, facts, false);
-  const count = facts.countMessages(groups);
-  return {
-    ...problem,
-    groups,
-    count,
-    ...(rows[0] && { row: rows[0] }),
-    sharingRows: listSharingRows(rows, count),
   };
 }
 
@@ -263,7 +230,7 @@ function summariseSuccess(facts: SummaryFacts): AnswerSummary {
     text,
   }));
   const summary = stateAll(statements);
-  return doubt ? { ...summary, label: SPECIFIC_LABELS.inconclusive, gravity: 'unsure' } : summary;
+  return doubt ? { ...summary, label: SPECIFIC_LABELS.inconclusive } : summary;
 }
 
 /** What became of the messages of a run without any problem. */

@@ -6,7 +6,6 @@ import { classifyGroup, countJobOutcomes } from '../../analysis/result/job-outco
 import { isEndlessOutage, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { findEnding } from '../../analysis/scorecard/scorecard.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import {
   chooseVerb,
   formatCounted,
@@ -16,8 +15,12 @@ import {
   listFew,
 } from '../words/phrases.ts';
 import { listStuckGroups } from '../report-data/format/result-lanes.ts';
+import type { NarratedRun } from '../scenario-run.ts';
 
-export function listFinalConditions(result: RunResult, facts: RunFacts): readonly FinalCondition[] {
+export function listFinalConditions(
+  result: NarratedRun['result'],
+  facts: RunFacts,
+): readonly FinalCondition[] {
   // A run that a limit ended has no final state.
   const ofCluster = facts.atEnd === null ? [] : [...listNodes(result, facts), ...listQueues(result)];
   return [...ofCluster, ...listOtherDisruptions(result), ...listClients(result), ...listMessages(result)];
@@ -35,7 +38,7 @@ function state(
 }
 
 function listNodes(
-  { nodes, scorecard, disruptions }: RunResult,
+  { nodes, scorecard, disruptions }: NarratedRun['result'],
   { history, durationUs }: RunFacts,
 ): readonly FinalCondition[] {
   const names = Object.keys(nodes);
@@ -79,7 +82,7 @@ function listNodes(
   ];
 }
 
-function listQueues({ disruptions }: RunResult): readonly FinalCondition[] {
+function listQueues({ disruptions }: NarratedRun['result']): readonly FinalCondition[] {
   const down = disruptions.filter(({ kind, until }) => kind === 'queue_down' && until === null);
   return [...groupBy(down, ({ nodes }) => listFew(nodes, 'nodes'))].flatMap(([where, own]) => {
     const queues = [...new Set(own.flatMap((disruption) => disruption.queues))];
@@ -92,7 +95,7 @@ function listQueues({ disruptions }: RunResult): readonly FinalCondition[] {
 }
 
 /** An idle link or undeliverable dead letters make no client wait, so no lane shows them. */
-function listOtherDisruptions({ disruptions, scorecard }: RunResult): readonly FinalCondition[] {
+function listOtherDisruptions({ disruptions, scorecard }: NarratedRun['result']): readonly FinalCondition[] {
   // If messages are stuck, their count is stated instead of these conditions.
   if (scorecard.stuck > 0) return [];
   const queues = disruptions
@@ -111,7 +114,7 @@ function listOtherDisruptions({ disruptions, scorecard }: RunResult): readonly F
   );
 }
 
-function listClients({ clients = {} }: RunResult): readonly FinalCondition[] {
+function listClients({ clients = {} }: NarratedRun['result']): readonly FinalCondition[] {
   const names = Object.keys(clients).filter((name) => clients[name] === 'not_recovered');
   return state(
     'not_recovered',
@@ -121,7 +124,7 @@ function listClients({ clients = {} }: RunResult): readonly FinalCondition[] {
 }
 
 /** The messages of the scorecard that have no moment at which a lane could draw them. */
-function listMessages(result: RunResult): readonly FinalCondition[] {
+function listMessages(result: NarratedRun['result']): readonly FinalCondition[] {
   const {
     work,
     messages,

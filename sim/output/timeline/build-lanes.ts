@@ -3,7 +3,6 @@ import { SECOND_US } from '../../time.ts';
 import type { RunFacts } from '../../analysis/facts/gather-facts.ts';
 import { chooseBinUs, type CountsOverTime, type Traffic } from '../../analysis/facts/messages/traffic.ts';
 import type { CountLane, RunLanes } from '../../analysis/result/lanes.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
 import { listDamage } from './damage-lanes.ts';
@@ -13,6 +12,7 @@ import { listTraffic } from './traffic-lanes.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { chooseLanes, chooseSystemLanes, type LaneCandidates } from './choose-lanes.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 
 /** The axis goes on so much beyond the last change, so that the final state can be seen. */
 const TAIL_SHARE = 0.12;
@@ -20,11 +20,11 @@ const TAIL_SHARE = 0.12;
 export function buildRunLanes(
   facts: RunFacts,
   metrics: LedgerMetrics,
-  result: RunResult,
+  result: AnalysedResult,
   ofWorkloads: Traffic,
 ): RunLanes {
   const all = listCandidates(facts, metrics, result, ofWorkloads, false);
-  const chosen = isSystem(result.services) ? chooseSystemLanes(all, result.answer) : chooseLanes(all);
+  const chosen = isSystem(result.services) ? chooseSystemLanes(all, result.diagnosis) : chooseLanes(all);
   // Omitted lanes are only counted if one of them changed. Otherwise no lane means no change.
   const countOmitted = (group: 'nodes' | 'leaders', total: number): number =>
     chosen[group].length < all[group].length ? total - chosen[group].length : 0;
@@ -39,7 +39,7 @@ export function buildRunLanes(
 export function buildAllLanes(
   facts: RunFacts,
   metrics: LedgerMetrics,
-  result: RunResult,
+  result: AnalysedResult,
   ofWorkloads: Traffic,
 ): RunLanes {
   const all = listCandidates(facts, metrics, result, ofWorkloads, true);
@@ -57,7 +57,7 @@ export function buildAllLanes(
 function listCandidates(
   facts: RunFacts,
   metrics: LedgerMetrics,
-  result: RunResult,
+  result: AnalysedResult,
   ofWorkloads: Traffic,
   includesUnchanged: boolean,
 ): LaneCandidates {
@@ -74,7 +74,7 @@ function listCandidates(
 function layOut(
   facts: RunFacts,
   { lastWorkUs }: LedgerMetrics,
-  result: RunResult,
+  result: AnalysedResult,
   ofWorkloads: Traffic,
   lanes: LaneCandidates,
   omitted: RunLanes['omitted'],
@@ -91,9 +91,9 @@ function layOut(
   const lastCountUs = Math.max(...[...traffic, ...damage].map(({ series }) => series.lastUs));
   // Lanes of deliveries end early if late messages wait in a prefetch buffer.
   const isLateInBuffer =
-    result.answer.problems?.some(
+    result.diagnosis.problems.some(
       ({ kind, causes }) => kind === 'late' && causes.some((cause) => !cause.in_chain),
-    ) === true &&
+    ) &&
     result.services?.nodes.some(({ lateness }) =>
       isSubstantial('outage', (lateness?.at ?? 0) - lastCountUs / SECOND_US),
     ) === true;

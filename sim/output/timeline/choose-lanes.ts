@@ -1,10 +1,10 @@
 /** Chooses the lanes of a run's timeline, so that it fits a first screen however large the run is. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
 import type { FaultLane, StateLane } from '../../analysis/result/lanes.ts';
 import type { listDamage } from './damage-lanes.ts';
 import { fitFaultLanes } from './fault-lanes.ts';
 import type { TrafficSeries } from './traffic-lanes.ts';
+import type { RunDiagnosis } from '../../analysis/result/diagnosis.ts';
 
 /** The rows below the time axis. */
 const ROWS_MAX = 13;
@@ -42,7 +42,7 @@ export function chooseLanes(all: LaneCandidates): LaneCandidates {
 }
 
 /** The tree of services takes most of the room. Only the queues that "Why" is about keep their lanes. */
-export function chooseSystemLanes(all: LaneCandidates, { chain, problems = [] }: Answer): LaneCandidates {
+export function chooseSystemLanes(all: LaneCandidates, { chain, problems }: RunDiagnosis): LaneCandidates {
   const explained = new Set([
     ...(chain?.links ?? []).flatMap(({ key, actor }) => (key ? actor : [])),
     // Of a damage in several queues, only the actor of its cause gets a lane.

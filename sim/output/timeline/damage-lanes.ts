@@ -4,10 +4,10 @@ import { SECOND_US } from '../../time.ts';
 import { CountsOverTime } from '../../analysis/facts/messages/traffic.ts';
 import { isRefusal, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { DamageLane } from '../../analysis/result/lanes.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
 import { nameLane, toTimelineKind } from '../report-data/format/result-lanes.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 
 type LaneOutcome = DamageLane['outcome'];
 
@@ -25,7 +25,10 @@ export interface MeasuredDamage extends Pick<DamageLane, 'outcome' | 'name'> {
   readonly series: CountsOverTime;
 }
 
-export function listDamage({ outcomeSeries }: LedgerMetrics, result: RunResult): readonly MeasuredDamage[] {
+export function listDamage(
+  { outcomeSeries }: LedgerMetrics,
+  result: AnalysedResult,
+): readonly MeasuredDamage[] {
   const series = { ...outcomeSeries, redelivered: result.series.redelivered };
   const present = new Set([...ALWAYS, ...Object.keys(series)]);
   const lanes = new Map(ALWAYS.map((outcome) => [outcome, new CountsOverTime()]));

@@ -11,11 +11,11 @@ import {
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { TrafficLane, TrafficMeasure } from '../../analysis/result/lanes.ts';
 import { compareWaits } from '../../analysis/result/waits.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
 import type { LedgerMetrics } from '../../analysis/causes/ledger.ts';
 import { chooseLaneWait } from '../../analysis/causes/waits/workload-waits.ts';
 import { listSubscriberWaits } from '../../analysis/causes/waits/subscriber-waits.ts';
 import { SECOND_US } from '../../time.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 
 export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' | 'wait' | 'busy'> {
   readonly series: CountsOverTime;
@@ -24,7 +24,7 @@ export interface TrafficSeries extends Pick<TrafficLane, 'workload' | 'measure' 
 export function listTraffic(
   facts: RunFacts,
   metrics: LedgerMetrics,
-  result: RunResult,
+  result: AnalysedResult,
   { byWorkload }: Traffic,
 ): readonly TrafficSeries[] {
   const written = new Map(facts.scenario.workloads.map((each) => [each.name, each]));

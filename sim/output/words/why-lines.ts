@@ -4,8 +4,8 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
 import { formatMoment, formatNumber, list } from './phrases.ts';
-import type { DamageFault } from '../../analysis/result/damage-shares.ts';
 import { listShownLinks } from '../../analysis/causes/chain/shorten.ts';
+import { listShownSettings } from '../../analysis/diagnosis/shown-settings.ts';
 
 export interface WhyLine {
   /** Such as `0:14`; empty for a remark on the chain. */
@@ -51,11 +51,6 @@ export function listWhyLines(chain: Chain, timers: readonly ChainSetting[] = [])
   return [...lines, ...remarks.map((text) => ({ moment: '', text }))];
 }
 
-/** The steps of `chaos` among the key links, each with its sentence. */
-export function listKeyFaults(links: readonly ChainLink[]): readonly DamageFault[] {
-  return links.flatMap(({ key, fault, text }) => (key && fault ? { ...fault, text } : []));
-}
-
 /** The links whose lines have a moment. */
 export function listDatedLinks(chain: Chain): readonly ChainLink[] {
   return listShownLinks(chain).filter((link) => !isNote(link));
@@ -73,15 +68,6 @@ function describeExtent({ share }: Chain): readonly string[] {
   const noun = reason === 'unsent' ? ' unsent' : '';
   const place = service === undefined ? noun && ' messages' : ` at "${service}"`;
   return [`This ${recurred ? `${repetition}, and ` : ''}explains ${part}${noun}${place}.`];
-}
-
-/** The settings that "Why" may show beside a key link. */
-export function listShownSettings(link: ChainLink, links: readonly ChainLink[]): readonly ChainSetting[] {
-  // The size of the cluster only decides how many replicas a queue has if none of its own settings does.
-  const own = link.settings.filter(
-    ({ key, line }, index) => index === 0 || (line !== null && key !== 'nodes'),
-  );
-  return [...own, ...chooseInherited(collectSettings(link, links))];
 }
 
 /** Words a cause, preceded by the event that decided it if that reads differently. */
@@ -147,20 +133,6 @@ function nameSteps(steps: Attribution['steps']): string {
   const moments = [...new Set(steps.map(({ time }) => formatMoment(time)))];
   if (moments.length > MOMENTS_MAX) return `the steps from ${moments[0]} to ${moments.at(-1)}`;
   return `the ${steps.length === 1 ? 'step' : 'steps'} at ${list(moments)}`;
-}
-
-/** The written settings, or else the first default of a framework, which its users may not know. */
-function chooseInherited(settings: readonly ChainSetting[]): readonly ChainSetting[] {
-  const written = settings.filter(({ line }) => line !== null);
-  return written.length > 0 ? written : settings.filter(({ key }) => key.startsWith('settings.')).slice(0, 1);
-}
-
-/** The settings of the causes of a link, back to the nearest key links. */
-function collectSettings({ because }: ChainLink, links: readonly ChainLink[]): readonly ChainSetting[] {
-  const causes = new Set(because);
-  for (const index of causes)
-    if (!links[index]!.key) for (const cause of links[index]!.because) causes.add(cause);
-  return [...causes].flatMap((index) => (links[index]!.key ? [] : links[index]!.settings));
 }
 
 function formatSetting({ key, value, line }: ChainSetting): string {

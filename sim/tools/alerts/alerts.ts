@@ -1,8 +1,8 @@
 /** Tries alert rules on simulated failures: which impact fires an alert, how late, and which goes undetected. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runs/runner.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { findPackageRoot } from '../../engine/package.ts';
 import { loadFiles } from '../../inputs/scenario-files.ts';
 import { readText } from '../../inputs/text-file.ts';

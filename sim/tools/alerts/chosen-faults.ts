@@ -1,6 +1,6 @@
 /** Uses `find` to choose the faults that affect a cluster, and turns each into an incident. */
-import type { Session } from '../../runs/runner.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
+import type { Session } from '../../runner/runner.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
 import { findFailureScenarios } from '../../commands/find/index.ts';
 import { describeOmittedFaults } from '../../faults/omitted.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';

@@ -1,8 +1,8 @@
 /** Tries rules on all incidents: simulates each of them, and lets promtool evaluate the rules on its samples. */
-import { type AsyncFeature, measureAll } from '../../runs/rounds.ts';
-import { defineProbe } from '../../runs/probe.ts';
-import { formatCell } from '../../runs/plan.ts';
-import type { Session } from '../../runs/runner.ts';
+import { type AsyncFeature, measureAll } from '../../runner/rounds.ts';
+import { defineProbe } from '../../runner/probe.ts';
+import { formatCell } from '../../runner/plan.ts';
+import type { Session } from '../../runner/runner.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { checkRules } from './check-rules.ts';
 import { findFaultsWithImpact, listSearchedClusters } from './chosen-faults.ts';

@@ -1,7 +1,7 @@
 /** Counts the runs of an audit against the session's budget. */
-import type { Deadline } from '../../runs/deadline.ts';
-import type { Rounds } from '../../runs/rounds.ts';
-import type { Session } from '../../runs/runner.ts';
+import type { Deadline } from '../../runner/deadline.ts';
+import type { Rounds } from '../../runner/rounds.ts';
+import type { Session } from '../../runner/runner.ts';
 import { runInTime } from '../readers/read-context.ts';
 
 /** The reason with which a budget of time aborts the runs in progress. */

@@ -1,6 +1,12 @@
 /** Audits a repository's files or a running cluster, and ranks the risks. */
-import { type BrokenRun, type Budget, type FeatureOptions, getClock, runFeature } from '../../runs/runner.ts';
-import { Deadline } from '../../runs/deadline.ts';
+import {
+  type BrokenRun,
+  type Budget,
+  type FeatureOptions,
+  getClock,
+  runFeature,
+} from '../../runner/runner.ts';
+import { Deadline } from '../../runner/deadline.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { UsageError } from '../../inputs/usage-error.ts';

@@ -4,9 +4,9 @@
  */
 
 import { describeClusterBugs, hasModel, knows, findOldRelease } from '../rules/index.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import type { Deadline } from '../../runs/deadline.ts';
-import type { Session } from '../../runs/runner.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import type { Deadline } from '../../runner/deadline.ts';
+import type { Session } from '../../runner/runner.ts';
 import { listSeriesCaveats } from '../../scenario/series.ts';
 import { list } from '../../output/words/phrases.ts';
 import type { Project } from '../readers/project/project.ts';

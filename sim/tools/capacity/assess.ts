@@ -1,5 +1,5 @@
 /** The runs behind a capacity answer, in their order. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import {
   type CatchUp,
   estimateBacklogs,

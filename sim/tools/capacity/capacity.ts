@@ -1,6 +1,6 @@
 /** Forecasts what an outage of the consumers does to memory and disk, and what it takes to survive it. */
-import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
-import type { Rounds } from '../../runs/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
 import { loadCluster } from '../rules/index.ts';

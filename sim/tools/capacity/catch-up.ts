@@ -1,5 +1,5 @@
 /** Measures how fast consumers work through a backlog, and how many of them a deadline needs. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { measureConsumeRates, type TimedDrain } from '../adapters/measurements/consume-rate.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import type { Duration } from '../../scenario/model.ts';

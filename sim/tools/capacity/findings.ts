@@ -1,5 +1,5 @@
 /** The answer of `capacity` as findings, which an audit ranks with those of other features. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { createSkippedFinding, type Finding, rankFindings } from '../../analysis/result/finding.ts';
 import { isHazardId } from '../../catalog/rules/hazard-id.ts';
 import { listClusters } from '../../scenario/clusters.ts';

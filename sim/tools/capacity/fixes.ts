@@ -1,5 +1,5 @@
 /** Finds the sizes that survive an outage, and tests them and their alternatives with runs. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import type { Resource } from '../../world/records/resources.ts';
 import { WATERMARK_SHARE } from '../../scenario/predictions/container-limit.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';

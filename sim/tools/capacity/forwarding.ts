@@ -1,6 +1,6 @@
 /** Finds out where services pass their messages on, from the service graph of a short run. */
-import { defineProbe } from '../../runs/probe.ts';
-import { measureAll, type Rounds } from '../../runs/rounds.ts';
+import { defineProbe } from '../../runner/probe.ts';
+import { measureAll, type Rounds } from '../../runner/rounds.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -1,5 +1,5 @@
 /** Runs outages, and converts the times of their sped-up runs back to the time of the outage. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { measureOutages, type OutageUsage } from '../adapters/measurements/consumer-outage.ts';
 import type { NodeResources, ResourceSeries, UsageSeries } from '../../world/records/resource-metrics.ts';
 import { LEAD_US } from './clients.ts';

@@ -1,5 +1,5 @@
 /** Finds out where the publishers' messages go, by sending one of each kind through the cluster. */
-import type { Rounds } from '../../runs/rounds.ts';
+import type { Rounds } from '../../runner/rounds.ts';
 import { measureRoutes } from '../adapters/measurements/routes.ts';
 import { DEFAULT_VHOST, formatDisplayName } from '../../world/records/resource-name.ts';
 import type { QueueTypeName } from '../../world/records/queue-types.ts';

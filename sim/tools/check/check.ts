@@ -1,8 +1,8 @@
 /** Checks scenario files and the files of real clusters without running them. */
-import type { FeatureOptions } from '../../runs/runner.ts';
+import type { FeatureOptions } from '../../runner/runner.ts';
 import { isClusterFile } from '../../inputs/cluster-file.ts';
 import { type LoadedFile, loadFiles } from '../../inputs/scenario-files.ts';
-import { listScenarioWarnings } from '../../engine/scenario-warnings.ts';
+import { listScenarioWarnings } from '../../runner/scenario-warnings.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Warning } from '../../scenario/problem.ts';

@@ -1,8 +1,8 @@
 /** The simulated side of `conform`. */
 import { watchRun } from '../adapters/events/watch-run.ts';
-import type { AsyncFeature } from '../../runs/rounds.ts';
-import { defineProbe } from '../../runs/probe.ts';
-import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
+import type { AsyncFeature } from '../../runner/rounds.ts';
+import { defineProbe } from '../../runner/probe.ts';
+import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import type { RunLanes } from '../../analysis/result/lanes.ts';
 import { computePlannedEndUs } from '../../scenario/queries/planned-size.ts';
 import { fixEnd } from '../../engine/run/schedule.ts';

@@ -1,6 +1,6 @@
 /** The drill of the library, as docs/guides/test-client-recovery.md describes it. */
 import process from 'node:process';
-import { estimateRemainingMs, type FeatureProgress } from '../../runs/progress.ts';
+import { estimateRemainingMs, type FeatureProgress } from '../../runner/progress.ts';
 import { startProcess, VirtualProcess } from '../serve/index.ts';
 import { type DrillApplication, RESTART_MS } from './application.ts';
 import { prepareCommand } from './command-drill.ts';

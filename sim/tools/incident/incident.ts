@@ -1,6 +1,6 @@
 /** Diagnoses a cluster from the logs of its nodes, and replays its faults in the simulator. */
-import type { AsyncFeature, Rounds } from '../../runs/rounds.ts';
-import { type FeatureOptions, runFeature, type Session } from '../../runs/runner.ts';
+import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
+import { type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { readText } from '../../inputs/text-file.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import type { ConfSetting } from '../readers/cluster/conf-file.ts';

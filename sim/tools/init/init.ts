@@ -1,5 +1,5 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
-import type { CommandOptions } from '../../runs/runner.ts';
+import type { CommandOptions } from '../../runner/runner.ts';
 import { surveyQueues } from '../../runs/setup-risks.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 import { UsageError } from '../../inputs/usage-error.ts';

@@ -1,9 +1,10 @@
 /** Advice to change a real client, in the words of its library. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import { quote } from '../../output/words/phrases.ts';
 import type { ClientIdentity } from './gateway/clients.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { SearchOutcome } from '../../output/describe-run.ts';
 
 interface AdviceWording {
   readonly persistent: string;
@@ -52,7 +53,7 @@ const OF_TRANSIENT: ReadonlySet<string> = new Set(['HAZ-2', 'HAZ-13']);
 export function adviseClients(
   clients: Iterable<ClientIdentity>,
   { result: { answer, messages }, causes }: Pick<ScenarioRun, 'result' | 'causes'>,
-): Partial<Answer> | null {
+): SearchOutcome | null {
   const all = [...clients];
   const [worst] = causes;
   const { gravity: rating } = answer;

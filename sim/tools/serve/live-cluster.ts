@@ -9,7 +9,6 @@ import {
 } from '../adapters/broker/broker-cluster.ts';
 import { findServedAdvice } from '../adapters/broker/served-advice.ts';
 import type { Observation, ObservedClientState } from '../../world/records/observation.ts';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
 import { LiveClock } from './clock.ts';
@@ -27,8 +26,8 @@ import { MqttGateway } from './mqtt/gateway.ts';
 import { PacketReader } from './mqtt/packet-reader.ts';
 import type { SessionRecording } from './recording.ts';
 import { FrameReader } from './protocol/frames.ts';
-
-const UNSEEN_MESSAGES = 'Watership cannot see messages that a real client dropped before sending them.';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeRun } from '../../output/describe-run.ts';
 
 export interface LiveOptions {
   /** The version of the package. */
@@ -252,35 +251,12 @@ export class LiveCluster implements GatewayHost {
   /** Closes the connections, drains the queues and gives the verdict. `replay` repeats the run for a long report. */
   end(replay?: Replayer): ScenarioRun {
     this.leave();
-    return this.addCaveats(this.addAdvice(this.broker.judge(replay)));
-  }
-
-  /** The run with advice. The habits of a real client come first, because no scenario has them. */
-  private addAdvice(run: ScenarioRun): ScenarioRun {
-    const { answer } = run.result;
-    const forClients = answer.do_this === null ? adviseClients(this.identities.all(), run) : null;
+    const run = this.broker.judge(replay);
+    const realClients = [...this.identities.all()];
+    // The habits of a real client come first, because no scenario has them.
+    const forClients = run.narration.advice === null ? adviseClients(realClients, run) : null;
     const advice = forClients?.do_this ?? findServedAdvice(this.scenario, run);
-    if (advice === answer.do_this) return run;
-    const result = { ...run.result, answer: { ...answer, ...forClients, do_this: advice } };
-    const { report } = run;
-    return { ...run, result, report: report && ((replay) => ({ ...report(replay), result })) };
-  }
-
-  private addCaveats(run: ScenarioRun): ScenarioRun {
-    const clients = [...this.identities.all()];
-    const added =
-      clients.length === 0
-        ? ['No real client connected, so no application was tested.']
-        : clients.flatMap(({ caveats }) => [...caveats]);
-    const { answer } = run.result;
-    const caveats = [...added, ...answer.caveats];
-    const scope = [answer.not_covered, clients.length > 0 && UNSEEN_MESSAGES].filter(Boolean).join(' ');
-    const result = {
-      ...run.result,
-      answer: { ...answer, caveats, ...(scope !== '' && { not_covered: scope }) },
-    };
-    const { report } = run;
-    return { ...run, result, report: report && ((replay) => ({ ...report(replay), result })) };
+    return describeRun(run, { search: { ...forClients, do_this: advice }, realClients });
   }
 
   /** Ends the experiment like `end`, without a verdict. */

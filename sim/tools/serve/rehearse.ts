@@ -3,7 +3,6 @@ import { readPackageVersion } from '../../engine/package.ts';
 import { loadFile } from '../../scenario/load.ts';
 import { parseQuantity, time } from '../../scenario/units.ts';
 import type { Observation } from '../../world/records/observation.ts';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { WrittenStep } from './live-input.ts';
 import type { LiveCluster } from './live-cluster.ts';
@@ -11,6 +10,7 @@ import { discardAtExit, createTemporaryRecording } from './recording.ts';
 import { ServedCluster } from './served-cluster.ts';
 import { VirtualCluster } from './virtual-time/virtual-cluster.ts';
 import { warnOfUnknownOptions } from '../../inputs/check-arguments.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface RehearseOptions {
   /**

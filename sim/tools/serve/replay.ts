@@ -2,9 +2,9 @@
 import type { ClusterStarter, Replayer } from '../adapters/broker/broker-cluster.ts';
 import { enableMqtt } from '../../scenario/protocol-support.ts';
 import { loadChosenCell } from '../adapters/playground/experiment.ts';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import { LiveCluster } from './live-cluster.ts';
 import { acceptsRecorded, readRecording, RecordingError } from './recording.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface ReplayOptions {
   /** The version of the package. Another version may run differently. */

@@ -2,7 +2,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { usesMqtt } from '../../scenario/protocol-support.ts';
 import { runAtExit } from './at-exit.ts';
@@ -12,6 +11,7 @@ import { LiveCluster } from './live-cluster.ts';
 import { Ports } from './ports.ts';
 import { describeBeginning, SessionRecording, createTemporaryRecording } from './recording.ts';
 import { createReplayer } from './replay.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface ServeOptions {
   /** The version of the package. */

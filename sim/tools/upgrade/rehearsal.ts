@@ -1,6 +1,6 @@
 /** Rehearses an upgrade strategy in the simulator, and keeps the numbers that an operator compares. */
 import { computeSettledUs } from '../../commands/find/index.ts';
-import { defineProbe } from '../../runs/probe.ts';
+import { defineProbe } from '../../runner/probe.ts';
 import { stageProcedure, type StagedProcedure } from '../adapters/procedures/stage-procedure.ts';
 import { formatDraft } from '../../fixes/edits/draft.ts';
 import { measureUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';
@@ -9,7 +9,6 @@ import type { Headline, RunResult } from '../../analysis/result/result.ts';
 import type { JobGroup, JobReason, WorkCounts } from '../../analysis/result/work.ts';
 import { listCauses } from '../../analysis/problems/problem.ts';
 import { findSharedQueue, listLongestWaits, measureSeconds } from '../../analysis/result/waits.ts';
-import type { ScenarioRun } from '../../engine/scenario-run.ts';
 import { listWaitCauses, getPeriod } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findTemporaryQueues } from '../../scenario/workload-clients.ts';
@@ -26,6 +25,7 @@ import {
 } from './affected-jobs.ts';
 import { SECOND_US } from '../../time.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 export interface RehearsedWait {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Plans an upgrade and rehearses it. */
-import { type FeatureOptions, runFeature } from '../../runs/runner.ts';
-import { measureAll, type Rounds } from '../../runs/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
+import { measureAll, type Rounds } from '../../runner/rounds.ts';
 import { requireHeap } from '../../engine/heap-check.ts';
 import { loadText } from '../../scenario/load.ts';
 import { answerWithRemedies } from '../../fixes/remedy-probe.ts';

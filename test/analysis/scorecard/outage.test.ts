@@ -1,9 +1,9 @@
 // An outage is ongoing only if something still holds its clients up when the run ends.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../sim/output/words/main-cause.ts';
 import { measureKeyMetrics } from '../../../sim/analysis/result/key-metrics.ts';
 import { simulateResult } from '../../language/one-run.ts';
 import { formatOutage } from '../../../sim/output/words/outages.ts';
+import { findMainCause } from '../../../sim/analysis/diagnosis/main-cause.ts';
 
 const FULL = 'arguments: { x-max-length: 10, x-overflow: reject-publish }';
 

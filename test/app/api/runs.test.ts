@@ -1,9 +1,9 @@
 // `run`, `sweep`, `matrix` and `gallery` as functions, and baselines through `test`.
 import { expect, test } from 'vitest';
 import { commands, UsageError } from '../../../sim/app/api/index.ts';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
-import type { FeatureOptions } from '../../../sim/runs/runner.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
+import type { FeatureOptions } from '../../../sim/runner/runner.ts';
 import { engine, fileWith, inFolder, perform, scenarioText } from '../cli/captured.ts';
 import { hostWithWorkers } from '../../runs/in-process-workers.ts';
 

@@ -2,22 +2,26 @@
  * Helpers for tests of the command line: a terminal that keeps its output, a folder for files, and an engine with
  * prepared answers.
  */
-import { answerProblems } from '../../../sim/output/single-run/answer-problems.ts';
 import { History } from '../../../sim/analysis/facts/cluster/history.ts';
 import { fail } from '../../../sim/kernel/invariant.ts';
 import { Journal } from '../../../sim/kernel/journal.ts';
 import { writeFileSync } from 'node:fs';
-import type { SeededRunOptions, Simulate, ScenarioRun } from '../../../sim/runs/engine-types.ts';
-import type { RunWithHistory } from '../../../sim/engine/scenario-run.ts';
+import type { SeededRunOptions, Simulate } from '../../../sim/runner/engine-types.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
-import { countJobs } from '../../../sim/output/single-run/message-sentences.ts';
 import { inventWork } from '../../analysis/facts/jobs/sample-work.ts';
 import type { MessageMetrics, RunResult } from '../../../sim/analysis/result/result.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { messageMetrics } from '../../../sim/scenario/results.ts';
 import { inFolder } from '../../file-folder.ts';
 import { sampleReport } from '../../reports/sample.ts';
+import type { RunWithHistory, ScenarioRun } from '../../../sim/output/scenario-run.ts';
+import { countJobs } from '../../../sim/analysis/diagnosis/message-symptoms.ts';
+import type { RunDiagnosis } from '../../../sim/analysis/result/diagnosis.ts';
+import { StatementList } from '../../../sim/analysis/diagnosis/statements.ts';
+import { describeRun } from '../../../sim/output/describe-run.ts';
+import { diagnoseRun } from '../../../sim/analysis/diagnosis/diagnose.ts';
+import { narrateAnswer } from '../../../sim/output/single-run/narrate-answer.ts';
 
 export { inFolder };
 
@@ -94,7 +98,9 @@ export interface FakeOutcome {
   readonly messages?: Partial<MessageMetrics>;
   /** By default, all affected messages are at 10 s. */
   readonly series?: Partial<RunResult['series']>;
-  readonly problems?: RunResult['answer']['problems'];
+  readonly problems?: RunDiagnosis['problems'];
+  /** The sentences that `problems` refer to. */
+  readonly texts?: readonly string[];
   readonly run?: Partial<Omit<ScenarioRun, 'result'>>;
 }
 
@@ -118,48 +124,49 @@ function fakeRun(
   const isDecided = verdict !== 'unknown';
   const counts = { ...zero, ...messages };
   const work = inventWork(counts);
-  const facts = {
+  const traced = diagnoseRun({
     work,
     messages: counts,
     waitCauses: [],
+    groups: [],
     byWorkload: new Map(),
     durationUs: 60_000_000,
-    publishingUs: 60_000_000,
     countMessages: countJobs,
     unroutable: [],
     causes: [],
-  };
-  const { problems, headline, answer } = answerProblems(
-    {
-      ...facts,
-      services: { bin_seconds: 1, nodes: [], queues: [] },
-      damagedWork: new Map(),
-      interruptions: new Map(),
-      seriesCells: [],
-      clients: {},
-      scorecard: { unroutable: 0, ends: [] },
-      divideWait: () => undefined,
-      faults: [],
-      checked: [],
-      judged: [],
-      traceOutage: () => undefined,
-      explainUnroutable: () => fail('an invented run has no unroutable messages'),
-      outage: sample.result.scorecard.outage,
-      availability: sample.result.availability,
-      chaos: scenario.chaos,
-      steps: [],
-      hasClients: true,
-      byQueue: new Map(),
-    },
-    () => ({ notes: [] }),
-  );
+    services: { bin_seconds: 1, nodes: [], queues: [] },
+    damagedWork: new Map(),
+    interruptions: new Map(),
+    seriesCells: [],
+    clients: {},
+    scorecard: { unroutable: 0, ends: [] },
+    statements: new StatementList(),
+    notes: [],
+    divideWait: () => undefined,
+    faultLinks: [],
+    checked: [],
+    judged: [],
+    traceOutage: () => undefined,
+    explainUnroutable: () => fail('an invented run has no unroutable messages'),
+    byQueue: new Map(),
+  });
+  const { problems, headline, diagnosis } = traced;
+  const narration = narrateAnswer(traced, {
+    publishingUs: 60_000_000,
+    outage: sample.result.scorecard.outage,
+    chaos: scenario.chaos,
+    steps: [],
+    hasClients: true,
+    noteSummaries: [],
+  });
   // A failed expectation belongs to the metric at its beginning.
   const checked = failures.map((failure) => ({
     ...failure,
     path: ['expect', 'messages', failure.expected.split(' ')[0]!],
     held: false,
   }));
-  return {
+  return describeRun({
+    narration: { ...narration, texts: planned.texts ?? [] },
     result: {
       ...sample.result,
       // The sample's lanes would contradict the invented counts.
@@ -169,7 +176,7 @@ function fakeRun(
       matrix: scenario.matrix as RunResult['matrix'],
       verdict,
       failures,
-      answer: { ...answer, problems: planned.problems ?? [] },
+      diagnosis: { ...diagnosis, problems: planned.problems ?? [] },
       work,
       headline,
       expectations: { held: 0, failed: isDecided ? failures.length : 0, undecided: isDecided ? 0 : 1 },
@@ -182,7 +189,6 @@ function fakeRun(
         ...planned.series,
       },
     },
-    verdictSentence: 'A sentence about the verdict.',
     problems: problems.map(({ evidence, ...problem }) => ({
       ...problem,
       evidence: { ...evidence, waitCauses: [], causes: run.causes ?? [] },
@@ -194,15 +200,15 @@ function fakeRun(
     story: [],
     history: new History(new Journal({ nowUs: 0 })),
     judgement: { checked, failures: [], anyOf: [], sometimes: null, hazard: null },
-    report:
+    buildReport:
       forReport === true
-        ? (replayCommand) => ({
+        ? (_: unknown, replayCommand: string) => ({
             ...sample,
             result: { ...sample.result, scenario: scenario.name, seed },
             scenarioPath: scenario.source.file,
             replayCommand,
           })
-        : null,
+        : undefined,
     ...run,
-  };
+  });
 }

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import type { RecordNumber } from '../../../sim/kernel/record-values.ts';
 import type { Comparison } from '../../../sim/commands/compare/differences.ts';
 import { compareRuns } from '../../../sim/commands/compare/parting.ts';
-import type { ScenarioRun } from '../../../sim/runs/engine-types.ts';
 import { fileWith, inFolder, perform } from './captured.ts';
+import type { ScenarioRun } from '../../../sim/output/scenario-run.ts';
 
 const text = `name: pair
 nodes: [rabbit1, rabbit2, rabbit3]

@@ -11,6 +11,7 @@ const lossy = engine((_, { seed }) => ({
   verdict: 'failed',
   failures: [{ line: 2, expected: 'confirmed_lost = 0', observed: seed }],
   messages: { published: 1_000, confirmed: 900 + seed, confirmed_lost: seed },
+  texts: ['Autoheal threw them away.'],
   problems: [
     {
       key: 'lost:till',
@@ -22,7 +23,7 @@ const lossy = engine((_, { seed }) => ({
       causes: [
         {
           kind: 'found_autoheal',
-          text: 'Autoheal threw them away.',
+          text: { statement: 0 },
           count: seed,
           settings: [],
           faults: [],

@@ -1,13 +1,13 @@
 // Promise: users learn the size of a long run before it starts, see the time left, and can stop it at any moment.
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
-import { importEngine } from '../../../sim/runs/engine.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
+import { importEngine } from '../../../sim/runner/engine.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import type { Terminal } from '../../../sim/app/cli/terminal.ts';
 import { engine, fileWith, perform, terminalTo } from './captured.ts';
-import { createPaceEstimator } from '../../../sim/runs/progress.ts';
+import { createPaceEstimator } from '../../../sim/runner/progress.ts';
 import { loadFile } from '../../simulation.ts';
 
 const publishing = (publish: string, more = ''): string =>

@@ -18,7 +18,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { spawnSync } from '../../../bench/shared/processes.ts';
 import { commands } from '../../../sim/app/cli/commands.ts';
 import { aliases } from '../../../sim/app/cli/commands/aliases.ts';
-import { importEngine } from '../../../sim/runs/engine.ts';
+import { importEngine } from '../../../sim/runner/engine.ts';
 import { exportFormats } from '../../../sim/tools/conform/export/export-run.ts';
 import { loadText } from '../../simulation.ts';
 import { needPosix } from '../../posix.ts';

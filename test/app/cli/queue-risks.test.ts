@@ -8,11 +8,12 @@ import type { QueueSurvey } from '../../../sim/analysis/result/queue-risks.ts';
 import { describeExposedQueues, describeQueueClasses } from '../../../sim/output/document/queue-risks.ts';
 import type { Blocks } from '../../../sim/output/document/blocks.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { addQueueRisks } from '../../../sim/commands/run/with-queue-risks.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import { fileWith, perform } from './captured.ts';
 import { surveyQueues } from '../../../sim/runs/setup-risks.ts';
 import { loadText, simulate } from '../../simulation.ts';
+import { describeRun } from '../../../sim/output/describe-run.ts';
+import { findQueueRisks } from '../../../sim/commands/run/queue-risks.ts';
 
 const SCENARIO = `name: mixed
 rabbitmq: "4.2"
@@ -75,8 +76,8 @@ test.each(['', 'matrix: { queues.few.type: [classic] }'])(
       ...ended,
       result: { ...ended.result, answer: { ...ended.result.answer, do_this: advice } },
     };
-    const { result } = addQueueRisks(advised, scenario, findSetupRisks);
-    const after = result.queue_risks!.with_advice!;
+    const result = { ...advised.result, queue_risks: findQueueRisks(advised, scenario, findSetupRisks) };
+    const after = result.queue_risks.with_advice!;
     expect(groupByKind(after)).toEqual({ unreplicated_queue: ['eu/many', 'urgent'] });
     expect(after.queues).toContainEqual({ name: 'few', type: 'quorum', replicas: 3 });
     expect(render(describeExposedQueues(result))).toContain('x-max-priority (1): "urgent"');
@@ -112,7 +113,8 @@ test('only --details has every name', () => {
 
 test('the page clears no queue of a run that hit a limit', () => {
   const scenario = load(SCENARIO);
-  const { result } = addQueueRisks(simulate(scenario), scenario, findSetupRisks);
+  const run = simulate(scenario);
+  const { result } = describeRun(run, { queueRisks: findQueueRisks(run, scenario, findSetupRisks) });
   const clears = (isIncomplete: boolean) => {
     const table = renderQueueTable({ ...result, scorecard: { ...result.scorecard, isIncomplete } });
     return table && table.text.includes('no loss');

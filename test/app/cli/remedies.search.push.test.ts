@@ -3,7 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { watership } from '../../../sim/app/cli/watership.ts';
 import { engine, fileWith, inFolder, perform, scenarioText, terminalTo } from './captured.ts';

@@ -1,7 +1,7 @@
 /** Promise: if an experiment fails by a defect of Watership, the search loses only that experiment. */
 import { expect, test } from 'vitest';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
 import { findInShard } from '../../../sim/commands/find/find.ts';
 import type { Weakness } from '../../../sim/commands/find/weaknesses.ts';
 import { parse } from '../../../sim/inputs/load.ts';

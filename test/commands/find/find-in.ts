@@ -1,5 +1,5 @@
 /** Runs a search in this process, and makes clusters to search. */
-import type { Rounds } from '../../../sim/runs/rounds.ts';
+import type { Rounds } from '../../../sim/runner/rounds.ts';
 import { explore, type Exploration, type SearchOptions } from '../../../sim/commands/find/search.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';

@@ -1,8 +1,8 @@
 // Promise: a time budget covers the work on the findings too, and the answer says what did not fit.
 import { expect, test } from 'vitest';
-import type { TimedCall } from '../../../sim/runs/deadline.ts';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
-import type { StartWorker } from '../../../sim/runs/worker.ts';
+import type { TimedCall } from '../../../sim/runner/deadline.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
+import type { StartWorker } from '../../../sim/runner/worker.ts';
 import { describeSearch } from '../../../sim/commands/find/document.ts';
 import { find } from '../../../sim/commands/find/find.ts';
 import { simulate } from '../../simulation.ts';

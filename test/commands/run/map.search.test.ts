@@ -5,8 +5,8 @@ import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
 import { drawSvg } from '../../../reports/sweep/vega.ts';
 import { isResult } from '../../../sim/app/shared/result-signatures.ts';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
 import { simulate } from '../../simulation.ts';
 
 function writeScenario(length: string, axis: string): string {

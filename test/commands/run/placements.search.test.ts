@@ -1,8 +1,8 @@
 // Promise: the choice of a matrix does not rest on where its fault strikes, or on where its clients happen to connect.
 import { afterEach, expect, test, vi } from 'vitest';
 import { fileWith, perform } from '../../app/cli/captured.ts';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
 import { SetRunner } from '../../../sim/commands/run/run-sets.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { arrangeWhy } from '../../../sim/output/words/why-blocks.ts';
-import { focusAnswer } from '../../../sim/commands/survival/focus-answer.ts';
 import { SurvivalGrid } from '../../../sim/commands/survival/grid.ts';
 import type { CellFailure } from '../../../sim/commands/survival/judge-cell.ts';
 import { simulate } from '../../simulation.ts';
+import { describeRun } from '../../../sim/output/describe-run.ts';
+import { findCellFocus } from '../../../sim/commands/survival/cell-focus.ts';
 
 const MILL = `name: mill
 rabbitmq: "3.13"
@@ -20,7 +21,8 @@ workloads:
 test('"Why" of a cell opens with the problem that failed it, and a worse one keeps its own cause', () => {
   const added = new SurvivalGrid(parse(`${MILL}expect: { survives: any_node }`)[0]!).findFault('kill:oak');
   const run = simulate(parse(`${MILL}chaos: [{ at: 5s, kill: oak, for: 5s }]`)[0]!);
-  const { blocks } = arrangeWhy(focusAnswer(run, added, { column: 'refused' } as CellFailure), 5, true);
+  const failure = findCellFocus(added, { column: 'refused' } as CellFailure);
+  const { blocks } = arrangeWhy(describeRun(run, { cell: { failure } }).result.answer, 5, true);
   const [lead, next] = blocks.map(({ problems, lines }) => ({
     keys: problems.map(({ key }) => key),
     text: lines.map(({ text }) => text).join(' '),

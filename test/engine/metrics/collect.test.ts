@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { collectMetrics, type Scrape } from '../../../sim/engine/metrics/collect.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { readPackageVersion } from '../../../sim/engine/package.ts';
 import { OpenRun } from '../../../sim/engine/run-to-verdict.ts';
 import { simulate } from '../../simulation.ts';
+import { readDataOnly } from '../../../sim/engine/run-reader.ts';
 
 const [killed] = parse(`
 name: killed
@@ -19,7 +19,7 @@ settle: 10s
 
 function collected(intervalUs: number, phaseUs?: (node: string) => number) {
   const scrapes: Scrape[] = [];
-  const run = new OpenRun(readPackageVersion(), killed!, { countsMetrics: true });
+  const run = new OpenRun(readDataOnly, killed!, { countsMetrics: true });
   collectMetrics(run.experiment, {
     requests: [{ endpoint: 'per-object' }],
     intervalUs,
@@ -81,7 +81,7 @@ workloads:
 settle: 10s
 drain: false
 `);
-  const run = new OpenRun(readPackageVersion(), scenario!, { countsMetrics: true });
+  const run = new OpenRun(readDataOnly, scenario!, { countsMetrics: true });
   const sums = new Map<string, number>();
   collectMetrics(run.experiment, {
     requests: [{ endpoint: 'aggregated' }],

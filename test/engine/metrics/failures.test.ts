@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { collectMetrics, type Scrape } from '../../../sim/engine/metrics/collect.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { OpenRun } from '../../../sim/engine/run-to-verdict.ts';
+import { readDataOnly } from '../../../sim/engine/run-reader.ts';
 
 const S = 1_000_000;
 
@@ -21,7 +22,7 @@ chaos: [${chaos}]
 settle: 0s
 `);
   const scrapes: Scrape[] = [];
-  collectMetrics(new OpenRun('0', scenario!, { countsMetrics: true }).experiment, {
+  collectMetrics(new OpenRun(readDataOnly, scenario!, { countsMetrics: true }).experiment, {
     requests: [{ endpoint: 'aggregated' }, { endpoint: 'detailed' }],
     intervalUs: 10 * S,
     onScrape: (scrape) => void (scrape.node === node && scrapes.push(scrape)),

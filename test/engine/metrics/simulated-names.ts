@@ -3,6 +3,7 @@ import { collectMetrics } from '../../../sim/engine/metrics/collect.ts';
 import type { Endpoint, Sample } from '../../../sim/engine/metrics/sample.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { OpenRun } from '../../../sim/engine/run-to-verdict.ts';
+import { readDataOnly } from '../../../sim/engine/run-reader.ts';
 
 export function simulatedSamples(rabbitmq: string, endpoint: Endpoint): readonly Sample[] {
   const [scenario] = parse(`
@@ -20,7 +21,7 @@ workloads:
 settle: 1s
 `);
   const samples: Sample[] = [];
-  collectMetrics(new OpenRun('0', scenario!, { countsMetrics: true }).experiment, {
+  collectMetrics(new OpenRun(readDataOnly, scenario!, { countsMetrics: true }).experiment, {
     requests: [{ endpoint }],
     intervalUs: 10_000_000,
     onScrape: (scrape) => void (scrape.timeUs > 0 && samples.push(...scrape.samples!)),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Simulate } from '../../../sim/runs/engine-types.ts';
+import type { Simulate } from '../../../sim/runner/engine-types.ts';
 import { splitWords } from '../../../sim/scenario/text/shell-words.ts';
 import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';

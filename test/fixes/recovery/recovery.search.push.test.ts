@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import type { RecoveryPlan } from '../../../sim/analysis/result/recovery.ts';
-import { renderHtmlReport } from '../../../sim/engine/html-report.ts';
+import { renderHtmlReport } from '../../../sim/runner/html-report.ts';
 import { applyAdvice } from '../../../sim/commands/run/apply-advice.ts';
 import { offerFixedRun } from '../../../sim/commands/run/fixed-run.ts';
-import { replaceResult } from '../../../sim/commands/run/known-answers.ts';
 import { createReader } from '../../../sim/fixes/edits/reread.ts';
 import { forceBoot, rejoinNode } from '../../../sim/fixes/recovery/moves/membership.ts';
 import { killHungNodes, restartSideInTurn, startHosts } from '../../../sim/fixes/recovery/moves/nodes.ts';
@@ -18,6 +17,7 @@ import { addRecovery, listSacrifices, planRecovery } from '../../../sim/fixes/re
 import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
 import { loadText, simulate } from '../../simulation.ts';
+import { describeRun } from '../../../sim/output/describe-run.ts';
 
 const read = (text: string, version = '3.13') =>
   loadText('a.yaml', `name: a\nrabbitmq: "${version}"\nnet_ticktime: 8s\n${text}`)[0]!;
@@ -39,9 +39,9 @@ function recover(text: string, version?: string) {
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   const { do_this: ofRun } = run.result.answer;
-  const answer = { ...run.result.answer, do_this: step.value ? addRecovery(ofRun, step.value) : ofRun };
-  const plan = answer.do_this?.first_step as RecoveryPlan;
-  return { scenario, run: replaceResult(run, { ...run.result, answer }), plan, runs };
+  const search = { do_this: step.value ? addRecovery(ofRun, step.value) : ofRun };
+  const plan = search.do_this?.first_step as RecoveryPlan;
+  return { scenario, run: describeRun(run, { search }), plan, runs };
 }
 
 const listMoves = ({ steps }: RecoveryPlan) => steps.map(({ move }) => move);

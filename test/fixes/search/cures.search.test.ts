@@ -4,7 +4,7 @@ import { checkClaims } from '../../../bench/checker/check-claims.ts';
 import { checkSteps } from '../../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../../bench/checker/commands.ts';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
-import { planRuns } from '../../../sim/runs/plan.ts';
+import { planRuns } from '../../../sim/runner/plan.ts';
 import { findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { listEarlierValues } from '../../../sim/commands/test/settings.ts';
 import type { RemedyOptions } from '../../../sim/fixes/with-remedies.ts';

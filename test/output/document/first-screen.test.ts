@@ -11,7 +11,7 @@ import { buildScorecardTable } from '../../../sim/output/scorecard/scorecard-tab
 import { describeTable } from '../../../sim/output/document/tried-changes.ts';
 import { renderMarkdown } from '../../../sim/output/document/render-markdown.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { describeRun } from '../../../sim/commands/run/documents/run.ts';
+import { buildRunDocument } from '../../../sim/commands/run/documents/run.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 import { createChange, createEffect, createSteps } from './create-steps.ts';
@@ -172,13 +172,13 @@ test('only --details says that no change is needed', () => {
     do_this: { sentence, kind: 'no_change', gain: '', price: '', lines: [], command: '' },
   };
   expect(show(fields)).not.toContain(sentence);
-  expect(renderTerminal(describeRun(createRun(fields), options).blocks, { details: true })).toContain(
+  expect(renderTerminal(buildRunDocument(createRun(fields), options).blocks, { details: true })).toContain(
     sentence,
   );
 });
 
 test('--details has what the screen leaves out', () => {
-  const details = renderTerminal(describeRun(createRun(), options).blocks, { details: true });
+  const details = renderTerminal(buildRunDocument(createRun(), options).blocks, { details: true });
   for (const part of [/for reason 1/, /key1: value/, /type=quorum/, /second proof/, /"depot" +60 s +11 s/]) {
     expect(details).toMatch(part);
     expect(show()).not.toMatch(part);
@@ -186,7 +186,7 @@ test('--details has what the screen leaves out', () => {
 });
 
 test('Markdown has the same steps, and what remains', () => {
-  const text = renderMarkdown(describeRun(createRun(), options));
+  const text = renderMarkdown(buildRunDocument(createRun(), options));
   expect(text).toMatch(/2\. Switch to pause_minority\.\s+- &#43; "till" has 120 → 0/);
   expect(text).toContain('0 → 2 duplicates');
   expect(text).toContain(REMAINS);

@@ -4,7 +4,7 @@ import { renderMarkdown } from '../../../sim/output/document/render-markdown.ts'
 import { drawLanes } from '../../../sim/output/document/terminal/draw-lanes.ts';
 import { measureText } from '../../../sim/output/document/terminal/lines.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { describeRun } from '../../../sim/commands/run/documents/run.ts';
+import { buildRunDocument } from '../../../sim/commands/run/documents/run.ts';
 import { listScreenFaults } from '../../../bench/checker/check-screen.ts';
 import { loadText, simulate } from '../../simulation.ts';
 
@@ -25,7 +25,7 @@ function answer(changes: object) {
   };
   const run = simulate(loadText('post.yaml', JSON.stringify(scenario, null, 1))[0]!);
   const options = { file: 'post.yaml', rerun: 'again', setFailures: [], notJudged: [], writesFiles: false };
-  const document = describeRun(run, options);
+  const document = buildRunDocument(run, options);
   expect(listScreenFaults(run.result)).toEqual([]);
   return {
     result: run.result,

@@ -1,8 +1,8 @@
 // Promise: an examination reports early, and never hides what a budget, an interruption or a crash left undone.
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { getDefaultHost } from '../../../sim/runs/host.ts';
-import { runFeature } from '../../../sim/runs/runner.ts';
+import { getDefaultHost } from '../../../sim/runner/host.ts';
+import { runFeature } from '../../../sim/runner/runner.ts';
 import type { AuditExamination } from '../../../sim/tools/audit/audit-finding.ts';
 import { examine } from '../../../sim/tools/audit/examine.ts';
 import { inFolder } from '../../file-folder.ts';

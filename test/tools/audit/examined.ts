@@ -1,6 +1,6 @@
 /** Examines small clusters for tests. */
 import type { HeadlineKind } from '../../../sim/analysis/result/result.ts';
-import { type Budget, type FeatureOptions, runFeature } from '../../../sim/runs/runner.ts';
+import { type Budget, type FeatureOptions, runFeature } from '../../../sim/runner/runner.ts';
 import type { AuditFinding, AuditExamination } from '../../../sim/tools/audit/audit-finding.ts';
 import type { Cost } from '../../../sim/tools/rules/trials/measures.ts';
 import { examine, type ExamineOptions } from '../../../sim/tools/audit/examine.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { capacity } from '../../../sim/tools/capacity/capacity.ts';
 import type { CapacityRequest } from '../../../sim/tools/capacity/request.ts';
-import { runFeature } from '../../../sim/runs/runner.ts';
+import { runFeature } from '../../../sim/runner/runner.ts';
 import { listCapacityFindings } from '../../../sim/tools/capacity/findings.ts';
 import { loadCluster } from '../../../sim/tools/rules/cluster/load-cluster.ts';
 import { simulate } from '../../simulation.ts';

@@ -1,7 +1,7 @@
 // Promise: merging similar queues does not change what each node stores during an outage.
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
-import { runFeature } from '../../../sim/runs/runner.ts';
+import { runFeature } from '../../../sim/runner/runner.ts';
 import { runTrials } from '../../../sim/tools/capacity/fixes.ts';
 import { findQueueLimits } from '../../../sim/tools/capacity/queue-limits.ts';
 import { readQuestion } from '../../../sim/tools/capacity/request.ts';

@@ -11,7 +11,7 @@ import type { PlayExperiment } from '../../../sim/tools/adapters/playground/expe
 import { readExperiment } from '../../../sim/app/cli/tools/live/play-scenario.ts';
 import { renderPlay } from '../../../sim/tools/play/write-page.ts';
 import { readPackageVersion } from '../../../sim/engine/package.ts';
-import { renderHtmlReport } from '../../../sim/engine/html-report.ts';
+import { renderHtmlReport } from '../../../sim/runner/html-report.ts';
 import { load, parse } from '../../../sim/inputs/load.ts';
 import { NO_CHROMIUM, launchChromium } from '../../../bench/shared/chromium.ts';
 import { Opener } from '../../../bench/shared/opened.ts';

@@ -3,7 +3,7 @@ import { type Channel, connect } from 'amqplib';
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { rehearse } from '../../../sim/tools/serve/rehearse.ts';
-import type { ScenarioRun } from '../../../sim/engine/scenario-run.ts';
+import type { ScenarioRun } from '../../../sim/output/scenario-run.ts';
 
 const FAILURE = `
 name: cluster

@@ -2,11 +2,11 @@
 import { rmSync } from 'node:fs';
 import { onTestFinished } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
-import type { ScenarioRun } from '../../../sim/engine/scenario-run.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import type { LiveCluster } from '../../../sim/tools/serve/live-cluster.ts';
 import { replayRecording } from '../../../sim/tools/serve/replay.ts';
 import { ServedCluster } from '../../../sim/tools/serve/served-cluster.ts';
+import type { ScenarioRun } from '../../../sim/output/scenario-run.ts';
 
 export interface Served {
   readonly cluster: LiveCluster;

@@ -4,9 +4,9 @@
  */
 import type { Workload } from '../../../scenario/workload-model.ts';
 import type { Attribution } from '../../result/chain.ts';
-import type { CauseSummary, RunResult } from '../../result/result.ts';
+import type { CauseSummary, AnalysedResult } from '../../result/result.ts';
 import {
-  type WaitCause,
+  type MeasuredWaitCause,
   type PeriodInSeconds,
   listWaitCauses,
   listWaitingWorkloads,
@@ -23,7 +23,7 @@ import { findWorkloadName } from '../../result/client-names.ts';
 /** A problem that a result attributes to steps of `chaos`. */
 export interface BlameClaim {
   /** The entry of the result; null for a problem that only the headline has. */
-  readonly entry: CauseSummary | WaitCause | null;
+  readonly entry: CauseSummary | MeasuredWaitCause | null;
   readonly isOfHeadline: boolean;
   /** The lines of the steps that the records lead to. */
   readonly lines: readonly number[];
@@ -33,12 +33,12 @@ export interface BlameClaim {
   readonly measureAlike: ProblemMeasure;
 }
 
-export type ProblemMeasure = (result: RunResult) => number;
+export type ProblemMeasure = (result: AnalysedResult) => number;
 
 /** The claims about the headline, the worst cause and the worst wait cause. */
-export function listClaims(result: RunResult, workloads: readonly Workload[]): readonly BlameClaim[] {
-  const { answer, causes } = result;
-  const { chain } = answer;
+export function listClaims(result: AnalysedResult, workloads: readonly Workload[]): readonly BlameClaim[] {
+  const { diagnosis, causes } = result;
+  const { chain } = diagnosis;
   const ofHeadline = findHeadlineEntry(result);
   const entries = new Set([
     ...(chain ? [ofHeadline] : []),
@@ -55,23 +55,23 @@ export function listClaims(result: RunResult, workloads: readonly Workload[]): r
 /**
  * The wait cause or the cause that the headline is about; null if it is about jobs for which the ledger has no cause.
  */
-export function findHeadlineEntry(result: RunResult): BlameClaim['entry'] {
-  const { answer, causes } = result;
-  const { waitCause, groups = [], fails_workload: failsWorkload } = answer.lead ?? {};
+export function findHeadlineEntry(result: AnalysedResult): BlameClaim['entry'] {
+  const { diagnosis, causes } = result;
+  const { waitCause, groups = [], fails_workload: failsWorkload } = diagnosis.lead ?? {};
   if (waitCause !== undefined) return listWaitCauses(result)[waitCause]!;
   // The damage of one workload has no entry, because a cause counts the messages of all services.
   if (failsWorkload) return null;
-  if (answer.chain?.column !== undefined || !groups.every(({ reason }) => DECIDED_BY_LEDGER.has(reason)))
+  if (diagnosis.chain?.column !== undefined || !groups.every(({ reason }) => DECIDED_BY_LEDGER.has(reason)))
     return null;
-  return causes.find(({ hazard, rule }) => hazard === answer.hazard && rule === answer.rule) ?? null;
+  return causes.find(({ hazard, rule }) => hazard === diagnosis.hazard && rule === diagnosis.rule) ?? null;
 }
 
 function chooseMeasures(
   entry: BlameClaim['entry'],
-  original: RunResult,
+  original: AnalysedResult,
   workloads: readonly Workload[],
 ): Pick<BlameClaim, 'measure' | 'measureAlike'> {
-  const { lead, chain } = original.answer;
+  const { lead, chain } = original.diagnosis;
   const { groups = [], fails_workload: failsWorkload } = lead ?? {};
   const isInScope = ({ queue, publishers }: JobGroup): boolean =>
     !failsWorkload ||
@@ -97,9 +97,9 @@ function chooseMeasures(
   // A blocked publisher goes on writing to its socket, so unsent messages are not a measure of an alarm.
   const isBlocked =
     entry === findHeadlineEntry(original) &&
-    findProblemLink(original.answer.chain?.links ?? [])?.kind === 'alarm_set';
+    findProblemLink(original.diagnosis.chain?.links ?? [])?.kind === 'alarm_set';
   if (entry.kind === 'not_published' && entry.messages > 0 && !isBlocked) {
-    const countPublished = ({ by_workload: byWorkload }: RunResult): number =>
+    const countPublished = ({ by_workload: byWorkload }: AnalysedResult): number =>
       listWaitingWorkloads(entry).reduce((sum, name) => sum + (byWorkload[name]?.published ?? 0), 0);
     const measure: ProblemMeasure = (result) =>
       entry.messages + countPublished(original) - countPublished(result);
@@ -117,7 +117,7 @@ function chooseMeasures(
 /**
  * When the clients of a wait cause stop, if they do during it. A wait that goes on afterwards holds up no further work.
  */
-function findStop(waitCause: WaitCause, workloads: readonly Workload[]): number | null {
+function findStop(waitCause: MeasuredWaitCause, workloads: readonly Workload[]): number | null {
   const clients = listWaitingWorkloads(waitCause);
   const stopsUs = workloads
     .filter(({ name }) => clients.includes(name))
@@ -137,13 +137,13 @@ const measureOutage: ProblemMeasure = ({ scorecard }) => scorecard.outage.second
 const countRedeliveries: ProblemMeasure = ({ messages }) => messages.redelivered;
 
 function measureJobs(isMeant: (group: JobGroup) => boolean): Pick<BlameClaim, 'measure' | 'measureAlike'> {
-  const measure = ({ work }: RunResult): number =>
+  const measure = ({ work }: AnalysedResult): number =>
     work.groups.filter(isMeant).reduce((sum, { jobs }) => sum + jobs, 0);
   return { measure, measureAlike: measure };
 }
 
 export function countMessages(
-  { causes }: RunResult,
+  { causes }: AnalysedResult,
   like: CauseSummary,
   isMeant: (cause: CauseSummary) => boolean,
 ): number {
@@ -154,15 +154,15 @@ export function countMessages(
     .reduce((sum, { confirmed, messages }) => sum + (isOfConfirmed ? confirmed : messages), 0);
 }
 
-const WAITS: ReadonlySet<WaitCause['kind']> = new Set(['not_consumed', 'not_published', 'long_wait']);
-const SPLITS: ReadonlySet<WaitCause['kind']> = new Set(['cluster_split', 'partitioned']);
-const PARTS_OF_CLUSTER: ReadonlySet<WaitCause['kind']> = new Set(['queue_down', 'node_down']);
+const WAITS: ReadonlySet<MeasuredWaitCause['kind']> = new Set(['not_consumed', 'not_published', 'long_wait']);
+const SPLITS: ReadonlySet<MeasuredWaitCause['kind']> = new Set(['cluster_split', 'partitioned']);
+const PARTS_OF_CLUSTER: ReadonlySet<MeasuredWaitCause['kind']> = new Set(['queue_down', 'node_down']);
 
 /**
  * Measures a wait cause in another run: 1 if it is a state at the end that the run has too, and for a wait, the seconds
  * of the longest one within the period.
  */
-function measureWait(result: RunResult, like: WaitCause, period: PeriodInSeconds): number {
+function measureWait(result: AnalysedResult, like: MeasuredWaitCause, period: PeriodInSeconds): number {
   const { waits, duration } = result;
   const waitCauses = listWaitCauses(result);
   const names = new Set(listConcerned(like));
@@ -171,7 +171,7 @@ function measureWait(result: RunResult, like: WaitCause, period: PeriodInSeconds
     // The outage of a whole cluster is reported instead of the outages of its queues and nodes.
     const isIncluded =
       PARTS_OF_CLUSTER.has(like.kind) && waitCauses.some(({ kind }) => kind === 'cluster_down');
-    const isAlike = ({ kind }: WaitCause): boolean =>
+    const isAlike = ({ kind }: MeasuredWaitCause): boolean =>
       kind === like.kind || (SPLITS.has(kind) && SPLITS.has(like.kind));
     return Number(isIncluded || related.some(isAlike));
   }

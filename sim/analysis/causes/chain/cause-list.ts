@@ -44,6 +44,8 @@ export interface RecordedCause {
   readonly queues: readonly string[];
   /** The clients that published the first messages of the cause, or the clients that had to wait. */
   readonly publishers: readonly string[];
+  /** If this entry joins the same cause in many queues, the entries that it stands for. */
+  readonly parts?: readonly RecordedCause[];
 }
 
 /** A cause as the user reads it. */
@@ -54,7 +56,6 @@ export interface DescribedCause extends RecordedCause {
   readonly plainSentence: string;
   /** The cause alone, without numbers, references and full stop: `Autoheal restarted rabbit1`. */
   readonly text: string;
-  /** If this entry joins the same cause in many queues, the entries that it stands for. */
   readonly parts?: readonly DescribedCause[];
 }
 
@@ -90,6 +91,15 @@ export function traceCauses(
   const rankAs = ({ effect }: RecordedCause): HeadlineKind =>
     effect === 'unconfirmed_lost' && areRefused ? 'refused' : effect;
   return causes.toSorted((a, b) => compareKinds(rankAs(a), rankAs(b)));
+}
+
+export function toRecordedCause({
+  basis: _basis,
+  explanation: _explanation,
+  parts,
+  ...cause
+}: TracedCause): RecordedCause {
+  return { ...cause, ...(parts && { parts: parts.map(toRecordedCause) }) };
 }
 
 /** The cause of these shares, the largest first. They differ only in their queues. */

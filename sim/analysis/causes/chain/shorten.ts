@@ -81,7 +81,7 @@ export function listCauseLinks<Link extends LinkFacts>(
 }
 
 /** True if the chain begins with a fault, or with something that the workload and the settings explain. */
-export function isRooted({ links }: Chain<LinkFacts>): boolean {
+export function isRooted({ links }: Chain<LinkFacts, unknown>): boolean {
   return links.some(({ fault, origin }) => fault !== undefined || origin === true);
 }
 

@@ -39,10 +39,10 @@ export function withholdTimers(chain: TracedChain): TracedChain {
 }
 
 /** Moves the timers that ended a part of a wait from `timers` to `settings`, so that "Why" cites them. */
-export function citeTimers<Link extends LinkFacts>(
-  chain: Chain<Link>,
+export function citeTimers<Link extends LinkFacts, Text>(
+  chain: Chain<Link, Text>,
   problems: readonly { readonly parts?: readonly EndedPart[] }[],
-): Chain<Link> {
+): Chain<Link, Text> {
   const parts = problems.flatMap((problem) => problem.parts ?? []);
   if (parts.length === 0) return chain;
   const paths = parts.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));
@@ -51,7 +51,7 @@ export function citeTimers<Link extends LinkFacts>(
 
 /** Leaves a `nodedown` out of "Why" if something else ended the wait. */
 function omitIdleDetection<Link extends LinkFacts>(
-  { links, wait_ended: ended }: Chain<Link>,
+  { links, wait_ended: ended }: Chain<Link, unknown>,
   parts: readonly EndedPart[],
 ): readonly Link[] {
   const hasMattered =

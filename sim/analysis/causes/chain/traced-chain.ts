@@ -23,7 +23,7 @@ export interface TracedLink extends LinkFacts {
   readonly statement: LinkStatement;
 }
 
-export type TracedChain = Chain<TracedLink>;
+export type TracedChain = Chain<TracedLink, never>;
 
 /** Equal for statements that say the same, at whatever time. */
 export function identifyLinkStatement(statement: LinkStatement): string {

@@ -118,7 +118,10 @@ function describeLateness(subscribers: readonly MeasuredSubscriber[]): ServiceNo
 }
 
 /** If an expectation on a service's latency has failed, its long lateness is substantial whatever has caused it. */
-export function weighLateness(graph: ServiceGraph, checks: readonly CheckedExpectation[]): ServiceGraph {
+export function weighLateness(
+  graph: ServiceGraph,
+  checks: readonly Pick<CheckedExpectation, 'held' | 'path'>[],
+): ServiceGraph {
   const failed = checks.filter(
     ({ held, path }) => !held && String(path.at(-1)).startsWith('end_to_end_latency'),
   );
@@ -134,7 +137,10 @@ export function weighLateness(graph: ServiceGraph, checks: readonly CheckedExpec
 }
 
 /** A check of one workload concerns it and its direct subscribers, and a check of one queue its consumers. */
-function concerns({ path }: CheckedExpectation, { workloads, sources }: ServiceNode): boolean {
+function concerns(
+  { path }: Pick<CheckedExpectation, 'held' | 'path'>,
+  { workloads, sources }: ServiceNode,
+): boolean {
   const name = String(path.at(-2));
   if (path.at(-3) === 'queues') return sources.some(({ queues }) => queues.includes(name));
   if (path.at(-3) !== 'workloads') return true;

@@ -48,6 +48,20 @@ export interface WaitCauseFindings {
   readonly withoutBroker?: readonly string[];
 }
 
+export function toMeasuredWaitCause(found: FoundWaitCause): MeasuredWaitCause {
+  const {
+    statement: _statement,
+    reason: _reason,
+    courses: _courses,
+    statesCrash: _statesCrash,
+    isAfterStop: _isAfterStop,
+    isLoop: _isLoop,
+    withoutBroker: _withoutBroker,
+    ...waitCause
+  } = found;
+  return waitCause;
+}
+
 /** Asks each finder in turn, and leaves out a finding that an earlier one explains. */
 export function findWaitCauses(facts: WaitFacts): readonly CauseDraft[] {
   // If a limit ended the run early, nobody has observed its final state.

@@ -20,7 +20,7 @@ import {
   SEARCH_FIELDS,
   SET_FIELDS,
 } from '../require-fields.ts';
-import type { FeatureOptions } from '../../../runs/runner.ts';
+import type { FeatureOptions } from '../../../runner/runner.ts';
 import { createClusterReader, type FindRequest } from '../../../tools/rules/cluster/searched-cluster.ts';
 import { warnOfUnknownOptions } from '../../../inputs/check-arguments.ts';
 

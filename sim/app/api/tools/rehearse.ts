@@ -5,7 +5,7 @@ import {
   type RehearseOptions,
 } from '../../../tools/serve/rehearse.ts';
 import { type LibraryRun, toLibraryRun } from '../library-run.ts';
-import type { RunWithHistory } from '../../../engine/scenario-run.ts';
+import type { RunWithHistory } from '../../../output/scenario-run.ts';
 
 /**
  * Runs a cluster while `application` runs, and returns what became of the application's messages. `scenario` is a

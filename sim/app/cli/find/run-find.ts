@@ -1,6 +1,6 @@
 /** The command `watership find`, and `watership merge` for the shards of a search. */
 import path from 'node:path';
-import type { BrokenRun, FeatureOptions } from '../../../runs/runner.ts';
+import type { BrokenRun, FeatureOptions } from '../../../runner/runner.ts';
 import { describeInterruptedSearch, describeSearch } from '../../../commands/find/document.ts';
 import { find, findInShard, type InternalFindResult, runSearch } from '../../../commands/find/find.ts';
 import type { FindingFile } from '../../../commands/find/search.ts';

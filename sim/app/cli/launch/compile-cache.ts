@@ -1,7 +1,7 @@
 /** Lets Node.js 22.8 and later keep the compiled program. A starter has to import this before the program. */
 import module from 'node:module';
 import process from 'node:process';
-import { openCachePart } from '../../../runs/cache-folder.ts';
+import { openCachePart } from '../../../runner/cache-folder.ts';
 
 const { enableCompileCache } = module as { readonly enableCompileCache?: (folder: string) => unknown };
 

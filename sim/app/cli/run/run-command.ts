@@ -19,12 +19,8 @@ import { writePatch } from './patch.ts';
 import { writePicture } from './picture.ts';
 import { type RunCommandOptions, readRunOptions } from './run-options.ts';
 import { RunPrinter } from './run-printer.ts';
-import { replaceResult } from '../../../commands/run/known-answers.ts';
 
 type OutputFiles = Partial<Record<'report' | 'trace' | 'picture' | 'patch', OutputFile | null>>;
-
-const EARLY_REPORT =
-  'This report was written before the search for a fix ended. Reload it when the command has finished, or run the command again if it was interrupted.';
 
 export async function runCommand(given: ParsedArguments, context: CommandContext): Promise<ExitCode> {
   const options = readRunOptions(given);
@@ -80,12 +76,9 @@ export function runOnce(options: RunCommandOptions, context: CommandContext): Pr
         if (!report || report.isStream || run.report === null || !hasMoreToTry(set.plan.scenario, run))
           return;
         // The report is there while fixes are tested, and is written again with the fix.
-        const { renderHtmlReport } = await import('../../../engine/html-report.ts');
-        const { answer } = run.result;
-        const early = replaceResult(run, {
-          ...run.result,
-          answer: { ...answer, caveats: [EARLY_REPORT, ...answer.caveats] },
-        });
+        const { renderHtmlReport } = await import('../../../runner/html-report.ts');
+        const { describeRun } = await import('../../../output/describe-run.ts');
+        const early = describeRun(run, { isSearching: true });
         report.write(await renderHtmlReport(early, rerun(set, run.result.seed), options.reportForm));
         report.commit();
         files.report = open(report.path, 'result');

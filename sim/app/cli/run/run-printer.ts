@@ -5,14 +5,17 @@ import { describePassedCheck } from '../../../commands/run/documents/pass.ts';
 import { toPrintable } from '../../../output/words/printable.ts';
 import { flatten, group, paragraph, pointToMore } from '../../../output/document/blocks.ts';
 import { describeOtherLengths } from '../../../output/document/first-screen.ts';
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
-import type { BrokenRun } from '../../../runs/runner.ts';
+import type { BrokenRun } from '../../../runner/runner.ts';
 import {
   describeAcceptingLines,
   formatFailure,
   omitRepetitions,
 } from '../../../commands/run/documents/failures.ts';
-import { describeRun, describeRunHead, describeRunRecovery } from '../../../commands/run/documents/run.ts';
+import {
+  buildRunDocument,
+  describeRunHead,
+  describeRunRecovery,
+} from '../../../commands/run/documents/run.ts';
 import { describeRunbook } from '../../../commands/run/documents/runbook.ts';
 import {
   describeRunInShort,
@@ -27,7 +30,6 @@ import { SeedSet } from '../../../commands/run/seed-set.ts';
 import { listKeyedSetNames } from '../../../commands/run/set-names.ts';
 import { rulesHook } from '../../shared/rules-hook.ts';
 import { WorstRuns } from '../../../commands/run/worst-runs.ts';
-import { addWrittenFaultCaveat } from '../../../commands/run/written-fault-caveat.ts';
 import { printScenarioError, type ScenarioError } from '../../../scenario/problem.ts';
 import type { CommandContext } from '../command.ts';
 import { describeDefect } from '../../shared/errors.ts';
@@ -43,6 +45,9 @@ import {
 } from './long-run-notice.ts';
 import { formatCommand, type RunCommandOptions } from './run-options.ts';
 import { writeResult } from '../../../output/document/json/write-result.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import { describeRun } from '../../../output/describe-run.ts';
+import { describeWrittenFault } from '../../../runs/fault-lengths.ts';
 
 export class RunPrinter {
   /** For the progress line, by the name of the scenario. */
@@ -162,10 +167,7 @@ export class RunPrinter {
   }
 
   private omitRepeatedGuesses(set: SeedSet, run: ScenarioRun): ScenarioRun {
-    const { result } = run;
-    return this.repeatsGuesses(set)
-      ? { ...run, result: { ...result, answer: { ...result.answer, assumed: [] } } }
-      : run;
+    return this.repeatsGuesses(set) ? describeRun(run, { omitsAssumed: true }) : run;
   }
 
   /** Prints the answer of the seeds, so that the user can read it while other fault lengths are tried. */
@@ -238,14 +240,18 @@ export class RunPrinter {
         ),
       );
     else if (form === null || !this.plan.isComparison) this.printRun(set, run);
-    else this.printRun(set, { ...run, result: addWrittenFaultCaveat(run.result, set.plan.scenario) });
+    else
+      this.printRun(
+        set,
+        describeRun(run, { writtenFault: { fault: describeWrittenFault(set.plan.scenario) } }),
+      );
   }
 
   private printRun(set: SeedSet, run: ScenarioRun): void {
     const { scenario: about, failures, seed } = run.result;
     const { report, patch, picture, trace, quiet } = this.options;
     const isOnlyRun = this.plan.total === 1 && !quiet;
-    const document = describeRun(this.omitRepeatedGuesses(set, run), {
+    const document = buildRunDocument(this.omitRepeatedGuesses(set, run), {
       file: set.plan.file,
       rerun: this.plan.rerun(set, seed),
       setFailures: set.setFailures(),

@@ -19,13 +19,13 @@ import {
 import { describeExposedQueues, describeQueuesAtRisk } from '../../../output/document/queue-risks.ts';
 import { describeResources } from '../../../output/document/resources.ts';
 import { listLimits } from '../../../output/document/run-notes.ts';
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
-import { formatCell } from '../../../runs/plan.ts';
+import { formatCell } from '../../../runner/plan.ts';
 import { DEFAULT_VERSION } from '../../../catalog/versions/versions.ts';
 import { describeCommands } from './command-output.ts';
 import { stateProblems } from '../../../output/words/problem-words.ts';
 import { formatCause } from '../../../output/words/why-lines.ts';
 import { findPublisherWords } from '../../../output/words/vocabulary.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 const PROBLEM_CAUSES_MAX = 40;
 const CAUSES_MAX = 6;

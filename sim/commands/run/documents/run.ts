@@ -18,7 +18,6 @@ import type { Document } from '../../../output/document/document.ts';
 import { describeWorseRun, pointToNext } from '../../../output/document/first-screen.ts';
 import { describeRecovery, describeRunbook } from '../../../output/document/recovery.ts';
 import { describeConclusion, describeIncident } from '../../../output/document/run-answer.ts';
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
 import {
   announceFailure,
   describeNotJudged,
@@ -27,6 +26,7 @@ import {
   omitRepetitions,
 } from './failures.ts';
 import { describeRunDetails, type RunSetting } from './run-details.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 export interface RunDocumentOptions extends RunSetting {
   /** `Next` is printed later, once the files are written. */
@@ -66,7 +66,7 @@ export function describeRunRecovery(plan: RecoveryPlan | undefined, { nodes }: R
   return plan && describeRecovery(shortenTexts(plan, Object.keys(nodes)));
 }
 
-export function describeRun(run: ScenarioRun, options: RunDocumentOptions): Document {
+export function buildRunDocument(run: ScenarioRun, options: RunDocumentOptions): Document {
   const { file, rerun, setFailures, notJudged, writesFiles, omitsHead = false } = options;
   const { result } = run;
   const answer = shortenTexts(result.answer, Object.keys(result.nodes));

@@ -19,7 +19,7 @@ import { describeIncident } from '../../../output/document/run-answer.ts';
 import { describeRunNotes } from '../../../output/document/run-notes.ts';
 import { measureText } from '../../../output/document/terminal/lines.ts';
 import { markOutcome } from '../../../output/document/tone.ts';
-import { formatCell } from '../../../runs/plan.ts';
+import { formatCell } from '../../../runner/plan.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { availabilityMetrics, messageMetrics } from '../../../scenario/results.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';

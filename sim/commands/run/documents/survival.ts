@@ -7,7 +7,7 @@ import {
   section,
   tint,
 } from '../../../output/document/blocks.ts';
-import { formatCell } from '../../../runs/plan.ts';
+import { formatCell } from '../../../runner/plan.ts';
 import { announceRisks, describeGrid, abridgeRisks, formatSurvived } from '../../survival/index.ts';
 import type { SeedSet } from '../seed-set.ts';
 import { announceFailure, FAILURES_MAX } from './failures.ts';

@@ -1,6 +1,6 @@
 /** The map of a matrix as a file. */
 import type { SweepRequest } from '../plan.ts';
-import type { BrokenRun, FeatureOptions } from '../../../runs/runner.ts';
+import type { BrokenRun, FeatureOptions } from '../../../runner/runner.ts';
 import { loadFile } from '../../../scenario/load.ts';
 import { toReaderOptions } from '../../../inputs/load-options.ts';
 

@@ -1,9 +1,9 @@
 /** Makes the runs of a map. They decide no exit code. */
-import type { PlannedSet } from '../../../runs/plan.ts';
+import type { PlannedSet } from '../../../runner/plan.ts';
 import type { LengthColumn } from '../../../analysis/result/length-map.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
 import { weighStake } from '../../../analysis/sweep/measures.ts';
-import type { Rounds } from '../../../runs/rounds.ts';
+import type { Rounds } from '../../../runner/rounds.ts';
 import { lightenTraffic, stageLength } from './stage-length.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { tryIfValid, toRereadOptions, formatChange } from '../../../fixes/edits/change.ts';

@@ -2,7 +2,7 @@
 import type { Answer } from '../../../analysis/result/answer.ts';
 import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
 import { list } from '../../../output/words/phrases.ts';
-import { formatCellValues } from '../../../runs/plan.ts';
+import { formatCellValues } from '../../../runner/plan.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { applyAdvice } from '../apply-advice.ts';

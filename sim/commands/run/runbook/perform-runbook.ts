@@ -7,13 +7,13 @@ import { buildManualStep } from '../../../scenario/reading/manual-step.ts';
 import type { ChaosRow } from '../../../scenario/chaos/row-model.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { ScenarioError, type Problem } from '../../../scenario/problem.ts';
-import { readPackageVersion } from '../../../engine/package.ts';
 import { OpenRun } from '../../../engine/run-to-verdict.ts';
 import { AwaitedPods, awaitsReadiness } from './awaited-pods.ts';
 import type { RunbookCommand } from './read-runbook.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { StepReport } from '../../../world/records/step-report.ts';
 import { requireHeap } from '../../../engine/heap-check.ts';
+import { readDataOnly } from '../../../engine/run-reader.ts';
 
 export interface Performed {
   readonly command: RunbookCommand;
@@ -49,7 +49,7 @@ export async function performRunbook(
   { seed, checkpoint, place }: PerformOptions,
 ): Promise<readonly Performed[]> {
   requireHeap(scenario);
-  const { experiment, history } = new OpenRun(readPackageVersion(), scenario, { seed });
+  const { experiment, history } = new OpenRun(readDataOnly, scenario, { seed });
   const { journal } = experiment.simulation;
   const pods = new AwaitedPods(scenario, history.pods);
   // A pod may be gone and back between two looks at the history, which has only the present state of a pod.

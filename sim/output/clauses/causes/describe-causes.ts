@@ -15,19 +15,20 @@ import {
   type DescribedCause,
   traceCauses,
   type CauseAcrossQueues,
+  toRecordedCause,
 } from '../../../analysis/causes/chain/cause-list.ts';
 import { describeWaitReason } from '../describe-wait-cause.ts';
 import { SECOND_US } from '../../../time.ts';
 import { getVocabulary } from '../../words/vocabulary.ts';
 
-export function describeCause({
-  basis,
-  explanation: _explanation,
-  parts,
-  ...cause
-}: TracedCause): DescribedCause {
+export function describeCause(cause: TracedCause): DescribedCause {
+  const { basis, parts } = cause;
   const texts = 'statement' in basis ? describeCauseOfWait(basis) : describeCauseOfGroup(basis);
-  return { ...cause, ...texts, ...(parts && { parts: parts.map(describeCause) }) };
+  return {
+    ...toRecordedCause({ ...cause, parts: undefined }),
+    ...texts,
+    ...(parts && { parts: parts.map(describeCause) }),
+  } as DescribedCause;
 }
 
 export function listCauseSentences(...facts: Parameters<typeof traceCauses>): string[] {

@@ -1,5 +1,4 @@
 /** The grid of `survives` with the faults of `audit`. A fault that both commands try is the same run in both. */
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
 import { type AuditCell, type AuditScope, selectAuditCells } from '../../../faults/selections/audit-cells.ts';
 import { judgeCellRun, removeFaults, SurvivalGrid } from '../../../commands/survival/index.ts';
 import { type Change, tryIfValid } from '../../../fixes/edits/change.ts';
@@ -10,6 +9,7 @@ import { type QueueSample, sampleQueues } from '../../../fixes/large-clusters/sa
 import type { Scenario } from '../../../scenario/model.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
 import { type AuditedRun, describeCellRun } from './cell-damage.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 export class AuditGrid {
   /** The first one has no fault. */

@@ -10,13 +10,13 @@ import {
 import { listLongestWaits, pickLongest } from '../../../analysis/result/waits.ts';
 import { findEnding, type Scorecard, type ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
 import { listCauses, selectColumn } from '../../../analysis/problems/problem.ts';
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
 import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { JudgedCellRun } from '../../../commands/survival/index.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import type { UnavoidableHazardName } from '../../../scenario/results.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 export interface AuditedRun {
   /** Why the run shows nothing; null if it does. */

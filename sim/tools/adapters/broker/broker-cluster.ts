@@ -4,7 +4,6 @@ import { Priority } from '../../../kernel/virtual-clock.ts';
 import { fail } from '../../../kernel/invariant.ts';
 import type { BasicMessage, FieldTable } from '../../../rabbitmq/broker/amqp/basic-message.ts';
 import { countDropped } from '../../../analysis/result/counts.ts';
-import type { ScenarioRun } from '../../../engine/scenario-run.ts';
 import { OpenRun } from '../../../engine/run-to-verdict.ts';
 import { createProblem, ScenarioError } from '../../../scenario/problem.ts';
 import { buildManualStep } from '../../../scenario/reading/manual-step.ts';
@@ -23,6 +22,8 @@ import { type NodeStatistics, StatisticsReader } from './node-statistics.ts';
 import { readRecentHistory, type RecentHistory } from './recent-history.ts';
 import { SimulatedNode } from './simulated-node.ts';
 import { requireHeap } from '../../../engine/heap-check.ts';
+import type { ScenarioRun, RunWithHistory } from '../../../output/scenario-run.ts';
+import { createNarrator } from '../../../output/narrate-run.ts';
 
 interface StartOptions {
   /** The version of the package, which reports show. */
@@ -43,7 +44,10 @@ export type Replayer = (start: ClusterStarter) => BrokerCluster;
 /** Forms a cluster, with the scenario's workloads and faults on its clock. Throws ScenarioError if it cannot form. */
 export function startCluster(scenario: Scenario, { version, ...options }: StartOptions): BrokerCluster {
   requireHeap(scenario);
-  return new BrokerCluster(scenario, new OpenRun(version, scenario, { ...options, hasOutsideInputs: true }));
+  return new BrokerCluster(
+    scenario,
+    new OpenRun(createNarrator(version), scenario, { ...options, hasOutsideInputs: true }),
+  );
 }
 
 /** The messages of all clients since the start. */
@@ -67,7 +71,7 @@ export class BrokerCluster {
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly run: OpenRun,
+    private readonly run: OpenRun<RunWithHistory>,
   ) {
     const { world, links } = run.experiment;
     links.addClient(CLIENTS_HOST);
@@ -218,7 +222,10 @@ export class BrokerCluster {
     return this.run.close((onJournal) => {
       const copy = replay(
         (scenario, { version, ...options }) =>
-          new BrokerCluster(scenario, new OpenRun(version, scenario, { ...options, onJournal })),
+          new BrokerCluster(
+            scenario,
+            new OpenRun(createNarrator(version), scenario, { ...options, onJournal }),
+          ),
       );
       return copy.run.experiment.finish();
     });

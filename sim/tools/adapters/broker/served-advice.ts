@@ -1,12 +1,12 @@
 /** The advice after a served run, which cannot be repeated: real clients and steps by hand are not in its scenario. */
 import { addRemedies } from '../../../fixes/with-remedies.ts';
-import { simulate } from '../../../engine/simulate.ts';
+import { simulate } from '../../../runner/simulate.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { suggestUntested } from '../../../fixes/advice/suggest-untested.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import type { Advice } from '../../../analysis/result/answer.ts';
-import type { ScenarioRun } from '../../../runs/engine-types.ts';
 import type { Scenario } from '../../../scenario/model.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 /** Largest scenario that is simulated again for its advice. */
 const EVENTS_MAX = 1_000_000;

@@ -1,7 +1,7 @@
 /** Measures how fast consumers work through a backlog. */
 import { acked, worked } from '../../../world/records/messages.ts';
-import { defineProbe } from '../../../runs/probe.ts';
-import { measureAll, type Rounds } from '../../../runs/rounds.ts';
+import { defineProbe } from '../../../runner/probe.ts';
+import { measureAll, type Rounds } from '../../../runner/rounds.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { openEndlessRun } from './endless-run.ts';
 import { SECOND_US } from '../../../time.ts';

@@ -3,11 +3,13 @@ import { DropClock } from '../../../analysis/facts/messages/drop-clock.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import type { RecordedProblem } from '../../../analysis/problems/problem.ts';
 import { collectInSteps, type Collection } from '../../../engine/metrics/collect.ts';
-import { readPackageVersion } from '../../../engine/package.ts';
 import type { SimulateOptions } from '../../../engine/scenario-run.ts';
 import { OpenRun } from '../../../engine/run-to-verdict.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { requireHeap } from '../../../engine/heap-check.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import { createNarrator } from '../../../output/narrate-run.ts';
+import { readPackageVersion } from '../../../engine/package.ts';
 
 export interface ClosedRun {
   readonly result: RunResult;
@@ -17,13 +19,13 @@ export interface ClosedRun {
 
 /** A run whose nodes are scraped at an interval. Scrapes do not change the run, and it is never fast-forwarded. */
 export class MonitoredRun {
-  private readonly run: OpenRun;
+  private readonly run: OpenRun<ScenarioRun>;
   private dropClock: DropClock | undefined;
 
   /** Forms the cluster. Throws ScenarioError if it cannot form. */
   constructor(scenario: Scenario, options: Pick<SimulateOptions, 'seed' | 'onProgress'>) {
     requireHeap(scenario);
-    this.run = new OpenRun(readPackageVersion(), scenario, {
+    this.run = new OpenRun(createNarrator(readPackageVersion()), scenario, {
       ...options,
       countsMetrics: true,
       onJournal: (journal) => {

@@ -1,10 +1,10 @@
 /** When each node of a run was up, and why it did not boot. */
 import type { BootFailure } from '../../../analysis/facts/cluster/node-history.ts';
 import type { Span } from '../../../analysis/facts/cluster/spans.ts';
-import type { RunWithHistory, ScenarioRun } from '../../../engine/scenario-run.ts';
-import { ENGINE } from '../../../runs/engine-key.ts';
-import type { ProbeContext } from '../../../runs/probe.ts';
+import { ENGINE } from '../../../runner/engine-key.ts';
+import type { ProbeContext } from '../../../runner/probe.ts';
 import type { Scenario } from '../../../scenario/model.ts';
+import type { RunWithHistory, ScenarioRun } from '../../../output/scenario-run.ts';
 
 /** A period that lasts to the end of the run has the end `Infinity`. */
 export interface NodeUptime {

@@ -20,6 +20,8 @@ import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
+import type { Narration } from '../../../output/single-run/narration.ts';
+import { buildRunAnswer } from '../../../output/describe-run.ts';
 
 /** A step of `chaos`, with its place in the file and its time. */
 export interface ChaosStep {
@@ -65,6 +67,7 @@ export interface PlayedDetails extends LiveDetails {
 interface PlayedRunData {
   readonly experiment: PlayExperiment;
   readonly run: TriedRun;
+  readonly narration: Narration;
   readonly report: RunReport;
   /** Runs a changed scenario with the seed of this run. */
   readonly runVariant: ScenarioRunner['run'];
@@ -103,7 +106,7 @@ export class PlayedRun {
    * in between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
    */
   startFixSearch(): () => string | null {
-    const { experiment, run, report, runVariant } = this.kept;
+    const { experiment, run, narration, report, runVariant } = this.kept;
     const runner: ScenarioRunner = {
       read: (reading) => loadAllCells(experiment, toOverrides(reading)),
       run: runVariant,
@@ -114,7 +117,13 @@ export class PlayedRun {
       const step = search.next();
       if (step.done !== true) return null;
       return drawReasons(
-        { ...report, result: { ...report.result, answer: step.value } },
+        {
+          ...report,
+          result: {
+            ...report.result,
+            answer: buildRunAnswer(run.result.diagnosis, narration, { search: step.value }),
+          },
+        },
         isChanged(experiment),
       );
     };

@@ -1,7 +1,6 @@
 /** Runs the experiments of a playground in this thread, which may be the worker of a page. */
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { runToVerdict } from '../../../engine/run-to-verdict.ts';
-import type { RunWithHistory } from '../../../engine/scenario-run.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import type { Override } from '../../../scenario/settings/overrides.ts';
 import type { CheckedExpectation } from '../../../analysis/result/checked-expectation.ts';
@@ -10,6 +9,8 @@ import { removeAllExpectations, removeExpectations } from './stale-expectations.
 import { PlayedRun } from './played-run.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { type RunView, drawRunView } from '../../../../reports/sketch/run-view.ts';
+import type { RunWithHistory } from '../../../output/scenario-run.ts';
+import { createNarrator } from '../../../output/narrate-run.ts';
 
 /** Runs experiments. Each method throws ScenarioError with the problems of a text that cannot be run. */
 export class PlayRunner {
@@ -22,10 +23,11 @@ export class PlayRunner {
   /** Runs the experiment, and keeps what is needed to draw the run and to search for a fix. */
   run(experiment: PlayExperiment): PlayedRun {
     const scenario = loadChosenCell(experiment);
-    const { result, causes, problems, events, report } = this.simulate(scenario, experiment, true);
+    const { result, narration, causes, problems, events, report } = this.simulate(scenario, experiment, true);
     return new PlayedRun(scenario, {
       experiment,
       run: { result, causes, problems, events },
+      narration,
       report: report!(''),
       runVariant: (variant, seed = result.seed) => this.simulate(variant, { ...experiment, seed }, false),
     });
@@ -75,7 +77,7 @@ export class PlayRunner {
 
   private simulate(scenario: Scenario, experiment: PlayExperiment, forReport: boolean): RunWithHistory {
     const { onProgress } = this;
-    return runToVerdict(this.version, scenario, {
+    return runToVerdict(createNarrator(this.version), scenario, {
       forReport,
       isSketch: true,
       isChanged: isChanged(experiment),

@@ -1,6 +1,6 @@
 /** Evaluates the team's alert rules during the failure of each proof. */
-import type { AsyncFeature } from '../../../runs/rounds.ts';
-import type { Session } from '../../../runs/runner.ts';
+import type { AsyncFeature } from '../../../runner/rounds.ts';
+import type { Session } from '../../../runner/runner.ts';
 import { readText } from '../../../inputs/text-file.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';

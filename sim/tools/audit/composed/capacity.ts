@@ -1,5 +1,5 @@
 /** Asks `capacity` whether the cluster holds an outage of its consumers. */
-import type { Rounds } from '../../../runs/rounds.ts';
+import type { Rounds } from '../../../runner/rounds.ts';
 import type { Finding } from '../../../analysis/result/finding.ts';
 import { formatCounted } from '../../../output/words/phrases.ts';
 import { listCapacityFindings } from '../../capacity/index.ts';

@@ -1,5 +1,5 @@
 /** Makes the next release series the target of a cluster, so that the rules for upgrades apply. */
-import type { Session } from '../../../runs/runner.ts';
+import type { Session } from '../../../runner/runner.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import { findNextSeries } from '../../../catalog/versions/upgrade-path.ts';
 import { capitalise } from '../../../output/words/phrases.ts';

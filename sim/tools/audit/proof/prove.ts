@@ -1,6 +1,6 @@
 /** Turns risks into findings: proven if a trial succeeds, and observed otherwise. */
-import type { JobEnd } from '../../../runs/job.ts';
-import type { Rounds } from '../../../runs/rounds.ts';
+import type { JobEnd } from '../../../runner/job.ts';
+import type { Rounds } from '../../../runner/rounds.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';

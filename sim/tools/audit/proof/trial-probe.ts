@@ -1,5 +1,5 @@
 /** Runs a trial: the failure first, and the fix only if the failure has an impact. */
-import { defineProbe } from '../../../runs/probe.ts';
+import { defineProbe } from '../../../runner/probe.ts';
 import type { Change } from '../../../fixes/edits/change.ts';
 import { testGivenFix } from '../../../fixes/given-fix.ts';
 import { type Cost, isFixed, measureCost, showsCost, type TrialMeasure } from '../../rules/index.ts';

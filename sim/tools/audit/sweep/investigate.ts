@@ -2,20 +2,20 @@
 import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { AuditGrid } from '../../adapters/audit/audit-grid.ts';
 import type { CellDamage } from '../../adapters/audit/cell-damage.ts';
-import { type Rounds, runAll } from '../../../runs/rounds.ts';
+import { type Rounds, runAll } from '../../../runner/rounds.ts';
 import { answerWithRemedies } from '../../../fixes/remedy-probe.ts';
 import { formatDraft, setKeys } from '../../../fixes/edits/draft.ts';
 import { reread, toScenarioData } from '../../../fixes/edits/reread.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import type { Advice } from '../../../analysis/result/answer.ts';
-import type { ScenarioRun } from '../../../engine/scenario-run.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { type Cost, measureCost, type Risk, type TrialMeasure } from '../../rules/index.ts';
 import type { Allowance } from '../allowance.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
 import { isDescribed } from './setup.ts';
 import type { Unforeseen } from './unexplained.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 const MEASURES: Partial<Record<CellDamage['kind'], TrialMeasure>> = {
   confirmed_lost: 'confirmed_lost',

@@ -2,7 +2,7 @@
 import { adviseOnHazard } from '../../../output/words/unavoidable-hazards.ts';
 import type { AuditGrid } from '../../adapters/audit/audit-grid.ts';
 import type { CellDamage } from '../../adapters/audit/cell-damage.ts';
-import type { Rounds } from '../../../runs/rounds.ts';
+import type { Rounds } from '../../../runner/rounds.ts';
 import { isHazardId } from '../../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { formatNounWithNames } from '../../../output/words/phrases.ts';

@@ -1,9 +1,9 @@
 /** Writes a run or a cluster in the format of another tool. Output is streamed, so long runs need no more memory. */
 import { listOutcomes, watchRun } from '../../adapters/events/watch-run.ts';
-import { defineProbe, type ProbeContext } from '../../../runs/probe.ts';
+import { defineProbe, type ProbeContext } from '../../../runner/probe.ts';
 import { exportMap } from '../../../commands/run/map/export-map.ts';
-import { type FeatureOptions, runFeature } from '../../../runs/runner.ts';
-import { measureAll } from '../../../runs/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../../runner/runner.ts';
+import { measureAll } from '../../../runner/rounds.ts';
 import { planFault } from '../../../commands/run/plan-fault.ts';
 import { readScenario } from '../../../inputs/scenario-files.ts';
 import type { SetOptions } from '../../../inputs/load-options.ts';

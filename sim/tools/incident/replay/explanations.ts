@@ -9,7 +9,7 @@ import {
   type IncidentReplayOptions,
 } from './replay.ts';
 import type { ReplayScenario } from './write-scenario.ts';
-import type { Rounds } from '../../../runs/rounds.ts';
+import type { Rounds } from '../../../runner/rounds.ts';
 
 /** An explanation as scenarios, with different beginnings of its faults, the likeliest first. */
 type Beginnings = readonly ReplayScenario[];

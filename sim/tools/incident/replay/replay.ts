@@ -1,7 +1,7 @@
 /**
  * Runs an incident again in the simulator, finds the runs that reproduce the logs, and says what became of messages.
  */
-import { type Rounds, runAll } from '../../../runs/rounds.ts';
+import { type Rounds, runAll } from '../../../runner/rounds.ts';
 import { loadText } from '../../../scenario/load.ts';
 import { answerWithRemedies } from '../../../fixes/remedy-probe.ts';
 import { planAssumedRecovery } from '../../../fixes/recovery/assumed-recovery.ts';

@@ -5,7 +5,6 @@ import { setTimeout } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { AMQP_PORT } from '../../../rabbitmq/broker/amqp/methods.ts';
 import { MQTT_PORT } from '../../adapters/broker/node-connection.ts';
-import type { ScenarioRun } from '../../../engine/scenario-run.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { usesMqtt } from '../../../scenario/protocol-support.ts';
 import { LiveCluster } from '../live-cluster.ts';
@@ -19,6 +18,7 @@ import { SimulatedSocket } from './simulated-socket.ts';
 import { type SocketAddress, replaceFor, restoreFor, runWithin } from './surroundings.ts';
 import { type NodeTimer, VirtualTimers } from './timers.ts';
 import { findCallingProcess, type VirtualProcess } from './virtual-process.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 export interface VirtualOptions {
   /** The version of the package. */

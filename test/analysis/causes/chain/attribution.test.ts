@@ -1,14 +1,18 @@
 // Promise: where the records lead to no fault, reruns say which step the impact needs, or that it needs none.
 import { expect, test } from 'vitest';
-import { findMainCause, formatMainCause } from '../../../../sim/output/words/main-cause.ts';
+import { formatMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { Chain } from '../../../../sim/analysis/result/chain.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
-import { listSuspects } from '../../../../sim/output/single-run/attribution.ts';
+import { listSuspects } from '../../../../sim/analysis/diagnosis/attribution.ts';
 import { formatWhy } from '../../../../sim/output/words/why-lines.ts';
 import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
 import { checkBlame } from '../../../../bench/checker/check-blame.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
+import { describeRun } from '../../../../sim/output/describe-run.ts';
+import type { FoundChain } from '../../../../sim/analysis/result/diagnosis.ts';
+import { fillInChain } from '../../../../sim/output/single-run/fill-in-texts.ts';
 
 const load = (text: string) => loadText('shop.yaml', `name: shop\n${text}`)[0]!;
 
@@ -17,7 +21,7 @@ function confirm(text: string, events?: number): RunResult {
   const run = simulate(scenario);
   const rounds = confirmBlame(scenario, { ...run, events: events ?? run.events });
   for (let step = rounds.next(); ; step = rounds.next()) {
-    if (step.done === true) return step.value.result;
+    if (step.done === true) return describeRun(run, { blame: step.value }).result;
     for (const [nth, rerun] of step.value.scenarios.entries()) step.value.onRun(nth, simulate(rerun));
   }
 }
@@ -90,9 +94,9 @@ chaos:
 });
 
 test('without reruns, a broken chain says only what is known', () => {
-  const broken: Chain = { links: [], complete: false, confirmed: false };
+  const broken: FoundChain = { links: [], complete: false, confirmed: false };
   const { faults } = simulate(load(writeScenario('', BYSTANDER)));
-  expect(formatWhy(listSuspects(broken, faults!))).toBe('No record shows the cause.');
+  expect(formatWhy(fillInChain([], listSuspects(broken, faults!)))).toBe('No record shows the cause.');
   expect(listSuspects(broken, faults!).attribution?.cause).toBe('unknown');
   expect(listSuspects(broken, []).attribution?.cause).toBe('setup');
 });

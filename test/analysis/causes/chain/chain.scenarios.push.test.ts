@@ -5,9 +5,11 @@ import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
 import { confirmBlame } from '../../../../sim/runs/confirm-blame.ts';
 import type { Override } from '../../../../sim/scenario/settings/overrides.ts';
-import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
+import { assignBlame } from '../../../../sim/analysis/diagnosis/assign-blame.ts';
 import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import type { FoundChain } from '../../../../sim/analysis/result/diagnosis.ts';
+import { describeRun } from '../../../../sim/output/describe-run.ts';
 
 function load(text: string, ...overrides: readonly Override[]) {
   return loadText('ops/shop.yaml', `name: shop\n${text}`, { overrides })[0]!;
@@ -19,14 +21,15 @@ function findChain(text: string, ...overrides: readonly Override[]): Chain {
 
 function confirmChain(text: string): Chain {
   const scenario = load(text);
-  const rounds = confirmBlame(scenario, simulate(scenario));
+  const run = simulate(scenario);
+  const rounds = confirmBlame(scenario, run);
   for (let step = rounds.next(); ; step = rounds.next()) {
-    if (step.done === true) return step.value.result.answer.chain!;
+    if (step.done === true) return describeRun(run, { blame: step.value }).result.answer.chain!;
     for (const [nth, rerun] of step.value.scenarios.entries()) step.value.onRun(nth, simulate(rerun));
   }
 }
 
-const listKinds = ({ links }: Chain) => links.filter(({ key }) => key).map(({ kind }) => kind);
+const listKinds = ({ links }: Chain | FoundChain) => links.filter(({ key }) => key).map(({ kind }) => kind);
 const listFaults = ({ links }: Chain) => links.flatMap(({ key, fault }) => (key && fault?.line) || []);
 const listTimers = ({ links }: Chain) => links.flatMap(({ timers = [] }) => timers);
 const listSettings = ({ links }: Chain) => links.flatMap(({ settings }) => settings);
@@ -133,7 +136,7 @@ chaos:
         const hasFreeze = chaos.some(({ action }) => action.verb === 'freeze');
         step.value.onRun(nth, hasFreeze || !isNeededWith(seed) ? run : healthy);
       }
-    return step.value.result.answer.chain!;
+    return describeRun(run, { blame: step.value }).result.answer.chain!;
   }
 
   test('add no fault that the records do not lead to, if the impact goes without it only by chance', () => {
@@ -160,12 +163,12 @@ chaos:
 test('what followed from a cleared fault stays in "Why" only if it recurs without the fault', () => {
   const scenario = load(slowReconnect);
   const { result, faults = [] } = simulate(scenario);
-  const chain = result.answer.chain!;
+  const chain = result.diagnosis.chain!;
   const [, closed, reconnected] = listKinds(chain);
   const cleared = new Map(listClaims(result, scenario.workloads).map((claim) => [claim, []]));
-  const listKept = (links: Chain['links']) => {
+  const listKept = (links: FoundChain['links']) => {
     const evidence = { confirmed: true, findChainWithout: () => ({ ...chain, links }) };
-    return listKinds(assignBlame(result, faults, cleared, evidence).answer.chain!);
+    return listKinds(assignBlame(result, faults, cleared, evidence).diagnosis.chain!);
   };
   expect(listKept(chain.links)).toEqual([closed, reconnected]);
   expect(listKept(chain.links.filter(({ kind }) => kind !== closed))).toEqual([reconnected]);

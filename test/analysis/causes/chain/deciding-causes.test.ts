@@ -1,11 +1,11 @@
 // Promise: "Why" leads from the fault to the headline's figure, and a caveat names what the model leaves out.
 import { describe, expect, test } from 'vitest';
 import { listDividedWaits } from '../../../../bench/laws/long-waits.ts';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
 import { KNOWN_BUGS } from '../../../../sim/catalog/versions/known-bugs.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const run = (text: string, version = '3.13', nodes = 'a, b, c'): RunResult =>
   simulate(loadText('case.yaml', `name: case\nrabbitmq: "${version}"\nnodes: [${nodes}]${text}`)[0]!).result;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { Answer } from '../../../../sim/analysis/result/answer.ts';
 
 import { AnswerTrial } from '../../../../bench/laws/trial.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 interface Incident {
   readonly nodes?: string;

@@ -1,12 +1,13 @@
 // Promise: "Why" names what began a harm, and not what merely happened while it lasted.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
-import { assignBlame } from '../../../../sim/output/single-run/assign-blame.ts';
+import { assignBlame } from '../../../../sim/analysis/diagnosis/assign-blame.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
+import { describeRun } from '../../../../sim/output/describe-run.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case\nnodes: [mq1, mq2, mq3]${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;
@@ -69,10 +70,12 @@ workloads: [{ name: web, publish: { routing_key: jobs, via: mq1, rate: 2/s, stop
 chaos:
   - { at: 5s, kill: mq1, for: 25s }
   - { at: 29s, fill_disk: mq2, for: 25s }`);
-  const { result, faults = [] } = simulate(scenario);
+  const run = simulate(scenario);
+  const { result, faults = [] } = run;
   expect(findProblemLink(result.answer.chain!.links)!.time).toBeLessThan(29);
   const needed = new Map(listClaims(result, scenario.workloads).map((claim) => [claim, [7]]));
-  const blamed = assignBlame(result, faults, needed, { confirmed: true, findChainWithout: () => undefined });
+  const blame = assignBlame(result, faults, needed, { confirmed: true, findChainWithout: () => undefined });
+  const blamed = describeRun(run, { blame }).result;
   const cause = findCause(blamed, 'outage');
   expect(cause.faults.map(({ line }) => line)).toEqual([7]);
   expect(findProblemLink(blamed.answer.chain!.links)!.time).toBeGreaterThanOrEqual(29);

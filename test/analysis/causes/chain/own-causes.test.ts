@@ -1,11 +1,11 @@
 // Promise: a figure gets the cause of its own clients, in the state that they were in, and hides no subscriber.
 import { describe, expect, test } from 'vitest';
 import { listMainCauses } from '../../../../bench/checker/main-causes.ts';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { explainDeliveryCounts } from '../../../../sim/output/words/delivery-counts.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const run = (text: string): RunResult =>
   simulate(loadText('case.yaml', `name: case\nrabbitmq: "3.10"${text}`)[0]!).result;

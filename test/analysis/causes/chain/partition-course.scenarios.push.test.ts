@@ -3,9 +3,9 @@ import { drawTextbookCase } from '../../../../bench/textbook/draw.ts';
 import { checkWhy } from '../../../../bench/textbook/score.ts';
 import { checkSettled } from '../../../../bench/laws/settled.ts';
 import { AnswerTrial } from '../../../../bench/laws/trial.ts';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { loadText, simulate } from '../../../simulation.ts';
 import { listHeadlines } from '../../problem-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const run = (text: string) => simulate(loadText('orders.yaml', `name: orders\n${text}`)[0]!).result;
 

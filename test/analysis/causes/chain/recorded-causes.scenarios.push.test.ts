@@ -1,12 +1,12 @@
 // Promise: "Why" states what the records show, without reruns, and gives each column of the scorecard its own cause.
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { findProblemLink } from '../../../../sim/analysis/causes/chain/shorten.ts';
 import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const load = (text: string) => loadText('case.yaml', `name: case${text}`)[0]!;
 const run = (text: string): RunResult => simulate(load(text)).result;

@@ -1,10 +1,10 @@
 // Promise: each line of "Why" is true of the run, and the chain begins with every fault that the impact needed.
 import { describe, expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../../sim/analysis/result/scorecard-columns.ts';
 import { compileHandler } from '../../../../sim/scenario/files/compile-handler.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const run = (text: string): RunResult => simulate(loadText('case.yaml', `name: case${text}`)[0]!).result;
 const listLinks = ({ answer }: RunResult) => answer.chain!.links.filter(({ key }) => key);

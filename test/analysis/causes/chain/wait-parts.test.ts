@@ -1,12 +1,12 @@
 /** Promise: a long wait is shown in consecutive parts, each with what ended it, from records alone. */
 import { describe, expect, test } from 'vitest';
 import { type DividedWait, listDividedWaits } from '../../../../bench/laws/long-waits.ts';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { describeWaitParts } from '../../../../sim/output/words/wait-lines.ts';
 import { describeWhy } from '../../../../sim/output/document/why.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 const findWait = (result: RunResult, workload: string): DividedWait =>
   listDividedWaits(result).find(({ workloads }) => workloads.includes(workload))!;

@@ -2,12 +2,12 @@
 import { describe, expect, test } from 'vitest';
 import { checkAnswer } from '../../../../bench/checker/check.ts';
 import { RunRecording } from '../../../../bench/checker/recording.ts';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { describeOutcome } from '../../../../sim/output/document/run-answer.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
 import { loadText } from '../../../simulation.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 /** The answer, which the checker has verified, its key links, and its first screen on one line. */
 function explain(text: string) {

@@ -1,9 +1,9 @@
 /** Promise: a wait lasts as long as a client waited, and has no cause that the records do not tie to it. */
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { listLongestWaits } from '../../../../sim/analysis/result/waits.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 test.each([1, 2])(
   '%i publishers do not wait for the confirms of a channel that the broker closed',

@@ -4,10 +4,10 @@
  */
 import { describe, expect, test } from 'vitest';
 import { findFix } from '../../../../sim/app/shared/find-fix.ts';
-import type { ScenarioRun } from '../../../../sim/engine/scenario-run.ts';
 import { parse } from '../../../../sim/inputs/load.ts';
 import { simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import type { ScenarioRun } from '../../../../sim/output/scenario-run.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';
 const orders = 'queues: [{ name: orders, type: quorum }]\n';

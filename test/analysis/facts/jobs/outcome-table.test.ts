@@ -1,9 +1,9 @@
 // The table of outcomes judges each subscriber alone, and the answer selects from it.
 import { expect, test } from 'vitest';
-import { findMainCause } from '../../../../sim/output/words/main-cause.ts';
 import { formatOutcomeLine } from '../../../../sim/output/words/outcome-csv.ts';
 import { loadFile, loadText, simulate } from '../../../simulation.ts';
 import { listCauses } from '../../problem-causes.ts';
+import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
 
 function tabulate(text: string, release = '4.2') {
   const { result, outcomes } = simulate(

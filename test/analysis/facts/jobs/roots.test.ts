@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { runToVerdict } from '../../../../sim/engine/run-to-verdict.ts';
 import { loadText } from '../../../simulation.ts';
 import { run } from './run-jobs.ts';
+import { createNarrator } from '../../../../sim/output/narrate-run.ts';
 
 function writeChain({ clerk = '', clerks = 1, stop = '11s', post = '', more = '' }): string {
   return `nodes: [oak]
@@ -18,7 +19,8 @@ ${more || 'bindings: [{ source: billed, destination: bills }]'}`;
 
 function listRows(text: string) {
   const rows = [
-    ...runToVerdict('', loadText('roots.yaml', `name: roots\nrabbitmq: "4.1"\n${text}`)[0]!).outcomes,
+    ...runToVerdict(createNarrator(''), loadText('roots.yaml', `name: roots\nrabbitmq: "4.1"\n${text}`)[0]!)
+      .outcomes,
   ];
   return (consumer: string) => rows.filter(({ consumers }) => consumers.includes(consumer));
 }

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { runToVerdict } from '../../../../sim/engine/run-to-verdict.ts';
 import { loadText } from '../../../simulation.ts';
+import { createNarrator } from '../../../../sim/output/narrate-run.ts';
 
 const FORWARD = `module.exports = () => ({ publish: [{ routingKey: 'bills' }] })`;
 
@@ -24,7 +25,7 @@ workloads:
   - { name: books, consume: { queue: bills } }
 chaos: [${chaos}]`;
   const { result } = runToVerdict(
-    '',
+    createNarrator(''),
     loadText('module.yaml', text, { handlers: { 'forward.js': FORWARD } })[0]!,
   );
   const { may_have_missed_more, may_have_repeated_more, inherited } = result.services!.nodes.find(

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { watership } from '../../../../sim/app/cli/watership.ts';
-import type { Simulate } from '../../../../sim/runs/engine-types.ts';
+import type { Simulate } from '../../../../sim/runner/engine-types.ts';
 import type { TestReport } from '../../../../sim/commands/test/report.ts';
 import { simulate } from '../../../simulation.ts';
 import { engine, inFolder, perform, terminalTo } from '../captured.ts';

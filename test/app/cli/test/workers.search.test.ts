@@ -1,8 +1,8 @@
 // The number of workers only changes the durations in the output.
 import { describe, expect, test } from 'vitest';
 import { watership } from '../../../../sim/app/cli/watership.ts';
-import { type WorkerReply, toErrorReply, type WorkerRequest } from '../../../../sim/runs/job.ts';
-import type { StartWorker } from '../../../../sim/runs/worker.ts';
+import { type WorkerReply, toErrorReply, type WorkerRequest } from '../../../../sim/runner/job.ts';
+import type { StartWorker } from '../../../../sim/runner/worker.ts';
 import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { perform, terminalTo } from '../captured.ts';
 import { byName, scenario } from './setting.ts';

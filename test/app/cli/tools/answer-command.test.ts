@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { createAnswer } from '../../../../sim/output/words/create-answer.ts';
 import { defineAnswerCommand } from '../../../../sim/app/cli/answer-command.ts';
-import { runAll } from '../../../../sim/runs/rounds.ts';
-import { type FeatureOptions, runFeature } from '../../../../sim/runs/runner.ts';
+import { runAll } from '../../../../sim/runner/rounds.ts';
+import { type FeatureOptions, runFeature } from '../../../../sim/runner/runner.ts';
 import { type ClusterRequest, readCluster } from '../../../../sim/tools/readers/read-cluster.ts';
 import { engine, fileWith, scenarioText, terminalTo } from '../captured.ts';
 

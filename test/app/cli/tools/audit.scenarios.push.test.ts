@@ -4,7 +4,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { audit } from '../../../../sim/tools/audit/audit.ts';
 import type { AuditData } from '../../../../sim/tools/audit/audit-data.ts';
-import { getDefaultHost } from '../../../../sim/runs/host.ts';
+import { getDefaultHost } from '../../../../sim/runner/host.ts';
 import { fileWith, inFolder, perform } from '../captured.ts';
 
 const deploy = inFolder('deploy');

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../../sim/scenario/model.ts';
 import { inFolder, perform } from '../captured.ts';
 import { totalQueue, type HistoryOperation } from './total-queue.ts';
 import { watchRun } from '../../../../sim/tools/adapters/events/watch-run.ts';
-import { ENGINE } from '../../../../sim/runs/engine-key.ts';
+import { ENGINE } from '../../../../sim/runner/engine-key.ts';
 import { loadFile, loadText, simulate } from '../../../simulation.ts';
 
 const scenarios = path.join(import.meta.dirname, '../../../../scenarios');

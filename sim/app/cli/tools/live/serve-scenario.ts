@@ -23,7 +23,6 @@ import { ServedCluster } from '../../../../tools/serve/served-cluster.ts';
 import { watchWaits } from '../../../../tools/serve/waiting-clients.ts';
 import { toPrintable } from '../../../../output/words/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
-import type { ScenarioRun } from '../../../../runs/engine-types.ts';
 import { ExitCode, Interrupted, UsageError } from '../../../shared/errors.ts';
 import {
   readAnswerForm,
@@ -34,12 +33,12 @@ import {
   readWholeNumber,
 } from '../../options.ts';
 import { type OutputFile, guardOutputs } from '../../../shared/output-file.ts';
-import { type PlannedSet, planRuns } from '../../../../runs/plan.ts';
+import { type PlannedSet, planRuns } from '../../../../runner/plan.ts';
 import { listInputFiles, loadFiles } from '../../../../inputs/scenario-files.ts';
 import { group, paragraph } from '../../../../output/document/blocks.ts';
 import { formatFailure } from '../../../../commands/run/documents/failures.ts';
 import { pointToNext } from '../../../../output/document/first-screen.ts';
-import { describeRun } from '../../../../commands/run/documents/run.ts';
+import { buildRunDocument } from '../../../../commands/run/documents/run.ts';
 import { describeSet, formatTotals } from '../../../../commands/run/documents/sets.ts';
 import { SeedSet } from '../../../../commands/run/seed-set.ts';
 import type { Terminal } from '../../terminal.ts';
@@ -49,6 +48,7 @@ import { formatNounWithNames } from '../../../../output/words/phrases.ts';
 import process from 'node:process';
 import { spawn } from 'cross-spawn';
 import { writeResult } from '../../../../output/document/json/write-result.ts';
+import type { ScenarioRun } from '../../../../output/scenario-run.ts';
 
 const seedsMax = 10_000;
 const speedMax = 1_000;
@@ -138,7 +138,7 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
     const { scenario: about, answer, failures } = run.result;
     const setting = { file: served.file, rerun: again, setFailures: [], notJudged: [] };
     const nextCommand = again && `${again} --report report.html`;
-    const document = describeRun(run, { ...setting, writesFiles: report !== null, nextCommand });
+    const document = buildRunDocument(run, { ...setting, writesFiles: report !== null, nextCommand });
     const note = code !== 0 && group(paragraph(`Your command exited with code ${code}.`));
     const sheet = { about, answer, failures: failures.map(formatFailure) };
     print(
@@ -147,7 +147,7 @@ export async function serve(given: ParsedArguments, { terminal }: CommandContext
       terminal,
     );
     if (report !== null) {
-      const { renderHtmlReport } = await import('../../../../engine/html-report.ts');
+      const { renderHtmlReport } = await import('../../../../runner/html-report.ts');
       report.write(await renderHtmlReport(run, again, request.reportForm));
       report.commit();
       (request.json || request.form !== null ? printErr : printOut)(

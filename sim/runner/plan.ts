@@ -1,0 +1,81 @@
+/** Plans the runs of a command: each file, each cell of its matrix, each seed. */
+import type { Scalar } from '../analysis/result/result.ts';
+import { judgeSeeds } from '../analysis/checks/judge-seeds.ts';
+import { NOTHING_NAMED } from '../scenario/expect-model.ts';
+import type { FieldValue, Scenario } from '../scenario/model.ts';
+import { isRandom } from '../scenario/queries/randomness.ts';
+import { toPrintable } from '../output/words/printable.ts';
+import type { LoadedFile } from '../inputs/scenario-files.ts';
+import { maskSetting } from '../scenario/redaction/passwords.ts';
+import { listFaults } from '../runs/fault-lengths.ts';
+import type { ScenarioRun } from '../output/scenario-run.ts';
+
+/** Set of runs: one scenario (a cell of a matrix is one) with its seeds. Expectations on a set refer to these seeds. */
+export interface PlannedSet {
+  readonly file: string;
+  readonly scenario: Scenario;
+  readonly firstSeed: number;
+  readonly seeds: number;
+  /** `seeds` without those that a check adds for a fault or for chance. Each cell of `survives` has this many. */
+  readonly baseSeeds?: number;
+  /** For a cell of `survives`: gives a new run the verdict that it has in the grid. */
+  readonly rejudge?: (run: ScenarioRun) => ScenarioRun;
+}
+
+interface SeedsWanted {
+  /** First seed; null: the scenario's own. */
+  readonly seed: number | null;
+  /** Number of seeds; null: as many as the scenario says, and at least `seedsLeast`. */
+  readonly seeds: number | null;
+  readonly seedsLeast?: number;
+}
+
+/** One seed is one timing of a fault or one draw of anything random, and cannot decide `sometimes`. */
+const SEVERAL_SEEDS = 5;
+
+export function planRuns(
+  files: readonly LoadedFile[],
+  { seed, seeds, seedsLeast = 1 }: SeedsWanted,
+): readonly PlannedSet[] {
+  return files.flatMap((loaded) =>
+    'error' in loaded
+      ? []
+      : loaded.scenarios.map((scenario) => ({
+          file: loaded.file,
+          scenario,
+          firstSeed: seed ?? scenario.seed,
+          seeds: seeds ?? Math.max(seedsLeast, seed === null ? (scenario.seeds ?? 1) : 1),
+        })),
+  );
+}
+
+/** The runs of `test`, `verify` and the matchers. Grids and varied faults have many runs, so they keep `baseSeeds`. */
+export function planChecks(files: readonly LoadedFile[], wanted: SeedsWanted): readonly PlannedSet[] {
+  return planRuns(files, wanted).map((plan) => {
+    // Without `expect`, a check passes only if nothing goes wrong.
+    const scenario = plan.scenario.expect ? plan.scenario : { ...plan.scenario, expect: NOTHING_NAMED };
+    const needsSeeds =
+      listFaults(scenario).length > 0 || isRandom(scenario) || judgeSeeds(scenario.expect, []).length > 0;
+    const usual = needsSeeds ? SEVERAL_SEEDS : 1;
+    return { ...plan, scenario, seeds: wanted.seeds ?? scenario.seeds ?? usual, baseSeeds: plan.seeds };
+  });
+}
+
+/** Returns the values of a matrix cell as in results. Lists and maps become JSON. */
+export function formatCellValues(matrix: Scenario['matrix']): Readonly<Record<string, Scalar>> {
+  return Object.fromEntries(
+    Object.entries(maskSetting('matrix', matrix)).map(([path, value]) => [
+      path,
+      typeof value === 'object' && value !== null ? JSON.stringify(value) : value,
+    ]),
+  );
+}
+
+/** Formats a matrix cell for people: `key=value key=value`; empty without a matrix. */
+export function formatCell(matrix: { readonly [path: string]: FieldValue }): string {
+  return Object.entries(maskSetting('matrix', matrix))
+    .map(([path, value]) =>
+      toPrintable(`${path}=${typeof value === 'string' ? value : JSON.stringify(value)}`),
+    )
+    .join(' ');
+}
