@@ -1,5 +1,5 @@
 /** The state of the brokers that each kind of cause asserts, as a question to a running model. */
-import type { ReasonKind } from '../../../sim/analysis/causes/evidence/reason-statement.ts';
+import type { ReasonKind } from '../../../sim/analysis/causes/evidence/reasons/reason-table.ts';
 import type { CauseKind } from '../../checker/witness-table.ts';
 import type { StateSheet } from './read-model.ts';
 
@@ -57,8 +57,8 @@ const refusingServer: StateTest = (sheet, subjects) =>
 const partitioned = onAnyNode((sheet, node) => sheet.has(`partitions listed by ${node}`));
 const alarm = onAnyNode((sheet, node) => sheet.has(`alarms of ${node}`));
 
-/** Every reason of a stall. Null: it states an event or the state of a client, or the reader cannot see the state. */
-const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
+/** The other reasons for waits state an event, the state of a client, or a state that the reader cannot see. */
+const OF_REASONS: Readonly<Partial<Record<ReasonKind, StateTest>>> = {
   lostQuorum: quorumOutOfReach,
   noLeader,
   homeDown: noLeader,
@@ -98,33 +98,7 @@ const OF_REASONS: Readonly<Record<ReasonKind, StateTest | null>> = {
   refusesPublishes: outOfContact,
   targetUnavailable: leaderOutOfReach,
   linkBlocked: alarm,
-  waitedForOtherCluster: null,
-  lostSight: null,
-  registersElsewhere: null,
-  lettersInCircle: null,
-  lettersUnwanted: null,
-  lettersHeldUp: null,
-  foundedCluster: null,
-  commandLost: null,
-  waitsForOldLeader: null,
-  deletedOnOneSide: null,
-  appliesNothing: null,
-  bindingRemoved: null,
-  deliveriesLost: null,
-  unbound: null,
-  routeGone: null,
-  deletedUnderConsumer: null,
-  full: null,
-  deletedWriter: null,
-  onForgottenNode: null,
-  resendNeverConfirmed: null,
-  moved: null,
-  delaysOverdue: null,
-  delaysLost: null,
-  handoverGap: null,
   waitedForMetadata: outOfContact,
-  heldDeliveries: null,
-  slowDisk: null,
 };
 
 const OF_CAUSES: Readonly<Partial<Record<CauseKind, StateTest>>> = {
@@ -155,8 +129,6 @@ const OF_RECORDS: Readonly<Record<string, StateTest>> = {
 
 /** By the `kind` of a link, a damage or a delay. */
 export const STATE_TESTS: ReadonlyMap<string, StateTest> = new Map([
-  ...Object.entries({ ...OF_REASONS, ...OF_CAUSES }).flatMap(([kind, test]) =>
-    test ? [[`found_${kind}`, test] as const] : [],
-  ),
+  ...Object.entries({ ...OF_REASONS, ...OF_CAUSES }).map(([kind, test]) => [`found_${kind}`, test] as const),
   ...Object.entries(OF_RECORDS),
 ]);

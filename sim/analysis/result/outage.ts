@@ -1,4 +1,4 @@
-/** Delays in outboxes, and nodes that are away. Times are in seconds. Types only. */
+/** Delays in outboxes, and nodes that are away. Times are in seconds. */
 import type { OutageKind } from '../../world/records/cluster.ts';
 
 /** The longest time that a message spent in the outbox of a publisher before it was first sent. */
@@ -13,4 +13,9 @@ export interface NodeOutage {
   readonly node: string;
   /** `cut_off`: the node kept running on its side of a network partition. */
   readonly how: OutageKind | 'cut_off';
+}
+
+/** The nodes that need a restart. A paused or frozen node needs none. */
+export function listStoppedNodes(outages: readonly NodeOutage[]): readonly string[] {
+  return outages.flatMap(({ node, how }) => (how === 'paused' || how === 'frozen' ? [] : node));
 }

@@ -1,6 +1,7 @@
 /** Words an explanation from its source: as a reason that stands alone, or as the link that ends a chain. */
 import { SECOND_US } from '../../time.ts';
 import { formatBitRate } from '../../scenario/chaos/phrases.ts';
+import { describeLastingOutages } from '../words/outages.ts';
 import { chooseVerb, formatCounted, formatMoment, formatSeconds, formatSubject } from '../words/phrases.ts';
 import {
   type ExplanationRemark,
@@ -12,7 +13,7 @@ import {
 } from '../../analysis/causes/evidence/explanation-source.ts';
 import type { Explanation, Reason } from '../../analysis/causes/evidence/explanation.ts';
 import { nameHost } from './client-words.ts';
-import { describeLastingOutages, describeStatement } from './reason-texts.ts';
+import { describeStatement } from './reason-texts.ts';
 import { describeRecord } from './record-clauses.ts';
 import { describeCauseRow } from './causes/describe-row.ts';
 import { describeChainFinding } from './chain-finding-texts.ts';

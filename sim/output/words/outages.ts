@@ -1,7 +1,7 @@
 /** Outages of nodes in words. */
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
-import { formatSeconds } from './phrases.ts';
-import type { NodeOutage } from '../../analysis/result/outage.ts';
+import { chooseVerb, formatSeconds, list } from './phrases.ts';
+import { listStoppedNodes, type NodeOutage } from '../../analysis/result/outage.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
 
 const outageWords: { readonly [how in NodeOutage['how']]: string } = {
@@ -22,6 +22,14 @@ const outageWords: { readonly [how in NodeOutage['how']]: string } = {
 /** Such as `rabbit1 was killed`. */
 export function describeOutage({ node, how }: NodeOutage): string {
   return `${node} ${outageWords[how]}`;
+}
+
+/** Such as `rabbit1 was never restarted`, for a reader who knows of the outages. */
+export function describeLastingOutages(outages: readonly NodeOutage[]): string {
+  const stopped = listStoppedNodes(outages);
+  return stopped.length === 0
+    ? `${list(outages.map(({ node }) => node))} never resumed`
+    : `${list(stopped)} ${chooseVerb(stopped, 'was', 'were')} never restarted`;
 }
 
 export function formatOutage(outage: LongestOutage, formatLength = formatSeconds): string {

@@ -20,7 +20,7 @@ import { listOutageConditions } from './past-outages.ts';
 import { QueueObstacles } from '../waits/obstacles/queue-obstacles.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
 import { type Explanation, listRecords } from '../evidence/explanation.ts';
-import type { ReasonKind } from '../evidence/reason-statement.ts';
+import { waitReasons } from '../evidence/reasons/reason-table.ts';
 import { findRecords, listAncestors, nameLinkKind } from '../evidence/trace.ts';
 import type { Identity } from '../waits/obstacles/identity.ts';
 import { createCondition, listKeys } from './conclusions.ts';
@@ -28,13 +28,9 @@ import { explainSaturation, resolveReason } from '../waits/resolve-reason.ts';
 import { conclude, type ChainFinding } from '../evidence/chain-finding.ts';
 
 /** The reasons for which a confirm never comes, although the connection is healthy. */
-const NEVER_CONFIRMED: ReadonlySet<string> = new Set<ReasonKind>([
-  'commandLost',
-  'waitedForPeer',
-  'mirrorNeverConfirms',
-  'waitsForOldLeader',
-  'writerMoved',
-]);
+const NEVER_CONFIRMED: ReadonlySet<string> = new Set(
+  Object.entries(waitReasons).flatMap(([kind, row]) => (row.neverConfirms ? kind : [])),
+);
 
 /** A wait that ends within this time of a reconnection was ended by it. */
 const RESUMING_US = 1_000_000;

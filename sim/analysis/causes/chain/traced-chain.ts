@@ -10,7 +10,7 @@ import type { Explanation } from '../evidence/explanation.ts';
 import type { LinkFacts, Chain } from '../../result/chain.ts';
 import { nameKind } from '../evidence/trace.ts';
 import type { ExplanationSource } from '../evidence/explanation-source.ts';
-import { identifyStatement } from '../evidence/reason-citations.ts';
+import { identifyStatement } from '../evidence/reasons/reason-table.ts';
 
 export type LinkStatement =
   | { readonly type: 'step'; readonly step: StatedStep; readonly isStaging?: true }

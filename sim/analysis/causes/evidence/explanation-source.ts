@@ -3,7 +3,7 @@ import type { LinkSaturation } from '../../../world/records/link-saturation.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { NodeOutage } from '../../result/outage.ts';
 import type { ChainEvent } from './chain-event.ts';
-import type { ReasonStatement } from './reason-statement.ts';
+import { findStatedEvent, type ReasonStatement } from './reasons/reason-table.ts';
 import type { RecordReading } from './records/record-traits.ts';
 import type { FateCauseKind, CauseVariant } from './cause-kinds.ts';
 import type { CauseNames } from './cause-names.ts';
@@ -86,16 +86,12 @@ export type ExplanationRemark =
 export function listOutages(source: ExplanationSource): readonly NodeOutage[] {
   if (source.type === 'row') return source.outage === undefined ? [] : [source.outage];
   return source.type === 'statement' && source.statement.kind === 'notStarted'
-    ? source.statement.subjects[0]
+    ? source.statement.subjects.outages
     : [];
 }
 
 /** Finds the earlier event that the explanation mentions, apart from the outages that `listOutages` returns. */
 export function findCoveredEvent(source: ExplanationSource): ChainEvent | undefined {
-  if (source.type !== 'statement') return source.type === 'row' ? source.event : undefined;
-  const { kind, subjects } = source.statement;
-  if (kind === 'peerWasReset') return { kind: 'reset', node: subjects[1] };
-  if (kind === 'deletedOnOneSide') return { kind: 'deletion', queue: subjects[0] };
-  const route = kind === 'lettersUnwanted' || kind === 'lettersHeldUp' ? subjects[1] : null;
-  return route === null ? undefined : { kind: 'deletion', queue: route.queue.name };
+  if (source.type === 'statement') return findStatedEvent(source.statement);
+  return source.type === 'row' ? source.event : undefined;
 }

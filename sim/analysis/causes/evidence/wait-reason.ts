@@ -5,7 +5,7 @@ import type { History } from '../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../facts/cluster/record-log.ts';
 import type { ExplanationRemark, ObstacleSource } from './explanation-source.ts';
 import type { Reason } from './explanation.ts';
-import type { ReasonKind, ReasonStatement } from './reason-statement.ts';
+import { type ReasonStatement, waitReasons } from './reasons/reason-table.ts';
 import { findRecords, nameKind } from './trace.ts';
 
 /** The fields that it shares with its resolved form. */
@@ -42,8 +42,6 @@ export interface ReasonMoment {
   readonly because?: RecordNumber;
 }
 
-const UNAVAILABLE_QUEUE: ReadonlySet<ReasonKind> = new Set(['noLeader', 'homeDown', 'lostQuorum']);
-
 /** The reason with this statement, which follows from the fact `at` and from the records `further`. */
 export function createReason(
   history: History,
@@ -59,7 +57,7 @@ export function createReason(
     record: null,
     causes: findRecords(history, at.number ?? at.because, ...further),
     ...(shortage && { shortage }),
-    ...(UNAVAILABLE_QUEUE.has(statement.kind) && { isUnavailable: true }),
+    ...(waitReasons[statement.kind].isUnavailable && { isUnavailable: true }),
   };
 }
 
@@ -72,7 +70,7 @@ export function citeRecord(history: History, record: LoggedRecord, statement?: R
     timeUs: record.timeUs,
     record,
     ...(shortage && { shortage }),
-    ...(statement && UNAVAILABLE_QUEUE.has(statement.kind) && { isUnavailable: true }),
+    ...(statement && waitReasons[statement.kind].isUnavailable && { isUnavailable: true }),
   };
 }
 

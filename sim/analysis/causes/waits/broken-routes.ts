@@ -9,7 +9,7 @@ import { SECOND_US } from '../../../time.ts';
 import type { BrokenRoute, RouteFindings } from '../../facts/routes/judge-routes.ts';
 import { isEndlessOutage, listWaitingWorkloads } from '../../result/wait-cause.ts';
 import { findMissingRoute } from '../evidence/missing-route.ts';
-import { state } from '../evidence/reason-statement.ts';
+import { state } from '../evidence/reasons/reason-table.ts';
 import { createReason, type WaitReason, citeRecord } from '../evidence/wait-reason.ts';
 import { outlastsClients } from './client-endings.ts';
 import type { CauseDraft, WaitCauseDraft, WaitFacts } from './facts.ts';
@@ -72,7 +72,7 @@ function explainBrokenRoute(
   if (lost !== undefined) {
     const loss = history.records.get(lost.loss) ?? undefined;
     const missing = findMissingRoute(history, { ...lost, keys: [], queue, loss, timeUs: endUs });
-    const statement = state('routeGone', missing);
+    const statement = state('routeGone', { route: missing });
     // A node deletes its transient queues when it boots, so no record of that names the outage before.
     const gone = history.at(lost.loss);
     const outage =

@@ -16,7 +16,7 @@ import { getCauses, listEntryRecords } from '../evidence/explanation.ts';
 import type { TracedScenario } from '../evidence/traced-scenario.ts';
 import { findRecords } from '../evidence/trace.ts';
 import { citeCause, createReason, type WaitReason } from '../evidence/wait-reason.ts';
-import { state } from '../evidence/reason-statement.ts';
+import { state } from '../evidence/reasons/reason-table.ts';
 import type { QueueHistory } from '../../facts/cluster/queue-history.ts';
 import type { QueueUsers } from './obstacles/identity.ts';
 import { findQuorumLossUs, listLeadership } from '../../facts/cluster/states.ts';
@@ -44,10 +44,10 @@ export class ReasonsOfClients {
     const knownUs = queue.leaderships.size === 0 ? 0 : endUs;
     const parted = this.firstPartition();
     if (!queue.exists && parted !== null)
-      return createReason(this.history, state('deletedOnOneSide', name), queue.lastGone ?? parted);
+      return createReason(this.history, state('deletedOnOneSide', { queue: name }), queue.lastGone ?? parted);
     if (queue.type === 'classic' && (!queue.exists || queue.leader === null)) {
       const at = queue.lastGone ?? { timeUs: knownUs };
-      return createReason(this.history, state('recordWithoutProcess', name), at);
+      return createReason(this.history, state('recordWithoutProcess', { queue: name }), at);
     }
     // A leader without a majority still leads, so its queue has no record of an end.
     const memberLost = this.history.queues.lastMemberLost(queue);
@@ -89,7 +89,7 @@ export class ReasonsOfClients {
     const lost = outage
       ? { timeUs: outage.untilUs, number: outage.number }
       : this.history.peers.findLast(node);
-    const statement = isApart ? state('notRejoined', nodes, home) : state('lostSight', nodes, home);
+    const statement = isApart ? state('notRejoined', { nodes, home }) : state('lostSight', { nodes, home });
     // A restart alone keeps no node away. What separated it from the queue's node is the second cause.
     const separation = isApart ? this.history.peers.findLatest(node, home, outage?.fromUs ?? 0) : null;
     return createReason(
@@ -117,7 +117,9 @@ export class ReasonsOfClients {
           this.history.missingRoutes.listHeld(name),
           first?.timeUs ?? endUs,
         )
-      : createReason(this.history, state('lettersInCircle', name, cycle.queue), { timeUs: cycle.sinceUs });
+      : createReason(this.history, state('lettersInCircle', { queue: name, before: cycle.queue }), {
+          timeUs: cycle.sinceUs,
+        });
   }
 
   /** Since when and why this workload does not consume; null if it consumes or no reason is known. */
@@ -198,14 +200,14 @@ export class ReasonsOfClients {
     );
     return exists || gone === undefined || isDeclaredAgain
       ? null
-      : createReason(this.history, state('deletedUnderConsumer', name, gone.node), gone);
+      : createReason(this.history, state('deletedUnderConsumer', { queue: name, node: gone.node }), gone);
   }
 
   explainUnroutable(exchange: string, queue: string, timeUs: number): WaitReason {
-    return createReason(this.history, state('unbound', exchange, queue), { timeUs });
+    return createReason(this.history, state('unbound', { exchange, queue }), { timeUs });
   }
 
   explainMove(clients: readonly string[], move: DecisionMoment): WaitReason {
-    return createReason(this.history, state('moved', clients), move);
+    return createReason(this.history, state('moved', { clients }), move);
   }
 }

@@ -8,7 +8,7 @@ import {
   type ReasonMoment,
   type WaitReason,
 } from '../evidence/wait-reason.ts';
-import { type ReasonStatement, state } from '../evidence/reason-statement.ts';
+import { type ReasonStatement, state } from '../evidence/reasons/reason-table.ts';
 import type { OtherFact, OutageFact } from '../../facts/cluster/fact.ts';
 import type { History } from '../../facts/cluster/history.ts';
 import type { ObservedNodeState } from '../../../world/records/observation.ts';
@@ -84,14 +84,14 @@ export class ReasonsOfNodes {
     const histories = nodes.map((node) => this.history.node(node));
     const hanging = histories.find(({ hangsWith }) => hangsWith !== null);
     if (hanging !== undefined)
-      return this.reason(state('hangsInGlobal', hanging.name, hanging.hangsWith!), latest);
+      return this.reason(state('hangsInGlobal', { node: hanging.name, peer: hanging.hangsWith! }), latest);
     const paused = [...states].filter(([, state]) => state === 'paused').map(([node]) => node);
     if (paused.length === nodes.length) {
       const isPartial = histories.every(
         ({ partialPartitionUs, outage }) => partialPartitionUs >= (outage?.timeUs ?? 0),
       );
       return this.reason(
-        state('paused', paused, isPartial, this.scenario.partitionHandling.kind),
+        state('paused', { nodes: paused, isPartial, strategy: this.scenario.partitionHandling.kind }),
         latest,
         outages,
       );
@@ -101,14 +101,17 @@ export class ReasonsOfNodes {
       const unfit = histories.filter((each) => each.misfit?.rule === misfit.rule).map(({ name }) => name);
       const reset = misfit.rule === 'CLU-4' ? this.findPeerReset(unfit) : null;
       if (reset !== null)
-        return this.reason(state('peerWasReset', unfit[0]!, reset.node, misfit.reason), {
-          timeUs: latest.timeUs,
-          because: reset.because,
-        });
+        return this.reason(
+          state('peerWasReset', { node: unfit[0]!, peer: reset.node, failure: misfit.reason }),
+          {
+            timeUs: latest.timeUs,
+            because: reset.because,
+          },
+        );
       const statement =
         misfit.rule === 'CLU-4'
-          ? state('forgottenStarts', unfit[0]!, misfit.reason, false)
-          : state('unfit', unfit, misfit.reason, misfit.rule);
+          ? state('forgottenStarts', { node: unfit[0]!, failure: misfit.reason, isOnKhepri: false })
+          : state('unfit', { nodes: unfit, failure: misfit.reason, rule: misfit.rule });
       return this.reason(
         statement,
         misfit.rule === 'CLU-4' ? this.behindFailedBoot(unfit, outages, latest) : latest,
@@ -124,9 +127,10 @@ export class ReasonsOfNodes {
       return this.reason(statement, this.behindFailedBoot(tried, away, latest));
     }
     const stopped = outages.map(({ node }) => node);
-    if (outages.every(({ how }) => how === 'autoheal')) return this.reason(state('healing', stopped), latest);
+    if (outages.every(({ how }) => how === 'autoheal'))
+      return this.reason(state('healing', { nodes: stopped }), latest);
     const stops = outages.map(({ node, how }) => ({ node, how }));
-    return this.reason(state('notStarted', stops), latest, outages);
+    return this.reason(state('notStarted', { outages: stops }), latest, outages);
   }
 
   /**
@@ -185,9 +189,13 @@ export class ReasonsOfNodes {
     const forgotten = nodes.find((node) => this.history.forgetting([node]) !== null);
     const isOnKhepri = this.scenario.nodes[0]!.config.ignoresPartitions === true;
     const emptied = nodes.find((node) => this.hasLostDisk(node));
-    if (!isOnKhepri) return state('waitsForTables', named, failure, this.listLaterPeers(nodes));
-    if (forgotten !== undefined) return state('forgottenStarts', forgotten, failure, true);
-    return emptied === undefined ? state('tooFewStarted', named, failure) : state('emptiedStarts', emptied);
+    if (!isOnKhepri)
+      return state('waitsForTables', { nodes: named, failure, later: this.listLaterPeers(nodes) });
+    if (forgotten !== undefined)
+      return state('forgottenStarts', { node: forgotten, failure, isOnKhepri: true });
+    return emptied === undefined
+      ? state('tooFewStarted', { nodes: named, failure })
+      : state('emptiedStarts', { node: emptied });
   }
 
   explainSplit(nodes: readonly string[], isHarmful: boolean): WaitReason | null {
@@ -200,16 +208,15 @@ export class ReasonsOfNodes {
     const { kind } = this.scenario.partitionHandling;
     switch (kind) {
       case 'ignore':
-        return this.reason(state('ignored', isHarmful), lost);
+        return this.reason(state('ignored', { isHarmful }), lost);
       case 'autoheal':
         return this.explainFailedAutoheal(lost);
       default:
         return this.reason(
-          state(
-            'servesOn',
-            kind,
-            nodes.some((node) => this.history.node(node).silentOutage?.how === 'frozen'),
-          ),
+          state('servesOn', {
+            strategy: kind,
+            wasFrozen: nodes.some((node) => this.history.node(node).silentOutage?.how === 'frozen'),
+          }),
           lost,
         );
     }
@@ -222,7 +229,8 @@ export class ReasonsOfNodes {
     const isAborted = rounds.some(({ abortRecordNumber }) => abortRecordNumber !== NO_RECORD);
     if (failure === null && rounds.length === 0) return this.explainUnstartedAutoheal(partition);
     const timeUs = Math.max(failure?.timeUs ?? 0, rounds.at(-1)?.timeUs ?? 0);
-    const statement = failure === null ? state('healedInPart') : state('healingGivenUp', isAborted);
+    const statement =
+      failure === null ? state('healedInPart', {}) : state('healingGivenUp', { wasAborted: isAborted });
     return createReason(history, statement, { timeUs, number: partition.number }, [gaveUp]);
   }
 
@@ -232,11 +240,11 @@ export class ReasonsOfNodes {
     if (request !== null && request.timeUs >= partition.timeUs) {
       const { node, leader, timeUs } = request;
       const isUnaware = this.history.node(leader).lastingPartitions.size === 0;
-      const statement = state(isUnaware ? 'healingIgnored' : 'healingUnanswered', node, leader);
+      const statement = state(isUnaware ? 'healingIgnored' : 'healingUnanswered', { node, leader });
       return this.reason(statement, { timeUs, number: partition.number });
     }
     const isAnyoneMissing = peers.all.some(({ untilUs }) => untilUs === Infinity);
-    return this.reason(isAnyoneMissing ? state('neverHealed') : state('healingMissed'), partition);
+    return this.reason(isAnyoneMissing ? state('neverHealed', {}) : state('healingMissed', {}), partition);
   }
 
   /**
@@ -253,7 +261,7 @@ export class ReasonsOfNodes {
     if (this.scenario.partitionHandling.kind !== 'autoheal')
       return {
         statement: makeWaitStatement('stillListed', node, peers),
-        reason: this.reason(state('neverForgotten', node), partition),
+        reason: this.reason(state('neverForgotten', { node }), partition),
       };
     const { rounds } = this.history.partitions;
     const first = rounds.find(({ abortRecordNumber }) => abortRecordNumber !== NO_RECORD) ?? rounds[0];
@@ -270,7 +278,7 @@ export class ReasonsOfNodes {
       restarts.length > 1 && restarts.at(-1)!.timeUs - restarts.at(-2)!.timeUs >= LOOP_GAP_MIN_US;
     return {
       statement: makeWaitStatement(isLoop ? 'restartedForEver' : 'stillListed', node, peers),
-      reason: createReason(this.history, state('healsForEver', node), { ...partition, timeUs }, [
+      reason: createReason(this.history, state('healsForEver', { node }), { ...partition, timeUs }, [
         first?.abortRecordNumber ?? NO_RECORD,
       ]),
     };
@@ -280,7 +288,7 @@ export class ReasonsOfNodes {
     const timeUs = this.history.node(node).startedUs;
     // Peer discovery leaves no record of what kept it from the others, so only a rerun can name such a step.
     const because = this.history.node(node).diskLoss?.because;
-    return this.reason(state('foundedCluster', node), { timeUs, because });
+    return this.reason(state('foundedCluster', { node }), { timeUs, because });
   }
 
   private reason(

@@ -14,7 +14,7 @@ import { listAncestors, nameKind } from '../evidence/trace.ts';
 import { citeRecord, type WaitReason } from '../evidence/wait-reason.ts';
 import { findFailingHandlers } from './obstacles/idle-stages.ts';
 import { citeSaturation } from './obstacles/saturation.ts';
-import { citeStatement, identifyStatement } from '../evidence/reason-citations.ts';
+import { citeStatement, identifyStatement } from '../evidence/reasons/reason-table.ts';
 import { readRecord } from '../evidence/records/read-record.ts';
 
 /** What follows from a source. A record may be about a later moment than its own. */

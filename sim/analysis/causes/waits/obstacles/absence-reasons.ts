@@ -8,12 +8,9 @@ import type { RecordedWait } from '../../../facts/cluster/wait-history.ts';
 import { LONG_WAIT_US, SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import {
-  type Citation,
-  type QueueRoles,
-  type ReasonStatement,
-  state,
-} from '../../evidence/reason-statement.ts';
+import type { Citation } from '../../evidence/reasons/reason-row.ts';
+import type { QueueRoles } from '../../evidence/reasons/of-peers.ts';
+import { type ReasonStatement, state } from '../../evidence/reasons/reason-table.ts';
 import type { NetworkObstacles, PeerAbsence } from './network-obstacles.ts';
 import { findLongest, type HeldPeriod, measureSpansUs } from './obstacle.ts';
 
@@ -49,7 +46,12 @@ export class AbsenceReasons {
       const { node, peer, reason } = lost;
       const statement =
         roles?.leader === peer
-          ? state('leaderCutOff', peer, [node], roles, reason === 'net_tick_timeout')
+          ? state('leaderCutOff', {
+              node: peer,
+              peers: [node],
+              queue: roles,
+              wasSilent: reason === 'net_tick_timeout',
+            })
           : makeLostPeerStatement(lost);
       return createReason(this.history, statement, lost);
     }
@@ -87,9 +89,9 @@ export class AbsenceReasons {
       ...(context.isUpstream && node === context.server && { client: context.workload }),
     };
     const statement = context.isOfMetadata
-      ? state('waitedForMetadata', node, peer, citation)
+      ? state('waitedForMetadata', { node, peer, citation })
       : (this.stateOutvoting(node, context.queue, period) ??
-        state('waitedForPeer', node, peer, roles, citation));
+        state('waitedForPeer', { node, peer, queue: roles, citation }));
     // net_ticktime is not cited if the wait ended before the silence did, because a quorum queue elects another leader
     // without it.
     const isBypassed = recordedRoles?.type === 'quorum' && wait.untilUs > period.untilUs + SHORT_WAIT_US;
@@ -142,7 +144,13 @@ export class AbsenceReasons {
       missing.length >= countMajority(replicas.length) && silences.length < countMajority(nodes.length);
     if (!step || steps.size > 1 || !lacksMembers) return null;
     const members = missing.map(({ on }) => on);
-    const statement = state('lostQuorum', name, type, replicas.length, members, 'other_side');
+    const statement = state('lostQuorum', {
+      queue: name,
+      type,
+      members: replicas.length,
+      missing: members,
+      place: 'other_side',
+    });
     const written = ['members', 'x-quorum-initial-group-size', 'x-initial-cluster-size'].map(
       (key) => ({ scope: 'queue', subject: name, key, value: '' }) as const,
     );
@@ -177,7 +185,7 @@ export class AbsenceReasons {
     ]);
     return hasMajorityWithout(this.history.queue(name), fromUs, (each) => unreachable.has(each))
       ? null
-      : state('outvoted', name, node);
+      : state('outvoted', { queue: name, former: node });
   }
 
   private citeSilence({ isOfMetadata, queue }: AbsenceContext): Citation {
@@ -215,7 +223,7 @@ export class AbsenceReasons {
     const peers = [...new Set(losses.map(({ peer }) => peer))].toSorted();
     const ofLeader =
       roles?.leader === node
-        ? state('leaderCutOff', node, peers, roles, wasSilent)
+        ? state('leaderCutOff', { node, peers, queue: roles, wasSilent })
         : makeLostPeerStatement(last);
     // Only the strategy can hold these confirms back, because a classic queue on this node needs no other node.
     const isWithheld =
@@ -224,8 +232,8 @@ export class AbsenceReasons {
       this.withholdsWithoutPause &&
       replicas.claimants.at(sinceUs).some((leader) => leader.node === node);
     const ofClient = isWithheld
-      ? state('confirmsWithheld', node)
-      : state('cutOff', node, workload, type, roles);
+      ? state('confirmsWithheld', { node })
+      : state('cutOff', { node, client: workload, type, queue: roles });
     const statement =
       node === server && workload !== '' ? ofClient : (this.stateOutvoting(node, queue, period) ?? ofLeader);
     return createReason(
@@ -239,5 +247,5 @@ export class AbsenceReasons {
 
 /** States that a node lost a peer, and whether it had to wait for net_ticktime because the peer fell silent. */
 function makeLostPeerStatement({ node, peer, reason }: LostPeer): ReasonStatement {
-  return state('apart', node, peer, reason === 'net_tick_timeout');
+  return state('apart', { node, peer, wasSilent: reason === 'net_tick_timeout' });
 }

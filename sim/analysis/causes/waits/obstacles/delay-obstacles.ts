@@ -1,7 +1,7 @@
 /** What held up messages that reach their queue through the delayed message plugin. */
 import type { History } from '../../../facts/cluster/history.ts';
 import type { Span } from '../../../facts/cluster/spans.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import { createReason } from '../../evidence/wait-reason.ts';
 import { listOutagePhases } from './node-obstacles.ts';
 import { type HeldPeriod, type WaitObstacle, limitTo } from './obstacle.ts';
@@ -25,7 +25,7 @@ export function listDelayObstacles(
         explain: () =>
           createReason(
             history,
-            state('delaysOverdue', node, queue),
+            state('delaysOverdue', { node, queue }),
             outage ? { fromUs, number: outage.number } : span,
           ),
         listBehind: (held) => listOutagePhases(history, node, held),
@@ -33,7 +33,7 @@ export function listDelayObstacles(
     }),
     ...missed.map((span) => ({
       spans: [span],
-      explain: () => createReason(history, state('delaysLost', span.node, queue), span),
+      explain: () => createReason(history, state('delaysLost', { node: span.node, queue }), span),
     })),
     ...sent.map((span) =>
       limitTo([span], (held) =>

@@ -2,7 +2,7 @@
 import type { History } from '../../../facts/cluster/history.ts';
 import type { LoggedRecord } from '../../../facts/cluster/record-log.ts';
 import { findMissingRouteOfLetters } from '../../evidence/missing-route.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
 
 /**
@@ -17,7 +17,8 @@ export function explainHeldLetters(
   sinceUs: number,
 ): WaitReason {
   const [first] = held;
-  if (first === undefined) return createReason(history, state(kind, queue, null), { timeUs: sinceUs });
-  const statement = state(kind, queue, findMissingRouteOfLetters(history, held));
+  if (first === undefined)
+    return createReason(history, state(kind, { queue, route: null }), { timeUs: sinceUs });
+  const statement = state(kind, { queue, route: findMissingRouteOfLetters(history, held) });
   return { ...createReason(history, statement, { timeUs: first.timeUs }), causes: first.causes.slice(0, 1) };
 }

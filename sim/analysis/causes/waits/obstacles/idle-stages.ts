@@ -12,7 +12,7 @@ import { listHandovers } from '../../../facts/waits/handovers.ts';
 import { createClientEnding, createEnding } from '../../evidence/wait-ending.ts';
 import type { FailingHandlers } from '../../evidence/explanation-source.ts';
 import { citeRecord, createReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import { during, type WaitObstacle } from './obstacle.ts';
 
 /** The periods in which a fault made the handlers of these services fail. */
@@ -79,7 +79,7 @@ export function listHandoverGaps(
   return listHandovers(consumers).map((gap) => {
     const before = consumers.find(({ stopUs }) => stopUs === gap.fromUs)!;
     const after = consumers.find(({ startUs }) => startUs === gap.untilUs)!;
-    const statement = state('handoverGap', queue, before.name, after.name);
+    const statement = state('handoverGap', { queue, stopped: before.name, started: after.name });
     return {
       ...during([gap], () => createEnding('successor_started', [after.name])),
       explain: () => createReason(history, statement, gap),

@@ -6,7 +6,7 @@ import type { History } from '../../../facts/cluster/history.ts';
 import { type HeldPeriod, since, type WaitObstacle } from './obstacle.ts';
 import { listStreamObstacles } from './stream-obstacles.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 
 /** Nodes that are connected again need this long to resume their work. */
 const REJOINING_US = 2_000_000;
@@ -48,7 +48,7 @@ export class LastingObstacles {
       const { forgotten } = history.node(node);
       if (forgotten === null || servers.includes(node)) return [];
       const loss = history.peers.findLast(node);
-      const statement = state('onForgottenNode', queue, node);
+      const statement = state('onForgottenNode', { queue, node });
       return since(forgotten, () => createReason(history, statement, forgotten, loss ? [loss.number] : []));
     });
   }
@@ -73,7 +73,7 @@ export class LastingObstacles {
       const isPartitioned = history.partitions.listings.lasting().length > 0;
       if (partition === null || !isPartitioned || startedUs > partition.timeUs) return [];
       const explain = (): WaitReason =>
-        createReason(history, state('mirrorNeverConfirms', name, queue), partition);
+        createReason(history, state('mirrorNeverConfirms', { node: name, queue }), partition);
       return since(history.behind(partition.number, 'step') ?? partition, explain);
     });
   }
@@ -104,7 +104,7 @@ export class LastingObstacles {
     const [server, leader] = isBetween(lost.peer, lost.node)
       ? [lost.peer, lost.node]
       : [lost.node, lost.peer];
-    const statement = state('deliveriesLost', period.queue, server, leader);
+    const statement = state('deliveriesLost', { queue: period.queue, node: server, leader });
     return [since(history.behind(lost.number, 'step') ?? lost, () => createReason(history, statement, lost))];
   }
 
@@ -116,7 +116,7 @@ export class LastingObstacles {
     const { history } = this;
     const resend = history.queue(queue).renumberings.find(({ node }) => servers.includes(node));
     if (wants !== 'confirm' || resend === undefined) return [];
-    const explain = (): WaitReason => createReason(history, state('resendNeverConfirmed', queue), resend);
+    const explain = (): WaitReason => createReason(history, state('resendNeverConfirmed', { queue }), resend);
     return [since(history.behind(resend.number, 'step') ?? resend, explain)];
   }
 
@@ -129,6 +129,6 @@ export class LastingObstacles {
         ({ node, timeUs }) => servers.includes(node) && timeUs >= period.fromUs - REJOINING_US,
       );
     if (period.wants !== 'confirm' || use === undefined) return [];
-    return [since(use, () => createReason(history, state('deletedWriter', period.queue), use))];
+    return [since(use, () => createReason(history, state('deletedWriter', { queue: period.queue }), use))];
   }
 }

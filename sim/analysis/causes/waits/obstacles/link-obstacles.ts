@@ -8,7 +8,7 @@ import type { TracedScenario } from '../../evidence/traced-scenario.ts';
 import { findRecords } from '../../evidence/trace.ts';
 import { createEnding } from '../../evidence/wait-ending.ts';
 import { citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import type { NetworkObstacles } from './network-obstacles.ts';
 import { describeAlarmEnd, listFaultPhases } from './node-obstacles.ts';
 import { during, findLongest, subtractSpans, type WaitObstacle } from './obstacle.ts';
@@ -41,7 +41,8 @@ export class LinkObstacles {
         .flatMap(({ name: peer }) => [
           ...network.listSilences(node, peer).map((silence) => ({
             ...during([silence], () => network.describeSilenceEnd(silence)),
-            explain: () => citeRecord(history, silence.record, state('waitedForOtherCluster', node, peer)),
+            explain: () =>
+              citeRecord(history, silence.record, state('waitedForOtherCluster', { node, peer })),
             listBehind: (held: Span) => network.listBehindSilence(silence, held),
           })),
           ...network.listDelays(node, peer, period),
@@ -58,7 +59,11 @@ export class LinkObstacles {
         .list('host', node)
         .filter(({ kind }) => kind === 'blocked')
         .map((wait) => {
-          const statement = state('linkBlocked', own.length === 1 ? own[0]!.link : null, node, wait.on);
+          const statement = state('linkBlocked', {
+            link: own.length === 1 ? own[0]!.link : null,
+            node,
+            destination: wait.on,
+          });
           return {
             ...during([wait], () => describeAlarmEnd(history, wait)),
             explain: () => createReason(history, statement, wait.record),

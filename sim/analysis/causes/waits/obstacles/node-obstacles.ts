@@ -7,7 +7,7 @@ import type { Span } from '../../../facts/cluster/spans.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import { during, follows, intersect, type WaitObstacle } from './obstacle.ts';
 
 /** The states through which a node goes until it runs again. They divide a wait into parts, but give no reason. */
@@ -50,7 +50,7 @@ export function listBlackoutObstacles(
     const first = nodes.find(({ name }) => history.node(name).at(blackout.untilUs) === 'running');
     return {
       spans: [blackout],
-      explain: () => createReason(history, state('noNodeRan'), last ?? blackout),
+      explain: () => createReason(history, state('noNodeRan', {}), last ?? blackout),
       listBehind: (period) => (first ? listOutagePhases(history, first.name, period) : []),
     };
   });
@@ -150,7 +150,7 @@ export function listSlowSyncs(
       const names = [...new Set([sync, ...others].map(({ node }) => node))].toSorted();
       const causes = others.map(({ because }) => because);
       return {
-        ...createReason(history, state('slowDisk', names, queue), sync, causes),
+        ...createReason(history, state('slowDisk', { nodes: names, queue }), sync, causes),
         ...(sync.because === NO_RECORD && {
           written: [{ scope: 'node', subject: sync.node, key: 'disk', value: '' }],
         }),

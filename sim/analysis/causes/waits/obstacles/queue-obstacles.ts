@@ -37,7 +37,8 @@ import {
 } from './obstacle.ts';
 import { findRecords } from '../../evidence/trace.ts';
 import { citeCause, citeRecord, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { listProtocols, type ReasonStatement, state } from '../../evidence/reason-statement.ts';
+import { listProtocols } from '../../evidence/reasons/reason-row.ts';
+import { type ReasonStatement, state } from '../../evidence/reasons/reason-table.ts';
 import { listQuorumLosses } from '../../../facts/cluster/states.ts';
 import { findSpanAt, measureOverlapUs, type Span } from '../../../facts/cluster/spans.ts';
 import { getOrInsert } from '../../../../kernel/get-or-insert.ts';
@@ -75,7 +76,11 @@ export class QueueObstacles {
     if (asked && cut && workload && isLasting && queue.downSinceUs === null && cut.untilUs < untilUs)
       obstacles.push(
         since(cut, () => {
-          const statement = state('waitsForOldLeader', name, workload.name, listProtocols([workload]));
+          const statement = state('waitsForOldLeader', {
+            queue: name,
+            client: workload.name,
+            protocols: listProtocols([workload]),
+          });
           const reason = createReason(history, statement, asked);
           const written: readonly SettingCitation[] = [
             { scope: 'workload', subject: workload.name, key: 'via', value: '' },
@@ -87,7 +92,9 @@ export class QueueObstacles {
       const timeUs = outdated.get(node);
       if (timeUs === undefined) continue;
       const at = { timeUs, because: history.node(node).lastOutage?.number ?? NO_RECORD };
-      obstacles.push(since(at, () => createReason(history, state('appliesNothing', node, name), at)));
+      obstacles.push(
+        since(at, () => createReason(history, state('appliesNothing', { node, queue: name }), at)),
+      );
     }
     return obstacles;
   }
@@ -134,14 +141,13 @@ export class QueueObstacles {
       .filter(({ span }) => measureOverlapUs(span, period) > 0)
       .map((lost) => {
         const place = lost.zone === null ? null : { zone: lost.zone };
-        const statement = state(
-          'lostQuorum',
-          queue.name,
-          queue.type,
-          lost.members.length,
-          lost.missing,
+        const statement = state('lostQuorum', {
+          queue: queue.name,
+          type: queue.type,
+          members: lost.members.length,
+          missing: lost.missing,
           place,
-        );
+        });
         const explain = (): WaitReason => {
           const reason = createReason(history, statement, lost.at, lost.causes);
           // A queue that one failure takes down has too few replicas.
@@ -175,7 +181,11 @@ export class QueueObstacles {
               .filter(({ record }) => history.behind(record.number, 'queue_gone') === outage.gone);
             const node =
               refusals.length === 0 ? null : history.client(service.name).nodeAt(refusals[0]!.fromUs);
-            const statement = state('targetUnavailable', service.name, target, node);
+            const statement = state('targetUnavailable', {
+              client: service.name,
+              queue: target,
+              closedBy: node,
+            });
             // While its own queue is unavailable too, the service would get nothing without the declaration either.
             const spans = subtractSpans([outage, ...refusals], history.queue(own).outages);
             return {
@@ -215,14 +225,14 @@ export class QueueObstacles {
     };
     const full = records
       .selectSeries(publishRefused, { queue })
-      .map((record) => refusing(record, state('full', queue)));
+      .map((record) => refusing(record, state('full', { queue })));
     const dropped = records.listSeries(publishDropped).flatMap((record) => {
       const { node, rule } = records.read(record, publishDropped);
       if (workloads.length > 0 && !hasServed(node, record)) return [];
       if (Number(rule) === QQ_10.index)
-        return refusing(record, state('refusesPublishes', node, listProtocols(workloads)));
+        return refusing(record, state('refusesPublishes', { node, protocols: listProtocols(workloads) }));
       const isFull = Number(rule) === QQ_15.index && workloads.length > 0;
-      return isFull ? refusing(record, state('full', queue)) : [];
+      return isFull ? refusing(record, state('full', { queue })) : [];
     });
     return [...dropped, ...full];
   }
@@ -243,7 +253,11 @@ export class QueueObstacles {
         ),
       );
       if (refused.length === 0) return [];
-      return this.whileRefusing(queue, record, state('refusesPublishes', node, listProtocols(refused)));
+      return this.whileRefusing(
+        queue,
+        record,
+        state('refusesPublishes', { node, protocols: listProtocols(refused) }),
+      );
     });
   }
 
@@ -259,7 +273,12 @@ export class QueueObstacles {
     return [...new Set(targets)]
       .filter((target) => target !== queue && this.listRegistrations(publisher, target).length > 0)
       .flatMap((target) => {
-        const statement = state('registersElsewhere', publisher.name, protocols, target, queue);
+        const statement = state('registersElsewhere', {
+          publisher: publisher.name,
+          protocols,
+          awaited: target,
+          queue,
+        });
         return this.listRegistrations(publisher, target).map(({ fromUs, untilUs, record }) => ({
           ...during([{ fromUs, untilUs }], () => createEnding('queue_back', [this.identify(target)])),
           explain: () => createReason(history, statement, { fromUs, because: record.causes[0]?.number }),
@@ -295,7 +314,7 @@ export class QueueObstacles {
       .selectSeries(publishHeldUp, { queue })
       .filter((record) => record.untilUs >= fromUs - SHORT_WAIT_US && record.timeUs <= untilUs)
       .map((record) =>
-        since(record, () => citeRecord(history, record, state('commandLost', queue, protocols))),
+        since(record, () => citeRecord(history, record, state('commandLost', { queue, protocols }))),
       );
   }
 
@@ -308,7 +327,7 @@ export class QueueObstacles {
           wants === 'delivery' && each.queue === queue && each.record.timeUs >= fromUs - SHORT_WAIT_US,
       )
       .map(({ record, exchange }) =>
-        since(record, () => citeRecord(history, record, state('bindingRemoved', queue, exchange))),
+        since(record, () => citeRecord(history, record, state('bindingRemoved', { queue, exchange }))),
       );
   }
 
@@ -382,7 +401,9 @@ export class QueueObstacles {
       .find(({ kind, fromUs }) => kind === 'deletion' && Math.abs(fromUs - gone.timeUs) <= SHORT_WAIT_US);
     if (pending !== undefined) return citeRecord(history, pending.record);
     const isHomeDown = type === 'classic' && !mirrored && isWithNode;
-    const statement = isHomeDown ? state('homeDown', name) : state('noLeader', name, type);
+    const statement = isHomeDown
+      ? state('homeDown', { queue: name })
+      : state('noLeader', { queue: name, type });
     const [record] = findRecords(history, gone.number);
     return record === undefined
       ? createReason(history, statement, gone)

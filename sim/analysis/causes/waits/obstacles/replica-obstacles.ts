@@ -13,7 +13,7 @@ import { listLeadership } from '../../../facts/cluster/states.ts';
 import { SHORT_WAIT_US } from '../../../facts/messages/accounts.ts';
 import { createEnding, type QueueWithType, type WaitEnding } from '../../evidence/wait-ending.ts';
 import { createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 import type { AbsenceContext, AbsenceReasons } from './absence-reasons.ts';
 import type { NetworkObstacles, PeerAbsence } from './network-obstacles.ts';
 import { describeStrategyStop, listOutagePhases, listSlowSyncs } from './node-obstacles.ts';
@@ -342,7 +342,7 @@ export class ReplicaObstacles {
     return [
       {
         ...during([{ fromUs: timeUs, untilUs }], describeEnd),
-        explain: () => createReason(history, state('onOtherSide', name), promotion),
+        explain: () => createReason(history, state('onOtherSide', { queue: name }), promotion),
         listBehind: () => (isLasting ? [] : [this.network.listPartitions(node, former)]),
       },
     ];
@@ -366,7 +366,7 @@ export class ReplicaObstacles {
       const silence = silences.findLast((each) => !isOfOtherQueue(each)) ?? silences.at(-1);
       if (silence === undefined) return [];
       const { on, fromUs, record } = silence;
-      const statement = state('heldDeliveries', this.queues.identify(queue), on);
+      const statement = state('heldDeliveries', { queue: this.queues.identify(queue), host: on });
       return {
         // If the requeue came much later, the span ends with the silence: a lost quorum explains the rest.
         spans: [{ fromUs, untilUs: follows(timeUs, silence.untilUs) ? timeUs : silence.untilUs }],

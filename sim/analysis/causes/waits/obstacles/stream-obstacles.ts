@@ -8,7 +8,7 @@ import type { LoggedRecord } from '../../../facts/cluster/record-log.ts';
 import { findResumptionCause } from '../../messages/causes-stuck.ts';
 import { type HeldPeriod, since, type WaitObstacle } from './obstacle.ts';
 import { citeCause, createReason, type WaitReason } from '../../evidence/wait-reason.ts';
-import { state } from '../../evidence/reason-statement.ts';
+import { state } from '../../evidence/reasons/reason-table.ts';
 
 export function listStreamObstacles(history: History, period: HeldPeriod): readonly WaitObstacle[] {
   if (history.queue(period.queue).type !== 'stream') return [];
@@ -84,6 +84,6 @@ function createDropObstacle(
   drop: LoggedRecord,
 ): WaitObstacle {
   const statement =
-    wants === 'delivery' ? state('forgottenByStream', queue, node) : state('writerMoved', queue);
+    wants === 'delivery' ? state('forgottenByStream', { queue, node }) : state('writerMoved', { queue });
   return since(history.behind(drop.number, 'step') ?? drop, () => createReason(history, statement, drop));
 }
