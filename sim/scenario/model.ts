@@ -50,8 +50,6 @@ export interface Scenario {
   readonly lacking?: readonly string[];
   /** The likely mistakes that validation found; absent if none. They do not affect the run. */
   readonly warnings?: readonly Warning[];
-  /** Up to 2.2.0, a nemesis drew from the random stream of its line. Its recordings replay that way. */
-  readonly seedsNemesisByLine?: true;
   readonly source: ScenarioSource;
   /** Minor version that the file names; `versions/versions.ts` says what is simulated. Absent means 3.10. */
   readonly rabbitmq?: string;

@@ -36,15 +36,3 @@ test.each([
 test('the mark changes neither the run nor its fingerprint', async () => {
   expect(await runTest(MARKED)).toEqual({ ...(await runTest(PLAIN)), assumed: ['the oven', 'its heat'] });
 });
-
-test('a scenario of an earlier init is recognised until it has the key', async () => {
-  const earlier = `# Written by watership init from compose.yaml.\n${PLAIN}`;
-  expect((await runTest(earlier)).assumed.join()).toMatch(/"assumed-queue".*the clients/);
-  expect((await runTest(`${earlier}assumed: []\n`)).assumed).toBeUndefined();
-});
-
-test('so is the example queue that it wrote without definitions', async () => {
-  const queue = '{ name: orders, durable: true, arguments: { x-queue-type: quorum } }';
-  const earlier = `# Written by watership init from values.yaml.\nname: cluster\nnodes: [mq1]\nqueues:\n  - ${queue}\n`;
-  expect((await runTest(earlier)).assumed.join()).toContain('queue "orders"');
-});

@@ -58,14 +58,13 @@ export class Chaos {
   private readonly roles: RoleResolver;
   /** Names the random stream of each nemesis, so that neither layout nor other steps change what it draws. */
   private nemesesBegun = 0;
-  private readonly seedsNemesisByLine: boolean;
   private isOver = false;
 
   /** Puts the rows on the clock. Time 0 of the scenario is now. */
   constructor(
     private readonly simulation: Simulation,
     private readonly target: ChaosTarget,
-    { nodes, chaos: rows, seedsNemesisByLine }: Pick<Scenario, 'nodes' | 'chaos' | 'seedsNemesisByLine'>,
+    { nodes, chaos: rows }: Pick<Scenario, 'nodes' | 'chaos'>,
     private readonly listener: ChaosListener,
     private readonly operator?: { postpone(timeUs: number, action: () => void): boolean },
   ) {
@@ -75,7 +74,6 @@ export class Chaos {
     this.nodes = nodes.map(({ name }) => name);
     this.originUs = simulation.nowUs;
     this.rows = rows;
-    this.seedsNemesisByLine = seedsNemesisByLine === true;
     for (const row of rows) {
       const { when } = row;
       if (when.kind === 'at') this.after(when.atUs, () => this.atItsTurn(row));
@@ -192,9 +190,7 @@ export class Chaos {
   private unleash(nemesis: ChaosAction<'nemesis'>, row: ChaosRow): void {
     const { line } = row;
     this.nemesesBegun += 1;
-    const random = this.simulation.random.stream(
-      `nemesis/${this.seedsNemesisByLine ? line : this.nemesesBegun}`,
-    );
+    const random = this.simulation.random.stream(`nemesis/${row.randomStream ?? this.nemesesBegun}`);
     const steps = drawNemesis(nemesis, this.nowUs, this.nodes, random);
     if (steps.length === 0) {
       const isDue = this.nowUs + nemesis.everyUs < nemesis.untilUs;

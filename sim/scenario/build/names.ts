@@ -13,18 +13,23 @@ import { CLIENT_NUMBER } from '../workload-clients.ts';
 import { type ScenarioNames, predeclaredExchanges } from '../checks/names.ts';
 import { listImpliedQueues } from '../protocols/protocols.ts';
 
-/** Collects the names from the data. `imports` has the definitions that steps import from files. */
+/**
+ * Collects the names from the data. `imports` has the definitions that steps import from files. See `Written` for
+ * `podsMin`.
+ */
 export function collectNames(
   data: Data,
   imports: ReadonlyMap<string, StepImport> = new Map(),
+  podsMin = 0,
 ): ScenarioNames {
   const { queues, numbered, exchanges, vhosts, users } = collectDeclared(data, imports);
-  const machines = readWorkerNodes(data);
-  const clusters = collectClusters(data, machines.service);
+  const pods = readPodNames(data, podsMin);
+  const machines = readWorkerNodes(data, pods);
+  const clusters = collectClusters(data, pods, machines.service);
   // Queues get a name for each cluster here. `build/clusters.ts` later checks which cluster really has the queue.
   const keys = ['', ...[...clusters.keys()].slice(1)];
   return {
-    node: new Set(collectNodeNames(data)),
+    node: new Set(collectNodeNames(data, pods)),
     proxy: new Set(listNames(readRows(data, 'proxies'))),
     workload: new Set(listNames(readRows(data, 'workloads'))),
     queue: new Set(keys.flatMap((key) => queues.map((queue) => toQueueKey(key, queue)))),
@@ -41,22 +46,25 @@ export function collectNames(
   };
 }
 
-function collectNodeNames(data: Data): readonly string[] {
+function collectNodeNames(data: Data, pods: readonly string[] | undefined): readonly string[] {
   const nodes = readField(data, 'nodes');
   const own = Array.isArray(nodes)
     ? nodes.map((node: Data) => (typeof node === 'string' ? node : readField(node, 'name')))
-    : (readPodNames(data) ?? Object.keys(toMap(nodes)));
+    : (pods ?? Object.keys(toMap(nodes)));
   return [...selectTexts(own), ...[...readOtherClusters(data).values()].flat()].map(toShortNodeName);
 }
 
 /** The nodes of each cluster that has a name. Pods beside other clusters have the name of their Service. */
-function collectClusters(data: Data, service: string | null): ScenarioNames['clusters'] {
+function collectClusters(
+  data: Data,
+  pods: readonly string[] | undefined,
+  service: string | null,
+): ScenarioNames['clusters'] {
   const clusters = new Map<string, string[]>();
   for (const [name, node] of Object.entries(toMap(readField(data, 'nodes')))) {
     const cluster = readField(node, 'cluster');
     if (typeof cluster === 'string') getOrInsert(clusters, cluster, () => []).push(toShortNodeName(name));
   }
-  const pods = readPodNames(data);
   const others = readOtherClusters(data);
   if (pods !== undefined && service !== null && others.size > 0) clusters.set(service, [...pods]);
   for (const [cluster, own] of others) clusters.set(cluster, own.map(toShortNodeName));

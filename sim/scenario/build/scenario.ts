@@ -91,7 +91,7 @@ export function buildScenario(
   return {
     name,
     description: description ?? '',
-    ...buildAssumed(written, source.text, listSeries({ rabbitmq, nodes, chaos })),
+    ...buildAssumed(written, listSeries({ rabbitmq, nodes, chaos })),
     source,
     ...(rabbitmq !== undefined && rabbitmq !== DEFAULT_VERSION && { rabbitmq }),
     ...(rabbitmq === undefined && { isVersionAssumed: true as const }),

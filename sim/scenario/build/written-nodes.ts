@@ -52,10 +52,8 @@ function listOtherNodes({ other_clusters: others }: Written): readonly WrittenNo
 
 function listPods(written: Written, set: WrittenStatefulSet): readonly WrittenNode[] {
   const { replicas = usualReplicas } = set;
-  const commands = written.chaos.map(({ kubectl, apply }) =>
-    countReplicas(kubectl, apply, set.name, written),
-  );
-  const most = countMostReplicas(replicas, commands);
+  const commands = written.chaos.map(({ kubectl, apply }) => countReplicas(kubectl, apply, set.name));
+  const most = countMostReplicas(replicas, [...commands, written.podsMin ?? 0]);
   // Where there is one cluster, no node names it.
   const cluster = Object.keys(written.other_clusters).length > 0 ? { cluster: set.name } : {};
   return Array.from({ length: most }, (_, ordinal): WrittenNode => {
@@ -67,16 +65,19 @@ function listPods(written: Written, set: WrittenStatefulSet): readonly WrittenNo
 }
 
 /** Names of all pods, from unvalidated data; undefined if `nodes` is not a StatefulSet. */
-export function readPodNames(data: Data): readonly string[] | undefined {
+export function readPodNames(data: Data, podsMin: number): readonly string[] | undefined {
   const nodes = readField(data, 'nodes');
   if (readField(nodes, 'kind') !== 'StatefulSet') return undefined;
   const name = readField(nodes, 'name') ?? usualName;
   const replicas = readField(nodes, 'replicas') ?? usualReplicas;
   if (typeof name !== 'string' || typeof replicas !== 'number') return [];
   const commands = toList(readField(data, 'chaos')).map((row) =>
-    countReplicas(readField(row, 'kubectl'), readField(row, 'apply'), name, data),
+    countReplicas(readField(row, 'kubectl'), readField(row, 'apply'), name),
   );
-  const count = Math.min(podsMax, Math.max(0, Math.trunc(countMostReplicas(replicas, commands))));
+  const count = Math.min(
+    podsMax,
+    Math.max(0, Math.trunc(countMostReplicas(replicas, [...commands, podsMin]))),
+  );
   return Array.from({ length: count }, (_, ordinal) => formatPodName({ name }, ordinal));
 }
 
@@ -92,7 +93,10 @@ export function readOtherClusters(data: Data): ReadonlyMap<string, readonly stri
 }
 
 /** Names of the worker nodes, from unvalidated data. */
-export function readWorkerNodes(data: Data): {
+export function readWorkerNodes(
+  data: Data,
+  pods: readonly string[] | undefined,
+): {
   readonly machine: ReadonlySet<string>;
   readonly service: string | null;
 } {
@@ -101,19 +105,19 @@ export function readWorkerNodes(data: Data): {
   const machines = readField(nodes, 'machines');
   const rows = toMap(Array.isArray(machines) ? undefined : machines);
   const names = Array.isArray(machines) ? machines : Object.keys(rows);
-  const usual = (readPodNames(data) ?? []).map((_, index) => formatWorkerNodeName(index));
+  const usual = (pods ?? []).map((_, index) => formatWorkerNodeName(index));
   const texts = (values: readonly (Data | undefined)[]): ReadonlySet<string> =>
     new Set(values.filter((value) => typeof value === 'string'));
   return {
     machine: texts(machines === undefined ? usual : names),
-    service: readPodNames(data) !== undefined && typeof name === 'string' ? name : null,
+    service: pods !== undefined && typeof name === 'string' ? name : null,
   };
 }
 
 /** Name of a StatefulSet whose file names none. */
 const usualName = 'rabbitmq';
 
-const podsMax = 24;
+export const podsMax = 24;
 
 /** Maximum number of pods at any time: that of the file, or of a later step. */
 function countMostReplicas(first: number, later: readonly number[]): number {
@@ -121,18 +125,9 @@ function countMostReplicas(first: number, later: readonly number[]): number {
 }
 
 /** Number of pods after a step such as `kubectl: scale ... --replicas=5` or `apply: { replicas: 5 }`; 0 for others. */
-function countReplicas(kubectl: unknown, apply: unknown, setName: string, scenario: unknown): number {
+function countReplicas(kubectl: unknown, apply: unknown, setName: string): number {
   const request = typeof kubectl === 'string' ? readKubectl(kubectl, setName).request : undefined;
   if (request?.kind === 'scale') return request.replicas;
-  if (request?.kind === 'none') return countNamedPods(kubectl as string, setName, scenario);
   const applied = readField(apply as Data, 'replicas');
   return typeof applied === 'number' ? applied : 0;
-}
-
-/** Up to 2.2.0, scaling any workload added pods. A scenario that names one of them must still load. */
-function countNamedPods(command: string, name: string, scenario: unknown): number {
-  const length = Math.min(podsMax, Number(/--replicas[= ](\d+)/.exec(command)?.[1] ?? 0));
-  const text = JSON.stringify(scenario);
-  const pods = Array.from({ length }, (_, ordinal) => formatPodName({ name }, ordinal));
-  return pods.findLastIndex((pod) => text.includes(pod)) + 1;
 }

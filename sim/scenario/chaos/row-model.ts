@@ -17,6 +17,8 @@ export interface ChaosRow {
   readonly line: number;
   /** Counts the later rows of a step with `repeat`, from 1. Absent on its first row. */
   readonly repetition?: number;
+  /** The random stream from which a nemesis draws. If absent, nemeses are numbered in the order in which they begin. */
+  readonly randomStream?: number;
 }
 
 export type ChaosTime =

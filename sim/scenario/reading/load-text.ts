@@ -20,6 +20,7 @@ import {
 import type { ReadHandler } from '../files/handler-modules.ts';
 import { expandMatrix, type ExpandedCell } from './matrix.ts';
 import { LeftOut } from '../imports/left-out.ts';
+import { migrateScenario } from '../migrate.ts';
 import type { Scenario, ScenarioSource } from '../model.ts';
 import { applyOverride, type Override } from '../settings/overrides.ts';
 import { sortProblems, problemLimit, ScenarioError, type Problem } from '../problem.ts';
@@ -231,12 +232,13 @@ function loadCell(
     pruned = prune(pruned, toShapeProblems(schema, pruned.data, parsed.error.issues));
     parsed = schema.safeParse(pruned.data, parsing);
   }
+  const migrated = parsed.success ? migrateScenario(parsed.data, text) : undefined;
   const imports = readStepImports(document, data, options.readDefinitions, files, leftOut);
   const checker = Checker.of({
     document,
     data: pruned.data,
     imports,
-    names: collectNames(data, imports),
+    names: collectNames(data, imports, migrated?.podsMin),
     kept: pruned.kept,
     allowUnmodelled: options.allowUnmodelled === true,
     realClients: options.realClients === true,
@@ -248,7 +250,7 @@ function loadCell(
     const isComment = misfit.hint === undefined && hasCommentForValue(document, misfit.path);
     checker.remove(isComment ? { ...misfit, hint: 'quote strings that start with #' } : misfit);
   }
-  if (!parsed.success) return { found: checker.file.problems, checked: checker.file };
+  if (migrated === undefined) return { found: checker.file.problems, checked: checker.file };
   const { overrides = [], allowUnmodelled = false } = options;
   const source = {
     file: document.file,
@@ -257,13 +259,13 @@ function loadCell(
     ...(allowUnmodelled && { allowUnmodelled }),
     ...((document.imported !== undefined || imports.size > 0) && {
       files: {
-        ...(document.imported && { [parsed.data.definitions ?? '']: document.imported.text }),
+        ...(document.imported && { [migrated.definitions ?? '']: document.imported.text }),
         ...Object.fromEntries([...imports].map(([name, { shown }]) => [name, shown])),
       },
     }),
   };
   if (Object.keys(values).length === 0) writtenData.set(source, written);
-  const built = buildScenario(checker, parsed.data, source, values);
+  const built = buildScenario(checker, migrated, source, values);
   const expect = expectsByCell && built.expect ? { ...built.expect, isOfCell: true as const } : built.expect;
   const scenario = addWarnings(checker, {
     ...built,

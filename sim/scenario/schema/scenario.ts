@@ -88,5 +88,8 @@ export const scenario = z.strictObject({
   ),
 });
 
-export type Written = z.output<typeof scenario>;
+export type Written = z.output<typeof scenario> & {
+  /** The least number of pods that have a name, even if no step starts them. `migrate.ts` sets it. */
+  readonly podsMin?: number;
+};
 export type WrittenWorkload = z.output<typeof workload>;

@@ -1,5 +1,6 @@
 /** Makes a recorded live run again, with the same inputs at the same moments. */
 import type { ClusterStarter, Replayer } from '../adapters/broker/broker-cluster.ts';
+import { seedNemesesByLine } from '../../scenario/migrate.ts';
 import { enableMqtt } from '../../scenario/protocol-support.ts';
 import { loadChosenCell } from '../adapters/playground/experiment.ts';
 import { LiveCluster } from './live-cluster.ts';
@@ -49,10 +50,8 @@ function restoreCluster(
 ): LiveCluster {
   const { experiment, overrides, seed, speed, servesMqtt, seedsNemesisByLine } =
     readRecording(file).beginning;
-  const scenario = {
-    ...loadChosenCell(experiment, overrides, true),
-    ...(seedsNemesisByLine && { seedsNemesisByLine }),
-  };
+  const loaded = loadChosenCell(experiment, overrides, true);
+  const scenario = seedsNemesisByLine ? seedNemesesByLine(loaded) : loaded;
   return new LiveCluster(servesMqtt ? enableMqtt(scenario) : scenario, {
     version,
     seed,
