@@ -1,4 +1,4 @@
-/** What a row of `practices.ts` can say. */
+/** What a row of `practices.ts` can say. The search for a fix decides by these columns, and not by a row's name. */
 
 /** The structural changes of `sim/fixes/candidates/recipes.ts`. */
 export type RecipeName =
@@ -62,22 +62,54 @@ export interface Practice {
   readonly outcomes?: readonly string[];
   /** For the standard setup: what else calls for it. */
   readonly signs?: readonly DamageSign[];
+
+  // A plain practice needs only the columns above. These say what comes with it.
   /** The practices that the same client or queue needs with it, whether or not a run shows that. */
   readonly comesWith?: readonly string[];
-  /** Practices that wait while a cause calls for this one. */
-  readonly precedes?: readonly string[];
-  /** Like `precedes`, but not against failed messages or a broken cluster, for which those may be the smaller fix. */
-  readonly precedesWithoutLoss?: readonly string[];
+  /** True if it only needs those if a node or a link fails. */
+  readonly isAloneWithoutFailover?: true;
+  /** True if the publisher's confirm timeout has to go, because it would keep this practice from ever acting. */
+  readonly replacesConfirmTimeout?: true;
+
+  // What it does.
+  /** The `cluster_partition_handling` that it sets. If a fix leaves the cluster split, each strategy is tried. */
+  readonly strategy?: 'pause_minority' | 'autoheal';
+  /** True if it adds nodes. It only comes with another practice if nodes fail in a cluster of fewer than three. */
+  readonly growsCluster?: true;
+  /** True if the queue then outlives its node. Against a wait, that is tried before faster consumers. */
+  readonly keepsQueueAvailable?: true;
+  /** True if consumers then work a backlog off sooner. That gains nothing while their queue is down. */
+  readonly speedsUpConsumers?: true;
+  /** True if it adds handlers. That would hide any backlog, so it is tried late. */
+  readonly addsCapacity?: true;
+  /** True if it adds an instance that takes over. Some fault hits each one, so only the user's run can call for it. */
+  readonly addsStandby?: true;
+  /** True if it gives a queue a limit. A first limit overrides no choice of the user. */
+  readonly addsLimit?: true;
+  /** True if it ends the deliveries that always come back, which would fill any amount of room. */
+  readonly endsLeak?: true;
+  /** True if it shortens planned downtime. Nothing else is advised against that. */
+  readonly shortensPlannedWaits?: true;
   /** True if messages still fail, and are only kept or reported. That hides a value which makes them fail. */
   readonly onlyContains?: true;
+  /** True if messages can then arrive twice. `change-reasons.ts` has the purpose and other costs of each change. */
+  readonly mayRepeat?: true;
+
+  // When it is tried.
+  /** True if it removes a cause that other changes, such as a failover, would only work around. */
+  readonly comesFirst?: true;
+  /** Practices that wait while a cause calls for this one. */
+  readonly precedes?: readonly string[];
   /** True if it is only tried where the standard setup does not help. */
   readonly isFallback?: true;
+  /** True if it is also tried against lost messages where the standard setup leaves it out. */
+  readonly isFallbackAgainstLoss?: true;
   /** True if its lack is a defect wherever "Why" cites it, which other changes would only keep from showing. */
   readonly isEssential?: true;
   /** True if it is advised without a gain in the run, because a race decides how each run ends. */
   readonly needsNoGain?: true;
-  /** True if its lack is a known risk. Hardening then adds it. */
+  /** True if its lack is a known risk when a node or a link fails. Hardening then adds it. */
   readonly preventsKnownRisk?: true;
-  /** True if messages can then arrive twice. `change-reasons.ts` has the purpose and other costs of each change. */
-  readonly mayRepeat?: true;
+  /** True if that risk comes with any other fault too. */
+  readonly hardensWithoutFailover?: true;
 }

@@ -1,7 +1,12 @@
 /**
- * The practices: every change that can be advised, apart from undoing a mistake and sizing a value. A row says what
- * calls for it, what it changes and what comes with it. A hazard calls for one by naming it in braces, with the usual
- * words (`{quorum_queue}`) or with its own (`{quorum_queue: a replicated queue}`). Runs then confirm or drop it.
+ * The practices: every change that can be advised, apart from undoing a mistake and sizing a value. Each is one row.
+ *
+ * For example, a publisher waits because it allows too few unconfirmed messages, so "Why" has a link of the kind
+ * `found_confirm_window`. The row `wider_window` lists that kind in `causes`, so the search tries its `settings`: a
+ * higher `max_in_flight`. Runs then confirm or drop it. `practice-row.ts` has the other columns.
+ *
+ * A hazard also calls for a practice by naming it in braces, with the row's words (`{quorum_queue}`) or with its own
+ * (`{quorum_queue: a replicated queue}`).
  */
 import type { Practice } from './practice-row.ts';
 
@@ -23,8 +28,16 @@ const standardSetup = {
     comesWith: ['three_or_five_nodes'],
     needsNoGain: true,
     preventsKnownRisk: true,
+    strategy: 'pause_minority',
+    // The standard setup keeps autoheal, which loses a side's declarations.
+    isFallbackAgainstLoss: true,
   },
-  autoheal: { text: '`autoheal`', signs: ['split_brain'], needsNoGain: true },
+  autoheal: {
+    text: '`autoheal`',
+    signs: ['split_brain'],
+    needsNoGain: true,
+    strategy: 'autoheal',
+  },
   // Quorum queues refuse a global prefetch.
   consumer_prefetch: { text: 'a prefetch per consumer' },
   quorum_queue: {
@@ -32,8 +45,7 @@ const standardSetup = {
     recipes: ['quorum_queue'],
     signs: ['queue_failed'],
     comesWith: ['three_or_five_nodes', 'consumer_prefetch', 'keep_exhausted'],
-    // It is tried before faster consumers, which gain nothing while their queue is down.
-    precedesWithoutLoss: ['keep_up', 'fair_dispatch'],
+    keepsQueueAvailable: true,
     preventsKnownRisk: true,
   },
   three_or_five_nodes: {
@@ -43,6 +55,7 @@ const standardSetup = {
     signs: ['queue_failed'],
     comesWith: ['quorum_queue', 'safe_delay_queues', 'failover'],
     preventsKnownRisk: true,
+    growsCluster: true,
   },
   // The default delivery limit of a quorum queue drops the failed messages that a classic queue kept.
   keep_exhausted: { text: 'a dead-letter queue' },
@@ -73,6 +86,7 @@ const standardSetup = {
     signs: ['silent_peer'],
     comesWith: ['send_again', 'track_offset', 'reopen_stream_channel'],
     precedes: ['longer_idle_timeout'],
+    isAloneWithoutFailover: true,
   },
   // A reader that arrives during an election finds no running replica, and the broker closes its channel.
   reopen_stream_channel: { text: 'stream readers that reopen a closed channel' },
@@ -94,6 +108,7 @@ const standardSetup = {
     signs: ['publisher_stalled'],
     comesWith: ['failover', 'send_again'],
     mayRepeat: true,
+    replacesConfirmTimeout: true,
   },
   keep_unsent: {
     text: 'a publisher that keeps each message in an outbox until it is confirmed',
@@ -111,6 +126,7 @@ const standardSetup = {
     precedes: ['graceful_shutdown'],
     preventsKnownRisk: true,
     mayRepeat: true,
+    hardensWithoutFailover: true,
   },
   confirmed_outputs: {
     text: 'services that acknowledge only after their output is confirmed',
@@ -118,6 +134,7 @@ const standardSetup = {
     signs: ['publish_failed'],
     comesWith: ['manual_acks'],
     preventsKnownRisk: true,
+    hardensWithoutFailover: true,
   },
   track_offset: {
     text: "storing the next offset together with the application's results",
@@ -237,7 +254,11 @@ const ownPreventions = {
     settings: { 'max-age': 'any', 'max-length-bytes': 'higher' },
   },
   reject_publish: { text: '`overflow: reject-publish`', recipes: ['back_pressure'] },
-  byte_limit: { text: '`max-length-bytes` with `reject-publish`', settings: { 'max-length-bytes': 'any' } },
+  byte_limit: {
+    text: '`max-length-bytes` with `reject-publish`',
+    settings: { 'max-length-bytes': 'any' },
+    addsLimit: true,
+  },
   delivery_limit: {
     text: 'a higher `delivery-limit`',
     settings: { 'delivery-limit': 'higher' },
@@ -273,6 +294,7 @@ const ownPreventions = {
     recipes: ['dead_letter_queue', 'delivery_limit'],
     onlyContains: true,
     causes: ['handler_failed', 'consumer_died'],
+    endsLeak: true,
   },
 
   // Only a policy that exists is corrected: new mirrors are advised only on releases without quorum queues.
@@ -308,7 +330,11 @@ const ownPreventions = {
     settings: { net_ticktime: 'higher' },
   },
   upgrade: { text: 'a later version of RabbitMQ', recipes: ['upgrade'], outcomes: ['disk'] },
-  patch_release: { text: 'the patch release that fixes the bug', recipes: ['patch_release'] },
+  patch_release: {
+    text: 'the patch release that fixes the bug',
+    recipes: ['patch_release'],
+    comesFirst: true,
+  },
 
   lasting_session: {
     text: 'a persistent session with QoS 1',
@@ -382,17 +408,21 @@ const ownPreventions = {
     text: 'manual acknowledgements with a prefetch limit, so that a slow consumer cannot take every message',
     settings: { ack: 'any', prefetch: 'any' },
     outcomes: ['late'],
+    speedsUpConsumers: true,
   },
   keep_up: {
     text: 'consumers that keep up with the publishers',
     settings: { prefetch: 'higher', concurrency: 'higher', channels: 'higher', count: 'higher' },
     causes: ['note_calls_time_out', 'note_slow_consumers'],
     outcomes: ['growing', 'late'],
+    speedsUpConsumers: true,
+    addsCapacity: true,
   },
   faster_links: {
     text: 'links with enough bandwidth for the traffic',
     settings: { bandwidth: 'higher' },
     outcomes: ['late'],
+    comesFirst: true,
   },
   frequent_polls: {
     text: 'a shorter pause between polls',
@@ -420,11 +450,13 @@ const ownPreventions = {
     text: 'deploying one instance at a time',
     recipes: ['rolling_deployment'],
     causes: ['wait_process_restart'],
+    shortensPlannedWaits: true,
   },
   second_instance: {
     text: 'a second instance on another node or in another zone',
     recipes: ['second_instance'],
     isFallback: true,
+    addsStandby: true,
   },
   supervisor: {
     text: 'a supervisor that restarts a client that gives up',

@@ -28,7 +28,15 @@ import {
 } from './untested-advice.ts';
 import { hasLeak } from '../candidates/causes.ts';
 import { describeUnconvertible } from '../candidates/to-quorum.ts';
-import { type Edit, type Edits, formatLabel, isCorrection, listChanges, listLines } from '../edits/edit.ts';
+import {
+  type Edit,
+  type Edits,
+  formatLabel,
+  getPractice,
+  isCorrection,
+  listChanges,
+  listLines,
+} from '../edits/edit.ts';
 import { expandLines, expandQueues } from '../edits/representatives.ts';
 import type { RefusedFix } from '../safety/safety-gate.ts';
 import type { FoundCure } from '../search/cure.ts';
@@ -206,8 +214,8 @@ function hasPartition({ chaos }: Scenario): boolean {
 }
 
 function endsLeak(edit: Edit): boolean {
-  const { practice, key, standsFor = [key] } = edit;
-  return isCorrection(edit) || practice === 'counted_tries' || standsFor.includes('refuse_with');
+  const { key, standsFor = [key] } = edit;
+  return isCorrection(edit) || getPractice(edit).endsLeak === true || standsFor.includes('refuse_with');
 }
 
 /** The change as overrides, as lines for the real world and as a diff. */

@@ -11,6 +11,7 @@ import {
   createEdit,
   type Edit,
   type Edits,
+  getPractice,
   isCorrection,
   isEssential,
   isOfClients,
@@ -86,7 +87,9 @@ export class Completer {
   /** Removes the confirm timeout of a publisher that gets a watchdog. Otherwise the watchdog might never fire. */
   private listConfirmTimeouts(edits: Edits): Edits {
     return this.trials.scenario.workloads.filter(isPublisher).flatMap(({ name, confirmTimeoutUs }) => {
-      const isWatched = edits.some((edit) => edit.entryName === name && edit.practice === 'connect_anew');
+      const isWatched = edits.some(
+        (edit) => edit.entryName === name && getPractice(edit).replacesConfirmTimeout,
+      );
       const target = `workloads.${name}.publish.confirm_timeout`;
       if (!isWatched || confirmTimeoutUs === null) return [];
       return createEdit({
@@ -151,16 +154,18 @@ export class Completer {
    * True if an edit may get this companion. A shorter heartbeat only gets companions if nodes fail, and only then does
    * a cluster below three nodes grow.
    */
-  private mayAccompany(edit: Edit, { practice }: Edit): boolean {
+  private mayAccompany(edit: Edit, companion: Edit): boolean {
     const { scenario, baseline } = this.trials;
-    if (practice !== 'three_or_five_nodes')
-      return this.meetsFailovers || edit.practice !== 'shorter_heartbeat';
+    if (!getPractice(companion).growsCluster)
+      return this.meetsFailovers || !getPractice(edit).isAloneWithoutFailover;
     return this.meetsFailovers && listAffectedCluster(scenario, baseline.run).length < MAJORITY_NODES;
   }
 
   /** In the order of the steps, and without the edits that others make pointless. */
   private arrange(edits: Edits): Edits {
-    const grows = edits.some((edit) => this.findPart(edit) === 'three_or_five_nodes');
+    const grows = edits
+      .flatMap((edit) => this.findPart(edit) ?? [])
+      .some((part) => practices[part].growsCluster);
     const covered = new Set(
       edits
         .filter(({ key }) => key === '' || key === 'republish_unconfirmed')

@@ -1,5 +1,5 @@
 /** Defines the edit, one thing that a person changes, and formats edits as changes, lines and instructions. */
-import type { RecipeName } from '../../catalog/rules/practice-row.ts';
+import type { Practice, RecipeName } from '../../catalog/rules/practice-row.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { capitalise, list, quoteFew } from '../../output/words/phrases.ts';
 import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
@@ -88,19 +88,24 @@ export function isCorrection({ isWritten, isSound, isCited, practice }: Edit): b
   return isWritten === true && isSound !== true && (isCited === true || practice !== undefined);
 }
 
+/** The row of the practice that the edit implements; empty if there is none. */
+export function getPractice({ practice }: Edit): Partial<Practice> {
+  return practice === undefined ? {} : practices[practice];
+}
+
 /** True if the edit repairs a cited defect that other changes would only keep from showing. */
-export function isEssential({ practice, isCited }: Edit): boolean {
-  return isCited === true && practice !== undefined && practices[practice].isEssential === true;
+export function isEssential(edit: Edit): boolean {
+  return edit.isCited === true && getPractice(edit).isEssential === true;
 }
 
 /** True if the edit only keeps failed messages or makes them visible, and they still fail. */
-export function onlyContains({ practice }: Edit): boolean {
-  return practice !== undefined && practices[practice].onlyContains === true;
+export function onlyContains(edit: Edit): boolean {
+  return getPractice(edit).onlyContains === true;
 }
 
 /** True if messages can arrive twice with these edits. */
 export function mayRepeat(edits: Edits): boolean {
-  return edits.some(({ practice }) => practice !== undefined && practices[practice].mayRepeat === true);
+  return edits.some((edit) => getPractice(edit).mayRepeat);
 }
 
 /** Returns what the move changes about the application's behaviour, such as a TTL. Only the user can decide that. */
@@ -109,8 +114,8 @@ export function findIntent([first]: Edits): Intent | undefined {
 }
 
 /** True if the edit gives a queue its first byte limit. That overrides no choice of the user. */
-export function isNewLimit({ practice, isWritten }: Edit): boolean {
-  return practice === 'byte_limit' && isWritten !== true;
+export function isNewLimit(edit: Edit): boolean {
+  return getPractice(edit).addsLimit === true && edit.isWritten !== true;
 }
 
 /** Lists the overrides of the edits. The last change of a path wins, but all additions to a list are kept. */

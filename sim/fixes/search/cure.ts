@@ -129,11 +129,11 @@ function listKnownRisks(searcher: FixSearcher, plan: Plan): Plan {
   if (scenario.chaos.length === 0) return [];
   const risks: Edits[] = [];
   for (const name of standardPractices) {
-    const { preventsKnownRisk, signs = [] } = practices[name];
-    const isOfConsumers = name === 'manual_acks' || name === 'confirmed_outputs';
+    const { preventsKnownRisk, hardensWithoutFailover, signs = [] } = practices[name];
     // Practices that need a cluster are skipped for a single node, because adding nodes is a separate decision.
     const needsCluster = signs.includes('queue_failed') && scenario.nodes.length === 1;
-    if (!preventsKnownRisk || needsCluster || !(isOfConsumers || isAboutFailover(scenario))) continue;
+    if (!preventsKnownRisk || needsCluster || !(hardensWithoutFailover || isAboutFailover(scenario)))
+      continue;
     const taken = searcher.complete([...plan, ...risks]);
     const isMade = ({ target, changes }: Edits[number]): boolean =>
       searcher.complete([...plan, ...risks, searcher.parts[name]]).every((edit) => edit.target !== target) ||

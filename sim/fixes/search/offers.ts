@@ -22,6 +22,7 @@ import {
   type Edit,
   type Edits,
   findIntent,
+  getPractice,
   identifyEdits,
   isCorrection,
   isNewLimit,
@@ -87,25 +88,28 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
       (edit) =>
         (edit.target === 'rabbitmq' && !fillsDisk) || (scenario.nodes.length === 1 && needsCluster(edit)),
     );
-  const postponed = standard.flat().flatMap(({ practice }) => {
-    const { precedes = [], precedesWithoutLoss = [] } = practices[practice!];
-    return failureMeasures.includes(damage.measure) ? precedes : [...precedes, ...precedesWithoutLoss];
-  });
-  const isFallback = ({ practice, isStopgap }: Edit): boolean =>
-    isStopgap === true ||
-    (practice !== undefined && (practices[practice].isFallback || postponed.includes(practice)));
+  const missing = standard.flat().map(getPractice);
+  const postponed = missing.flatMap(({ precedes = [] }) => precedes);
+  // Faster consumers do not shorten a wait for a queue that is down. Against failed messages, they may be the smaller
+  // fix.
+  const waitsForQueue =
+    !failureMeasures.includes(damage.measure) && missing.some((each) => each.keepsQueueAvailable);
+  const isFallback = (edit: Edit): boolean =>
+    edit.isStopgap === true ||
+    getPractice(edit).isFallback === true ||
+    (waitsForQueue && getPractice(edit).speedsUpConsumers === true) ||
+    postponed.some((name) => name === edit.practice);
   const comesLast = (move: Edits): boolean =>
     isRedesign(move) || move.some((edit) => onlyContains(edit) || isFallback(edit));
   // An upgrade or a new cluster is only advised against loss or a broken cluster. A wait does not justify that work.
   const allowsRedesign = failureMeasures.includes(damage.measure) && damage.measure !== 'split';
   // A second instance is only advised against a wait in the user's run. Some fault elsewhere hits every consumer.
   const isCalledFor = ([edit]: Edits): boolean =>
-    edit!.practice !== 'second_instance' || (damage.measure === 'outage' && trial.variation.length === 0);
+    !getPractice(edit!).addsStandby || (damage.measure === 'outage' && trial.variation.length === 0);
   const fallbacks = [
     ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap && isCalledFor(move)),
-    // pause_minority is a fallback against loss. The standard setup keeps autoheal, which loses a side's declarations.
     ...(damage.measure === 'lost'
-      ? admit(changes.filter(([edit]) => edit!.practice === 'pause_minority'))
+      ? admit(changes.filter(([edit]) => getPractice(edit!).isFallbackAgainstLoss))
       : []),
     ...(allowsRedesign
       ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
@@ -121,7 +125,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   if (damage.measure === 'outage' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
     return offer(
       'own',
-      own.filter(([edit]) => edit!.practice === 'rolling_deployment'),
+      own.filter(([edit]) => getPractice(edit!).shortensPlannedWaits),
     );
   return [
     ...offer('own', [...searcher.proposed, ...own.filter((move) => !comesLast(move))]),
@@ -133,9 +137,9 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   ];
 }
 
-function needsCluster({ target, practice }: Edit): boolean {
-  const signs = practice === undefined ? [] : (practices[practice].signs ?? []);
-  return /^nodes\b(?:$|\.replicas)/.test(target) || signs.includes('queue_failed');
+function needsCluster(edit: Edit): boolean {
+  const { signs = [] } = getPractice(edit);
+  return /^nodes\b(?:$|\.replicas)/.test(edit.target) || signs.includes('queue_failed');
 }
 
 /** Other values of a delay, a TTL, routing or a limit. They are the user's to choose, so no patch has them. */
@@ -295,7 +299,10 @@ function limitAlternatives(moves: Plan): Plan {
     ).values(),
   ].map(([first]) => first!);
   const isFree = ([edit]: Edits): boolean =>
-    isCorrection(edit!) || edit!.isCited === true || !edit!.practice || edit!.practice === 'second_instance';
+    isCorrection(edit!) ||
+    edit!.isCited === true ||
+    !edit!.practice ||
+    getPractice(edit!).addsStandby === true;
   const names = [...new Set(single.flatMap((move) => (isFree(move) ? [] : move[0]!.practice)))];
   return single.filter((move) => isFree(move) || names.indexOf(move[0]!.practice) < PRACTICES_MAX);
 }
@@ -304,8 +311,7 @@ function limitAlternatives(moves: Plan): Plan {
 function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
   const rank = (move: Edits): number => {
     const first = move[0]!;
-    // A patch release and faster links come first, because a failover would only work around the cause.
-    if (first.practice === 'patch_release' || first.practice === 'faster_links') return -2;
+    if (getPractice(first).comesFirst) return -2;
     return [
       !isCorrection(first) && !first.isCited,
       move.some(({ isCode }) => isCode) && !isCorrection(first),
@@ -325,7 +331,7 @@ function sortOwn(moves: Plan, { chaos }: Scenario): Plan {
 }
 
 function addsCapacity(edit: Edit): boolean {
-  return edit.practice === 'keep_up' && !edit.isWritten && !sets(edit, 'prefetch');
+  return getPractice(edit).addsCapacity === true && !edit.isWritten && !sets(edit, 'prefetch');
 }
 
 function onlyRecovers(edit: Edit): boolean {

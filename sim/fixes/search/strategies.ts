@@ -1,6 +1,7 @@
 /**
  * Chooses the partition strategy of a fix. A race decides each run, so all runs are ranked together, as in a matrix.
  */
+import { practices, standardPractices } from '../../catalog/rules/practices.ts';
 import { compareByRisks } from '../../analysis/sweep/risk-order.ts';
 import { compareCells } from '../../analysis/sweep/measures.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
@@ -38,13 +39,15 @@ export function* chooseStrategy(
     endsPartitioned(yield* searcher.run([], needy));
   if (keepsPausing) return steps;
   let best = steps;
-  for (const practice of ['pause_minority', 'autoheal'] as const) {
+  for (const practice of standardPractices) {
+    const { strategy } = practices[practice];
+    if (strategy === undefined) continue;
     // A strategy is skipped where it does damage: two nodes would both pause, and autoheal would discard one side of a
     // mirrored queue.
     const isUnfit =
-      practice === 'autoheal' ? listMirroredQueues(fixed).length > 0 : fixed.nodes.length < MAJORITY_NODES;
-    if (isUnfit || fixed.partitionHandling.kind === practice) continue;
-    const move = switchStrategy(searcher.trials.scenario, practice).map((edit) => ({ ...edit, practice }));
+      strategy === 'autoheal' ? listMirroredQueues(fixed).length > 0 : fixed.nodes.length < MAJORITY_NODES;
+    if (isUnfit || fixed.partitionHandling.kind === strategy) continue;
+    const move = switchStrategy(searcher.trials.scenario, strategy).map((edit) => ({ ...edit, practice }));
     const rival = move.length === 0 ? others : yield* joinCause(searcher, others, move, needy);
     if ((yield* searcher.isSafe(listMoves(rival))) && (yield* ranksAbove(searcher, rival, best, cases)))
       best = rival;

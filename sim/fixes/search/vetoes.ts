@@ -10,7 +10,15 @@ import { describeRole } from '../../scenario/workload-roles.ts';
 import { listLinkKinds } from '../candidates/causes.ts';
 import { onlyLacksDurability, TRANSIENT_QUEUES } from '../candidates/denied-features.ts';
 import { addsHandlers, addsSpareHandlers, hasExcessHandlers } from '../candidates/handler-count.ts';
-import { type Edit, type Edits, isCorrection, isOfClients, onlyContains, sets } from '../edits/edit.ts';
+import {
+  type Edit,
+  type Edits,
+  getPractice,
+  isCorrection,
+  isOfClients,
+  onlyContains,
+  sets,
+} from '../edits/edit.ts';
 import { relabelsLoss } from '../measures/moved-messages.ts';
 import { countEvaded, countJobs, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
@@ -84,7 +92,7 @@ export const vetoes: readonly FixVeto[] = [
     name: 'adds capacity only to shorten a backlog',
     ofOffer: ({ edit, measure, taken, scenario, run }) =>
       measure === 'latency' &&
-      edit.practice === 'keep_up' &&
+      getPractice(edit).addsCapacity === true &&
       !edit.replacesZero &&
       (!edit.isWritten ||
         (addsSpareHandlers(edit, scenario, run.result) && listFaults(scenario).length > 0)) &&
