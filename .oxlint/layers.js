@@ -9,6 +9,7 @@ import { analysisLayerError } from './analysis-layers.js';
  */
 export const MODULES = [
   'time.ts',
+  'text',
   'catalog/versions',
   'catalog/rules',
   'catalog/clients',
@@ -53,8 +54,8 @@ export const MODULES = [
   'app/packaging',
 ];
 
-/** Every module may import the unit of time and the table of versions. */
-const EVERYWHERE = ['time.ts', 'catalog/versions'];
+/** Every module may import the unit of time, the formatters and the table of versions. */
+const EVERYWHERE = ['time.ts', 'text', 'catalog/versions'];
 
 const CATALOG = 'catalog';
 const MODEL = ['kernel', 'world', 'rabbitmq', 'clients', 'kubernetes'];

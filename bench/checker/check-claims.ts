@@ -2,7 +2,7 @@
 import type { Answer } from '../../sim/analysis/result/answer.ts';
 import type { Claim, ClaimedMeasure } from '../../sim/analysis/result/claim.ts';
 import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
-import { formatNumber, formatSeconds } from '../../sim/output/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../../sim/text/phrases.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';

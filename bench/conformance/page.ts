@@ -2,7 +2,7 @@
  * The conformance table, as text for a terminal and as the page docs/internals/conformance.md. Each experiment has one
  * row, and each reason for a difference appears once.
  */
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import type { ConformanceRecording } from '../../sim/tools/conform/conformance/recording.ts';
 import type { ConformanceRow, ConformanceVerdict } from '../../sim/tools/conform/conformance/judge.ts';
 

@@ -5,7 +5,7 @@
 import type { Answer } from '../../sim/analysis/result/answer.ts';
 import { wrapLines } from '../../reports/page/format.ts';
 import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { measurePictureHeight } from '../../reports/replay/cluster-picture.ts';
 import { getClusterAt, drawFrame } from '../../reports/replay/frame.ts';
 import { drawText } from '../../reports/replay/svg.ts';

@@ -4,7 +4,7 @@ import type { CountedMessages, RowGroup } from '../../sim/output/report-data/for
 import { hasLane, nameLane } from '../../sim/output/report-data/format/result-lanes.ts';
 import { type HtmlContent, html } from '../page/markup.ts';
 import { readVocabulary } from '../../sim/output/words/vocabulary.ts';
-import { quote, quoteFew } from '../../sim/output/words/phrases.ts';
+import { quote, quoteFew } from '../../sim/text/phrases.ts';
 import type { TimeRange } from './time-range.ts';
 import type { StoredVocabulary } from '../../sim/analysis/result/dialects.ts';
 

@@ -1,5 +1,5 @@
 /** Formats times and shortens texts for pages, independent of the locale and equal on every machine. */
-import { formatMoment, formatSeconds } from '../../sim/output/words/phrases.ts';
+import { formatMoment, formatSeconds } from '../../sim/text/phrases.ts';
 import { SECOND_US } from '../../sim/time.ts';
 
 export function toSeconds(us: number): number {

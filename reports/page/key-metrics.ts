@@ -3,7 +3,7 @@ import { isNoticeable } from '../../sim/analysis/result/key-metrics.ts';
 import type { TextTone } from '../../sim/output/document/document.ts';
 import { type Html, html, type HtmlContent } from './markup.ts';
 import { chooseTextColour } from './palette.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import type { TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
 import { formatOutage } from '../../sim/output/words/outages.ts';
 import type { LongestOutage } from '../../sim/analysis/result/measured-run.ts';

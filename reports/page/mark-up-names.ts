@@ -1,5 +1,5 @@
 /** Sets the quoted names of queues, clients and policies in code type. */
-import { splitAtNames } from '../../sim/output/words/phrases.ts';
+import { splitAtNames } from '../../sim/output/words/prose.ts';
 import { type HtmlContent, type Html, html } from './markup.ts';
 
 /** `markUp` handles the text between the names. */

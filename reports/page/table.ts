@@ -1,6 +1,6 @@
 /** Tables with the data behind each chart. Long tables are cut, and say how many rows there were. */
 import { type HtmlContent, type Html, html } from './markup.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 const TABLE_ROWS_MAX = 600;
 /** A table with more columns becomes a list on a phone. */

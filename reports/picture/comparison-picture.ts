@@ -2,7 +2,7 @@
 import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
 import type { CountLane, RunLanes } from '../../sim/analysis/result/lanes.ts';
 import { describeOmittedLanes } from '../../sim/output/words/lane-names.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import type { Tone } from '../../sim/output/document/document.ts';
 import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';

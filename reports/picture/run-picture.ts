@@ -1,7 +1,7 @@
 /**
  * The picture of a run: its key figures, its timeline and the steps of "Why". The program and the page both draw it.
  */
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { toSeconds, wrapLines } from '../page/format.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { chooseTextColour, colour } from '../page/palette.ts';

@@ -1,5 +1,5 @@
 /** The replay as part of a page. It opens on the worst moment, and the page's script plays it. */
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { toSeconds } from '../page/format.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';

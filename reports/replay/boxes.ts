@@ -3,7 +3,7 @@
  * of the cut are one box; a single leader has a box of its own.
  */
 import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatShortList } from '../../sim/output/words/phrases.ts';
+import { formatShortList } from '../../sim/text/phrases.ts';
 
 /** A box of the picture, with the nodes that it stands for. */
 export interface NodeBox {

@@ -2,7 +2,7 @@
 import type { NodeState } from '../../sim/analysis/result/result.ts';
 import { listWaitCauses, listWaitingWorkloads, getPeriod } from '../../sim/analysis/result/wait-cause.ts';
 import type { QueueLane, RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatMoment, formatNumber } from '../../sim/text/phrases.ts';
 import { listNodeConditions } from './node-conditions.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { buildClients } from './clients.ts';

@@ -6,7 +6,7 @@ import type {
   TimelineKind,
 } from '../../sim/output/report-data/format/run-report.ts';
 import { CONSUMER_KINDS } from '../../sim/output/report-data/format/result-lanes.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { refusalOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { NodeBox } from './boxes.ts';

@@ -9,7 +9,7 @@ import { chooseTextColour } from '../page/palette.ts';
 import type { Badge, ClusterState, PictureClient, PictureNode, PictureProxy } from './cluster-state.ts';
 import { measureHeight, drawLostSquares, drawQueuedSquares, chooseScale } from './message-squares.ts';
 import { escapeText, wrapName, drawRect, type Rectangle, roundCoordinate, drawText } from './svg.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 export const PICTURE_WIDTH = 600;
 const PHONE_WIDTH = 358;

@@ -5,7 +5,7 @@ import type { Badge, ClusterState, PictureClient, PictureNode } from './cluster-
 import { getRoleAt, formatRole, getStateAt } from './node-words.ts';
 import { findEntryAt, isWithin, type Replay, type ReplayClient, type ReplayNode } from './replay.ts';
 import { covers } from './periods.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { nameOutcome, readVocabulary } from '../../sim/output/words/vocabulary.ts';
 
 /** As a share of the replay. */

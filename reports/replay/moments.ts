@@ -1,5 +1,5 @@
 /** Chooses the moments of the still pictures, and the pace of the replay. */
-import { capitalise } from '../../sim/output/words/phrases.ts';
+import { capitalise } from '../../sim/text/phrases.ts';
 import type { Replay, ReplayLoss, ReplayPart, ReplayStill, ReplaySpan } from './replay.ts';
 import { covers, findLongest } from './periods.ts';
 

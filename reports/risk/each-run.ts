@@ -1,6 +1,6 @@
 /** Each seed of each configuration as a mark, so that the bad ones stand out. */
 import type { SweepCell } from '../../sim/analysis/sweep/sweep.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderRiskLegend, renderRunMark } from './run-marks.ts';
 

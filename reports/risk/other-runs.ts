@@ -2,7 +2,7 @@
 import type { RunWithScorecard } from '../../sim/analysis/result/claim.ts';
 import type { TriedVariation } from '../../sim/analysis/result/measured-run.ts';
 import type { OtherRuns } from '../../sim/analysis/result/other-runs.ts';
-import { capitalise } from '../../sim/output/words/phrases.ts';
+import { capitalise } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderRiskLegend, renderRunMark, RUN_MARKS_STYLE } from './run-marks.ts';

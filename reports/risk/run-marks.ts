@@ -3,7 +3,7 @@
  */
 import { rankedColumns } from '../../sim/analysis/result/scorecard-columns.ts';
 import { type Scorecard, hasProblem } from '../../sim/analysis/scorecard/scorecard.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import { columnHeadings } from '../../sim/output/scorecard/scorecard-table.ts';
 import { summariseScorecards } from '../../sim/output/scorecard/scorecard-words.ts';

@@ -1,6 +1,6 @@
 /** Lists what each node reports at a chosen moment, with the sides of a partition next to each other. */
 import type { NodeSnapshot, QueueSnapshot } from '../../sim/output/report-data/format/run-report.ts';
-import { formatNounWithNames } from '../../sim/output/words/phrases.ts';
+import { formatNounWithNames } from '../../sim/text/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import type { PageData } from '../page-data.ts';

@@ -1,7 +1,7 @@
 /** The messages behind a count of the service graph. */
 import { sumDamage } from '../../sim/analysis/result/services.ts';
 import { formatCsvText } from '../../sim/output/words/outcome-csv.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import type { PageData } from '../page-data.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';

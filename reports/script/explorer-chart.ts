@@ -4,7 +4,7 @@ import { formatTickLabel, listTicks } from '../views/time-row.ts';
 import { shape } from './dom.ts';
 import { CLASSES } from './event-index.ts';
 import type { EventMark, WindowOfEvents } from './window.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 
 /** The widths of the two parts of the chart: the names of the lanes, and the time axis. */
 export interface ChartFrame {

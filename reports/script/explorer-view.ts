@@ -13,7 +13,7 @@ import { drawClassShape, drawChart, type ChartFrame, computeFrame, measureWidth 
 import { formatMessageId } from '../trace/find-messages.ts';
 import { formatMessageFragment, formatMomentFragment } from '../trace/place.ts';
 import { type EventMark, selectWindow } from './window.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 const LISTED_MAX = 200;
 const LANES_MAX = 40;

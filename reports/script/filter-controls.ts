@@ -1,5 +1,5 @@
 /** The menus that narrow the page to one queue or one client. Affected ones come first. */
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { listAffectedNames } from '../views/filter.ts';
 import { element } from './dom.ts';

@@ -20,7 +20,7 @@ import {
   type ServiceGraph,
   type ServiceNode,
 } from '../../sim/analysis/result/services.ts';
-import { formatNumber, quote, quoteFew } from '../../sim/output/words/phrases.ts';
+import { formatNumber, quote, quoteFew } from '../../sim/text/phrases.ts';
 import { chooseOutcomeColour, nameServiceOutcome } from '../services/cards.ts';
 import { indexDamage, selectServices } from '../services/selected-services.ts';
 

@@ -4,7 +4,7 @@ import { wrapLines } from '../page/format.ts';
 import { countCharacters, drawLines, drawSheet, type SheetWords } from '../picture/sheet.ts';
 import { GRAPH_KEY } from '../services/cards.ts';
 import { listGraphDamage } from '../../sim/analysis/result/services.ts';
-import { quote } from '../../sim/output/words/phrases.ts';
+import { quote } from '../../sim/text/phrases.ts';
 import type { ServiceData } from '../services/service-data.ts';
 import { createPictureButton } from './copying.ts';
 import { openDamageList } from './damage-list.ts';

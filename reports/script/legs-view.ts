@@ -1,5 +1,5 @@
 /** Shows the trace of a message together with those of its retries and of the outputs of services. */
-import { formatCounted, quoteFew } from '../../sim/output/words/phrases.ts';
+import { formatCounted, quoteFew } from '../../sim/text/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';

@@ -1,5 +1,5 @@
 /** Finds a message by its id or its outcome, and shows its trace. */
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import type { PageData } from '../page-data.ts';

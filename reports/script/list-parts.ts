@@ -1,5 +1,5 @@
 /** What the lists of messages share: the table of ranges, and the CSV file. */
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import type { PageData } from '../page-data.ts';
 import { type Html, html } from '../page/markup.ts';
 import { button, type Child, element } from './dom.ts';

@@ -19,7 +19,7 @@ import { type ChartFilter, NO_FILTER, countRows, isFiltering } from '../outcomes
 import { OUTCOME_CSV_HEADER, formatOutcomeLine } from '../../sim/output/words/outcome-csv.ts';
 import type { PageData } from '../page-data.ts';
 import { countText, formatBurstTitle, formatPeriod, sumCells } from '../views/bursts.ts';
-import { formatCounted, formatNumber, formatShortList } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../sim/text/phrases.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { openCard } from './spot-card.ts';

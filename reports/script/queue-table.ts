@@ -1,5 +1,5 @@
 /** Sorts and filters the table of all queues. Without this script, the table has no controls. */
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 export function addQueueTableControls(): void {
   const table = document.querySelector<HTMLTableElement>('#queue-table table');

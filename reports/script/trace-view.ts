@@ -1,5 +1,5 @@
 /** Shows the trace of a message: its rows with their lifelines, and the state of the copies at the selected row. */
-import { formatCounted, listFew } from '../../sim/output/words/phrases.ts';
+import { formatCounted, listFew } from '../../sim/text/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { type Html, html } from '../page/markup.ts';

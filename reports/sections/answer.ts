@@ -15,7 +15,7 @@ import {
   describeSidelights,
   describeVariations,
 } from '../../sim/output/document/run-answer.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { describeQueueSection } from './queue-table.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type HtmlScope, renderHtml } from '../page/render-html.ts';

@@ -6,7 +6,7 @@ import type { PageLinks } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderPageBar } from '../page/page.ts';
 import type { Tab } from '../page/tab-names.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 
 const TABS: readonly (readonly [fragment: Tab, title: string, needsScript?: true])[] = [
   ['overview', 'Overview'],

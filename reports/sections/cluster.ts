@@ -6,7 +6,7 @@ import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { sortInNodeOrder } from '../page/node-order.ts';
 import { renderDataTable } from '../page/table.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 const NONE = 'none';
 

@@ -13,7 +13,7 @@ import {
 } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import type { TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
-import { capitalise, formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
+import { capitalise, formatMoment, formatNumber } from '../../sim/text/phrases.ts';
 import { findLongestWait, formatLongestWait } from '../views/filter.ts';
 import { nameKind } from '../outcomes/words.ts';
 import { SHARED_WAIT_LANE } from '../../sim/output/words/lane-names.ts';

@@ -4,7 +4,7 @@ import type { DamageFault } from '../../sim/analysis/result/damage-shares.ts';
 import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
 import { needsAttention } from '../../sim/analysis/result/problems.ts';
 import { omitRecovery } from '../../sim/output/document/advice-steps.ts';
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { type Blocks, countRest, field } from '../../sim/output/document/blocks.ts';
 import { findMainCause } from '../../sim/analysis/diagnosis/main-cause.ts';
 

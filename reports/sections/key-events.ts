@@ -5,7 +5,7 @@ import { type PageLinks, renderMomentLink, renderRuleLink } from '../page/links.
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { formatMermaidTimeline } from './mermaid-timeline.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import type { ChartedEvent } from '../views/chart-data.ts';
 import { renderCountingEvent } from './message-causes.ts';
 

@@ -9,7 +9,7 @@ import type { ChartData, ChartedEvent } from '../views/chart-data.ts';
 import { type ChartFilter, countRows, filterTimelines, isFiltering } from '../outcomes/select.ts';
 import { type Html, html } from '../page/markup.ts';
 import { type MessageSelection, nameFilter, nameKind, renderOpener } from '../outcomes/words.ts';
-import { capitalise, formatNounWithNames, formatNumber } from '../../sim/output/words/phrases.ts';
+import { capitalise, formatNounWithNames, formatNumber } from '../../sim/text/phrases.ts';
 import { chooseTextColour } from '../page/palette.ts';
 import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { formatPeriod } from '../views/bursts.ts';

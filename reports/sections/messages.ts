@@ -11,7 +11,7 @@ import { formatDuration, formatTime } from '../page/format.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { findPublisherWords, type Vocabulary } from '../../sim/output/words/vocabulary.ts';
 import type { ChartData } from '../views/chart-data.ts';
 import { NO_FILTER } from '../outcomes/select.ts';

@@ -18,7 +18,7 @@ import { markUpNames } from '../page/mark-up-names.ts';
 import { rankWait } from '../views/filter.ts';
 import { renderDeliveryCounts } from './delivery-counts.ts';
 import { renderMessageWaits } from './message-waits.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { findPublisherWords, nameOutcome, type Vocabulary } from '../../sim/output/words/vocabulary.ts';
 import { formatOutage } from '../../sim/output/words/outages.ts';
 

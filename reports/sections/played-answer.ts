@@ -15,7 +15,7 @@ import {
 import { type Html, html } from '../page/markup.ts';
 import { renderHtml, renderInline } from '../page/render-html.ts';
 import { describeFailedExpectations } from './answer.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { describeWorseRun } from '../../sim/output/document/first-screen.ts';
 
 export interface PlayedAnswer {

@@ -3,7 +3,7 @@ import { classifyGroup, countOutcomesByQueue, jobOutcomes } from '../../sim/anal
 import type { QueueRisk, QueueSurvey } from '../../sim/analysis/result/queue-risks.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { listWaitCauses } from '../../sim/analysis/result/wait-cause.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { type Blocks, details, figure } from '../../sim/output/document/blocks.ts';
 import {
   describeExposedQueues,

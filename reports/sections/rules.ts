@@ -13,7 +13,7 @@ import { DEFAULT_VERSION } from '../../sim/catalog/versions/versions.ts';
 import { type PageLinks, renderMessageLink, renderRuleLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 
 const CHAPTERS: Readonly<Record<Rule['chapter'], string>> = {
   OVR: 'Processes',

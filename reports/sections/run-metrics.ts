@@ -5,7 +5,7 @@ import type { RunReport } from '../../sim/output/report-data/format/run-report.t
 import { toTimelineKind } from '../../sim/output/report-data/format/result-lanes.ts';
 import { formatScorecardCell } from '../../sim/output/scorecard/scorecard-table.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
-import { formatMoment, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatMoment, formatNumber } from '../../sim/text/phrases.ts';
 import { classifyGroup, type JobOutcome, jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';
 import { findPublisherWords, storeVocabulary } from '../../sim/output/words/vocabulary.ts';

@@ -1,6 +1,6 @@
 /** The timelines of a report's overview: the run as written, and the same seed with the recovery and with the fix. */
 import type { FixedRunReport, RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { describeVerdict } from '../../sim/output/document/answer.ts';
 import { shortenNames } from '../data/short-names.ts';
 import { type Html, html } from '../page/markup.ts';

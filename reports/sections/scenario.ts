@@ -6,7 +6,7 @@ import type { RunReport } from '../../sim/output/report-data/format/run-report.t
 import { formatTime } from '../page/format.ts';
 import { type HtmlContent, type Html, html } from '../page/markup.ts';
 import { renderProse } from '../page/prose.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 const SOURCE_LINES_MAX = 2_000;
 /** The number of lines on paper, as in the style sheet. */

@@ -6,7 +6,7 @@ import { EACH_RUN_STYLE, renderEachRun } from '../risk/each-run.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { describeVerdict } from '../../sim/output/document/answer.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { renderHtml } from '../page/render-html.ts';
 
 export const SEED_TALLY_STYLE = `${EACH_RUN_STYLE}

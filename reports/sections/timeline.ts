@@ -4,7 +4,7 @@ import type { TimelineEvent } from '../../sim/analysis/result/result.ts';
 import { type RunReport, TIMELINE_EVENTS_MAX } from '../../sim/output/report-data/format/run-report.ts';
 import { type PageLinks, renderMomentLink } from '../page/links.ts';
 import { type Html, html } from '../page/markup.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 /** Events of single messages, which have a section of their own. */
 const SHOWN_ELSEWHERE: ReadonlySet<string> = new Set(['message_lost', 'message_duplicated']);

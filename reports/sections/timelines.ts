@@ -1,5 +1,5 @@
 /** The time axis of a first screen: the timelines of a run, or any other lanes. */
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, toSeconds } from '../page/format.ts';
 import { renderLaneNames } from '../page/gutter.ts';

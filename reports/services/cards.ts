@@ -11,7 +11,7 @@ import {
   type ServiceOutcome,
   sumDamage,
 } from '../../sim/analysis/result/services.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import {
   countHeavyRepeats,
   listOtherSources,

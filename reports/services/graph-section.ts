@@ -7,7 +7,7 @@ import {
   wasHit,
 } from '../../sim/analysis/result/service-tree.ts';
 import { isServiceDamage, type ServiceGraph } from '../../sim/analysis/result/services.ts';
-import { capitalise, formatCounted, formatNumber, formatShortList } from '../../sim/output/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatShortList } from '../../sim/text/phrases.ts';
 import { listTreeFootnotes } from '../../sim/output/words/service-remarks.ts';
 import { type Html, html, trusted } from '../page/markup.ts';
 import { CardWriter, GRAPH_KEY } from './cards.ts';

@@ -1,6 +1,6 @@
 /** Puts the tree of services on a grid: a chain runs to the right, and each further branch begins a row. */
 import { listShortfall } from '../../sim/analysis/result/services.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { Rectangle } from '../replay/svg.ts';
 import type { CardBox, CardLine, ServiceCard } from './cards.ts';

@@ -1,5 +1,5 @@
 /** The table that opens a trace: how often each service processed the message, and where it stopped. */
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import type { ListedTable } from '../outcomes/ranges.ts';
 import { renderTraceLink } from '../trace/trace-link.ts';
 import { markUpNames } from '../page/mark-up-names.ts';

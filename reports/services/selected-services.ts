@@ -11,7 +11,7 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../sim/analysis/result/services.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { type ChartFilter, isFiltering } from '../outcomes/select.ts';
 import type { KeyFigure } from '../page/key-metrics.ts';

@@ -7,7 +7,7 @@ import {
   type ServiceDamage,
   type ServiceGraph,
 } from '../../sim/analysis/result/services.ts';
-import { quote } from '../../sim/output/words/phrases.ts';
+import { quote } from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 
 export interface ServiceData {

@@ -1,5 +1,5 @@
 /** Draws the cluster of a sketch. Runs in Node and in page scripts. */
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import type { Html } from '../page/markup.ts';
 import { renderClusterFigure } from '../replay/cluster-picture.ts';
 import type { RunSketch } from './sketch.ts';

@@ -20,7 +20,7 @@ import { chartSeedCloud } from './seed-cloud.ts';
 import { chartHeatMap } from './heat-map.ts';
 import { chartSpreads } from './spreads.ts';
 import type { SweepPageData } from './sweep-data.ts';
-import { formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { MAP_STYLE, renderMap, renderRunPanel } from './map-section.ts';
 import type { RunView } from '../sketch/run-view.ts';
 import { type Blocks, command, flatten } from '../../sim/output/document/blocks.ts';

@@ -10,7 +10,7 @@ import { type ColourName, colour } from '../page/palette.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, formatPercent, ROWS_MAX } from './label.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { layOutBands, encodeColumns, type Room, labelBands } from './chart-style.ts';
 
 const OUTCOME_WORDS: Readonly<Record<SweepOutcome, string>> = {

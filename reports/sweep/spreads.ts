@@ -5,7 +5,7 @@ import type { HtmlContent } from '../page/markup.ts';
 import { renderDataTable } from '../page/table.ts';
 import { describeOmittedRows, type Figure } from './figure.ts';
 import { formatCellLabel, ROWS_MAX, seconds } from './label.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { isTimeMetric } from '../../sim/scenario/results.ts';
 import { layOutBands, type Room } from './chart-style.ts';
 import { colour } from '../page/palette.ts';

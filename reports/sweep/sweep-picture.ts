@@ -1,7 +1,7 @@
 /** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
 import type { Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import type { SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
-import { formatCounted } from '../../sim/output/words/phrases.ts';
+import { formatCounted } from '../../sim/text/phrases.ts';
 import { describeVerdict } from '../../sim/output/document/answer.ts';
 import { wrapLines } from '../page/format.ts';
 import { colour } from '../page/palette.ts';

@@ -2,7 +2,7 @@
 import type { FlowFate } from '../../sim/output/report-data/format/run-report.ts';
 import { nameCountedFate } from '../fates/names.ts';
 import { type FollowedStep, STORES } from './copies.ts';
-import { formatNounWithNames } from '../../sim/output/words/phrases.ts';
+import { formatNounWithNames } from '../../sim/text/phrases.ts';
 
 export interface TraceDecision {
   /** The index of the step. */

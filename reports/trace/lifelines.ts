@@ -1,5 +1,5 @@
 /** Draws the lifelines of a trace: their headings, and their piece in each row. */
-import { listFew } from '../../sim/output/words/phrases.ts';
+import { listFew } from '../../sim/text/phrases.ts';
 import { type Html, html } from '../page/markup.ts';
 import type { FollowedStep } from './copies.ts';
 import { findRole } from './roles.ts';

@@ -7,7 +7,7 @@ import {
   list,
   listFew,
   quoteFew,
-} from '../../sim/output/words/phrases.ts';
+} from '../../sim/text/phrases.ts';
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import { formatTime, toSeconds } from '../page/format.ts';
 import { type FollowedStep, RECEIPTS } from './copies.ts';

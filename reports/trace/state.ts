@@ -1,5 +1,5 @@
 /** Says which node holds which copy of a message after a step. */
-import { list } from '../../sim/output/words/phrases.ts';
+import { list } from '../../sim/text/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { markUpNames } from '../page/mark-up-names.ts';
 import { type Html, html } from '../page/markup.ts';

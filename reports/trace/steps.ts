@@ -1,6 +1,6 @@
 /** Reads the steps of one message, and the events around it. */
 import type { FlowStepKind } from '../../sim/output/report-data/format/run-report.ts';
-import { capitalise } from '../../sim/output/words/phrases.ts';
+import { capitalise } from '../../sim/text/phrases.ts';
 import { SECOND_US } from '../../sim/time.ts';
 import type { DecodedFlow } from '../data/flow.ts';
 import type { PageData } from '../page-data.ts';

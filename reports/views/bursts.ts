@@ -1,6 +1,6 @@
 /** The bursts of a lane, and their titles. */
 import type { TimelineCell, TimelineKind } from '../../sim/output/report-data/format/run-report.ts';
-import { formatCounted, formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatMoment } from '../../sim/text/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';
 import type { TimeScale } from './time-row.ts';

@@ -9,7 +9,7 @@ import { createLatencyScale } from './scale.ts';
 import type { ChartScene } from './scene.ts';
 import { AXIS_HEIGHT, type ChartView, toPixel, renderTimeRow } from './time-row.ts';
 import { readVocabulary } from '../../sim/output/words/vocabulary.ts';
-import { capitalise } from '../../sim/output/words/phrases.ts';
+import { capitalise } from '../../sim/text/phrases.ts';
 
 const HEIGHT = 92;
 const DOT_PX = 1.7;

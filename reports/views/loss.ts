@@ -5,7 +5,7 @@ import { BURST_GAP_US, cutBursts } from '../../sim/analysis/result/bursts.ts';
 import { chooseTimelineTone } from '../../sim/output/document/tone.ts';
 import { colour } from '../page/palette.ts';
 import { drawRects, drawTexts, type PlacedText } from './draw.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import type { TimelineCell } from '../../sim/output/report-data/format/run-report.ts';
 
 export const PUBLISHED_HEIGHT = 18;

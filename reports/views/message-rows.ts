@@ -25,7 +25,7 @@ import {
   type ChartView,
   estimateWidth,
 } from './time-row.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { readVocabulary } from '../../sim/output/words/vocabulary.ts';
 import { spreadOverColumns, type CountedColumn } from './steady-rates.ts';
 import { clipCells } from '../outcomes/select.ts';

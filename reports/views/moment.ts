@@ -7,7 +7,7 @@ import { listLabels } from './nodes.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import { buildScene } from './scene.ts';
 import { findPointAt, findSpanAt } from './time-row.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 
 interface MomentGroup {
   readonly title: string;

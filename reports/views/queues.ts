@@ -8,7 +8,7 @@ import type {
 import { REPLICA_WORDS } from '../data/replica-words.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime } from '../page/format.ts';
-import { list, formatCounted, formatNumber } from '../../sim/output/words/phrases.ts';
+import { list, formatCounted, formatNumber } from '../../sim/text/phrases.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';
 import type { HtmlContent, Html } from '../page/markup.ts';
 import {

@@ -2,7 +2,7 @@
  * The chart of messages per second, as clients saw them. Where a line falls below the area, the broker stopped
  * responding.
  */
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { formatTime } from '../page/format.ts';
 import { renderSeriesKey } from '../page/gutter.ts';
 import { colour } from '../page/palette.ts';

@@ -7,7 +7,7 @@ import {
   SHARED_WAIT_LANE,
   describeLaneWait,
 } from '../../sim/output/words/lane-names.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../sim/output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../sim/text/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatSpan, formatTime, toSeconds } from '../page/format.ts';
 import { type LaneName, renderLaneNames } from '../page/gutter.ts';

@@ -1,6 +1,6 @@
 /** The one time axis. All rows have the same width, so a moment has the same place in every row. */
 import type { FaultSpan, RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatSeconds } from '../../sim/output/words/phrases.ts';
+import { formatSeconds } from '../../sim/text/phrases.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { formatTime, toSeconds } from '../page/format.ts';
 import type { Html } from '../page/markup.ts';

@@ -18,7 +18,7 @@ import {
   formatMoment,
   formatSeconds,
   formatSubject,
-} from '../../sim/output/words/phrases.ts';
+} from '../../sim/text/phrases.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
 import type { TimeRange } from '../outcomes/time-range.ts';
 import { toSeconds } from '../page/format.ts';

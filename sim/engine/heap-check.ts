@@ -1,6 +1,6 @@
 /** Compares the memory that a run needs with the heap, because a process that runs out of it dies without an answer. */
 import { getHeapStatistics } from 'node:v8';
-import { formatCounted, formatNumber } from '../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../text/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { createProblem, ScenarioError, type Warning } from '../scenario/problem.ts';
 import { estimateHeap, FAULT_HEAP_FACTOR, type HeapEstimate } from '../scenario/queries/planned-memory.ts';

@@ -1,5 +1,5 @@
 /** Refuses a scenario that would take many minutes, only to stop without a verdict. Every command that judges asks. */
-import { formatNumber, formatSeconds } from '../output/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../text/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { createProblem, ScenarioError } from '../scenario/problem.ts';
 import {

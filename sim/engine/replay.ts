@@ -3,7 +3,7 @@ import { quoteArgument } from '../scenario/text/quote-argument.ts';
 import { formatFlowValue } from '../scenario/text/flow-text.ts';
 import type { FieldValue, ScenarioSource } from '../scenario/model.ts';
 import { omitOverwritten, type Override } from '../scenario/settings/overrides.ts';
-import { toPrintable } from '../output/words/printable.ts';
+import { toPrintable } from '../text/printable.ts';
 import { redactSetOptions } from '../scenario/redaction/scenario-text.ts';
 
 export interface Replayable {

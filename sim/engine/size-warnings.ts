@@ -2,7 +2,7 @@
 import type { Scenario } from '../scenario/model.ts';
 import { computePlannedEndUs, countPlannedMessages } from '../scenario/queries/planned-size.ts';
 import type { Warning } from '../scenario/problem.ts';
-import { formatNumber, formatSeconds } from '../output/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../text/phrases.ts';
 import { findScenarioObstacle } from './run/fast-forward/obstacles.ts';
 
 /** Each warning once for all cells of a file's matrix. */

@@ -2,7 +2,7 @@
  * The usual faults of hosts, links and clients. `selections/` says which of them each command tries, and for how long.
  */
 import { SECOND_US } from '../time.ts';
-import { formatSeconds, list } from '../output/words/phrases.ts';
+import { formatSeconds, list } from '../text/phrases.ts';
 import type { Tried } from '../scenario/chaos/verb.ts';
 import { verbs } from '../scenario/chaos/verbs.ts';
 import type { Scenario } from '../scenario/model.ts';

@@ -2,7 +2,7 @@
 import type { Data } from '../scenario/text/document.ts';
 import type { ChaosRow } from '../scenario/model.ts';
 import { formatTime } from '../scenario/units.ts';
-import { formatSeconds } from '../output/words/phrases.ts';
+import { formatSeconds } from '../text/phrases.ts';
 
 /** A row of `chaos` without its time. */
 export interface FaultStep {

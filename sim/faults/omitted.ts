@@ -1,5 +1,5 @@
 /** Says which of the usual faults a selection leaves out, so that a pass claims no more than it shows. */
-import { formatNounWithNames, list } from '../output/words/phrases.ts';
+import { formatNounWithNames, list } from '../text/phrases.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { isSubscriber } from '../scenario/workload-roles.ts';
 import type { Fault, UsualFaultKind } from './fault.ts';

@@ -1,6 +1,6 @@
 /** The usual faults and maintenance on Kubernetes, where whole worker nodes fail. */
 import { SECOND_US } from '../time.ts';
-import { formatSeconds } from '../output/words/phrases.ts';
+import { formatSeconds } from '../text/phrases.ts';
 import { formatTime } from '../scenario/units.ts';
 import { takeDown } from './catalog.ts';
 import { type Fault, type FaultNames, lasting, planned, stepAt, sudden } from './fault.ts';

@@ -1,6 +1,6 @@
 /** Says in advance whether a text can be parsed, because Node.js cannot recover from a full heap. */
 import { getHeapStatistics } from 'node:v8';
-import { formatThousands } from '../scenario/text/format-thousands.ts';
+import { formatNumber } from '../text/phrases.ts';
 
 /** An estimate. Readers keep each value with its place in the file, and several of them read one text. */
 const HEAP_BYTES_PER_VALUE = 3_000;
@@ -22,7 +22,7 @@ export function findHeapShortage(
   const neededBytes = Math.min(RESERVED_BYTES + parsedBytes, parsedBytes / FREE_SHARE_MIN);
   if (neededBytes <= heapBytes) return null;
   const [needed, present] = [neededBytes, heapBytes].map((bytes) =>
-    formatThousands(Math.ceil(bytes / 1_000_000)),
+    formatNumber(Math.ceil(bytes / 1_000_000)),
   );
   return `it needs about ${needed} MB of heap, and Node.js has ${present} MB`;
 }

@@ -15,7 +15,7 @@ import type { RunResult } from '../analysis/result/result.ts';
 import { addFailureCauses } from './words/main-cause.ts';
 import { formatWhy } from './words/why-lines.ts';
 import { joinSentences } from './clauses/describe-shortage.ts';
-import { list } from './words/phrases.ts';
+import { list } from '../text/phrases.ts';
 import { listWrittenFaultCaveats } from './sweep/recommendation-words.ts';
 
 /** What a command has found out about a run after its end. */

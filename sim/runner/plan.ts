@@ -4,7 +4,7 @@ import { judgeSeeds } from '../analysis/checks/judge-seeds.ts';
 import { NOTHING_NAMED } from '../scenario/expect-model.ts';
 import type { FieldValue, Scenario } from '../scenario/model.ts';
 import { isRandom } from '../scenario/queries/randomness.ts';
-import { toPrintable } from '../output/words/printable.ts';
+import { toPrintable } from '../text/printable.ts';
 import type { LoadedFile } from '../inputs/scenario-files.ts';
 import { maskSetting } from '../scenario/redaction/passwords.ts';
 import { listFaults } from '../runs/fault-lengths.ts';

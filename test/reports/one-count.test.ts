@@ -4,7 +4,7 @@ import { drawFrame } from '../../reports/replay/frame.ts';
 import { buildReplay } from '../../reports/replay/build-replay.ts';
 import { renderReport } from '../../reports/write-report.ts';
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import { formatNumber } from '../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../sim/text/phrases.ts';
 import { renderHtml } from '../../reports/page/render-html.ts';
 import { flatten } from '../../sim/output/document/blocks.ts';
 import { renderTerminal } from '../../sim/output/document/terminal/render-terminal.ts';

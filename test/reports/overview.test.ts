@@ -16,7 +16,7 @@ import { stripStyles } from '../../sim/output/document/blocks.ts';
 import { drawLanes } from '../../sim/output/document/terminal/draw-lanes.ts';
 import { idPattern } from '../../sim/catalog/rules/registry.ts';
 import { makeAdvisedRun } from './advised-run.ts';
-import { formatMoment } from '../../sim/output/words/phrases.ts';
+import { formatMoment } from '../../sim/text/phrases.ts';
 import { loadText, simulate } from '../simulation.ts';
 
 const SPLIT = '{ at: 2s, partition: [[mq1], [mq2, mq3]], for: 20s }';

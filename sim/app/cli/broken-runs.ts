@@ -1,7 +1,7 @@
 /** Reports the runs that a bug in Watership cost. The rest of the answer stands. */
 import path from 'node:path';
-import { formatCounted } from '../../output/words/phrases.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { formatCounted } from '../../text/phrases.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
 import type { BrokenRun } from '../../runner/runner.ts';
 import type { CommandContext } from './command.ts';

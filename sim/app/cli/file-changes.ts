@@ -1,8 +1,8 @@
 /** Reports changes of files, for `--watch`. */
 import path from 'node:path';
 import type { FSWatcher } from 'chokidar';
-import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
-import { formatShortList } from '../../output/words/phrases.ts';
+import { toExcerpt, toPrintable } from '../../text/printable.ts';
+import { formatShortList } from '../../text/phrases.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ChangeSource {

@@ -1,5 +1,5 @@
 /** The JUnit XML writer of all commands. It follows the schema of Jenkins' xUnit plugin. */
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 
 export interface JunitReport {
   readonly name: string;

@@ -1,8 +1,8 @@
 /** Lists the parts of imported definitions that a run leaves out. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { LeftOutPart } from '../../scenario/model.ts';
-import { formatNumber, formatShortList } from '../../output/words/phrases.ts';
-import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
+import { formatNumber, formatShortList } from '../../text/phrases.ts';
+import { toExcerpt, toPrintable } from '../../text/printable.ts';
 import type { LoadedFile } from '../../inputs/scenario-files.ts';
 import type { Terminal } from './terminal.ts';
 

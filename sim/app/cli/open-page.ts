@@ -1,6 +1,6 @@
 /** Opens a page with the program that shows pages on this machine. */
 import { spawn } from 'node:child_process';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import type { Terminal } from './terminal.ts';
 import path from 'node:path';
 import process from 'node:process';

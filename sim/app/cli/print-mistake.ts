@@ -3,7 +3,7 @@ import { ScenarioError, printScenarioError } from '../../scenario/problem.ts';
 import { wantsColour, type Terminal } from './terminal.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { isDiskFull, OutputError, toOutputError } from '../shared/output-file.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 
 /** False, without printing, for any other error. */
 export function printMistake(error: unknown, terminal: Terminal): boolean {

@@ -1,6 +1,6 @@
 /** Progress line on stderr. It disappears when there is other output. The clock decides only when it is drawn. */
-import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
-import { toExcerpt, toPrintable } from '../../output/words/printable.ts';
+import { formatNumber, formatSeconds } from '../../text/phrases.ts';
+import { toExcerpt, toPrintable } from '../../text/printable.ts';
 import type { Terminal } from './terminal.ts';
 import type { FeatureProgress, RunProgress } from '../../runner/progress.ts';
 

@@ -1,5 +1,5 @@
 /** Exit codes, and the errors that end a command. */
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import type { Paint } from '../../output/document/terminal/lines.ts';
 
 export { UsageError } from '../../inputs/usage-error.ts';

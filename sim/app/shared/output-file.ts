@@ -30,7 +30,7 @@ import { deferSignals } from './defer-signals.ts';
 import { ExitCode } from './errors.ts';
 import { classifyFile, isPreservedIn } from './existing-file.ts';
 import { appendChecksum } from './checksum.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { workUnderLock } from './file-lock.ts';
 
 export class OutputError extends Error {

@@ -1,7 +1,7 @@
 /** A comparison: the answer, the changed settings, the differing metrics, and where the two runs diverge. */
 import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber, formatShortList } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
 import { describeAnswer, describeAnswerHead, describeVerdict } from '../../output/document/answer.ts';
 import {

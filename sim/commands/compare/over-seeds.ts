@@ -9,7 +9,7 @@ import type { ConfigurationTraits, DrawnRun, SweepCell } from '../../analysis/sw
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { recommend } from '../../analysis/sweep/recommendation.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import type { RunPair } from './sides.ts';

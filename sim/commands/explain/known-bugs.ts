@@ -1,5 +1,5 @@
 /** `watership explain 3.12.7`: the known bugs of a release. */
-import { capitalise, list } from '../../output/words/phrases.ts';
+import { capitalise, list } from '../../text/phrases.ts';
 import {
   describeFixCondition,
   findFlaggedFixes,

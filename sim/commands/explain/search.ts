@@ -1,5 +1,5 @@
 /** `watership explain WORD...`: the hazards, scenarios and rules that mention all the words, best first. */
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { hazards, rules } from '../../catalog/rules/registry.ts';
 import { type Blocks, column, command, field, section, table } from '../../output/document/blocks.ts';
 import { formatCommandLine } from '../../engine/replay.ts';

@@ -5,7 +5,7 @@ import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
-import { formatCounted, formatShortList, list, quote } from '../../output/words/phrases.ts';
+import { formatCounted, formatShortList, list, quote } from '../../text/phrases.ts';
 import {
   problemWords,
   describePrice,

@@ -6,8 +6,8 @@ import {
   quote,
   formatSeconds,
   formatShortList,
-} from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+} from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import { describeChoice, describeTable } from '../../output/document/tried-changes.ts';
 import { describeAnswer } from '../../output/document/answer.ts';
 import {

@@ -12,7 +12,7 @@ import { loadText } from '../../scenario/load.ts';
 import type { InternalFindResult } from './find.ts';
 import type { ReproducedWeakness } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 const STYLE = `
 .covered{list-style:none;margin:0;padding:0;max-width:60ch}.covered li{margin-bottom:10px}

@@ -6,7 +6,7 @@ import {
   rankFindings,
   createSkippedFinding,
 } from '../../analysis/result/finding.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import type { SearchPlan } from './search-plan.ts';
 import type { SearchResult } from './search.ts';

@@ -16,12 +16,7 @@ import type { QueueAtEnd, RunResult, WaitCauseKind } from '../../analysis/result
 import type { TriedRun } from '../../fixes/trials/trials.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import {
-  formatCounted,
-  formatNounWithNames,
-  formatNumber,
-  formatSeconds,
-} from '../../output/words/phrases.ts';
+import { formatCounted, formatNounWithNames, formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import { listDeadLetterQueues } from './dead-letter-queues.ts';
 import { listJobProblems } from './job-problems.ts';

@@ -6,7 +6,7 @@ import {
   formatMoment,
   formatNumber,
   formatSeconds,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
 import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
 import type { WeaknessProblem, WeaknessKind } from './problem-judge.ts';

@@ -1,8 +1,8 @@
 /** The gallery: each hazard, plus its configurations if it misbehaved or few hazards were asked for. */
 import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/report-data/gallery.ts';
 import { nameConfigurations } from '../../output/words/configuration-names.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import type { Hazard } from '../../catalog/rules/registry.ts';
 import { versions } from '../../catalog/versions/versions.ts';
 import {

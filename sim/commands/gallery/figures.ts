@@ -10,7 +10,7 @@ import { renderSketchPicture } from '../../../reports/sketch/draw-sketch.ts';
 import type { RunSketch } from '../../../reports/sketch/sketch.ts';
 import type { ExhibitCell, GalleryReport, HazardDemo } from '../../output/report-data/gallery.ts';
 import { formatMessageRange, PROBLEMS } from './document.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { renderRunCard, RUN_CARD_STYLE } from '../../../reports/sections/run-card.ts';
 import { packRows } from '../../../reports/data/rows.ts';
 import { renderSummaryLegend } from '../../../reports/sections/timelines.ts';

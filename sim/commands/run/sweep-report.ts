@@ -19,7 +19,7 @@ import { dependsOnLength } from '../../output/sweep/map-outcomes.ts';
 import { quoteIfNeeded } from '../../output/sweep/recommendation-words.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCounted, listFew } from '../../output/words/phrases.ts';
+import { formatCounted, listFew } from '../../text/phrases.ts';
 import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { type RerunCommand, setMetrics, type SeedSet, type SetMetric } from './seed-set.ts';

@@ -4,7 +4,7 @@ import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import { variesFaultLength } from '../../runs/fault-lengths.ts';
 import { listWrittenFaultCaveats } from '../../output/sweep/recommendation-words.ts';
 import { nameFaultKind } from '../../output/words/fault-nouns.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import type { SeedSet } from './seed-set.ts';
 
 /**

@@ -5,7 +5,7 @@ import {
   scorecardColumns,
 } from '../../analysis/scorecard/scorecard.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
 import { addedFaultKinds, isTimeMetric, scopedOutcomes } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';

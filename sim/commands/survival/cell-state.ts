@@ -1,6 +1,6 @@
 /** The state of a cell, from which its mark, the counts and the verdict follow. */
 import type { Verdict } from '../../analysis/result/result.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 
 /**
  * Worst first. `not_applied`: the fault did not happen as stated, met no traffic, or its run did not end. `accepted`:

@@ -1,6 +1,6 @@
 /** Errors with which the broker closes channels. A client that recovers hides them from every column. */
 import type { TimelineEvent } from '../../analysis/result/result.ts';
-import { quote } from '../../output/words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import type { StoredRisk } from '../../runs/setup-risks.ts';
 
 /** ACCESS_REFUSED and PRECONDITION_FAILED. Other errors, such as NOT_FOUND, are a normal part of a failover. */

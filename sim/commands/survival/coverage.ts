@@ -1,7 +1,7 @@
 /** What a check leaves untested: the gaps that fail `survives`, and the one note that other checks get. */
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import type { FieldValue, Scenario } from '../../scenario/model.ts';
 import { coverageGapKinds } from '../../scenario/results.ts';
 import { listChannelErrors } from './channel-errors.ts';

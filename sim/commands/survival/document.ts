@@ -12,7 +12,7 @@ import type { Inline, TextSpan } from '../../output/document/document.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { CellOutcome } from './grid-cell.ts';
-import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { formatColumn } from '../../output/scorecard/scorecard-words.ts';
 import { formatScorecardCell, nameColumn } from '../../output/scorecard/scorecard-table.ts';
 

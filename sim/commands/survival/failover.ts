@@ -1,7 +1,7 @@
 /** What the cells of zones and proxies demand: all other clients work again before the zone or proxy returns. */
 import type { MeasuredFailover } from '../../analysis/result/flows.ts';
 import { describeCheck } from '../../output/checks/describe-check.ts';
-import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../text/phrases.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { getWorkloadQueues } from '../../scenario/workload-clients.ts';

@@ -2,7 +2,7 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { CoverageGap } from '../../analysis/result/flows.ts';
 import type { Failure } from '../../analysis/result/result.ts';
-import { capitalise, formatCounted, list } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { CoverageGapKind } from '../../scenario/results.ts';
 import { type AddedFault, formatFaultId } from '../../faults/selections/survives.ts';

@@ -1,7 +1,7 @@
 /** Checks that the fault of a cell happened. Otherwise, a run without damage proves nothing. */
 import { SECOND_US } from '../../time.ts';
 import type { FaultEffect } from '../../analysis/result/flows.ts';
-import { formatSeconds, list } from '../../output/words/phrases.ts';
+import { formatSeconds, list } from '../../text/phrases.ts';
 import type { RequiredEffect } from '../../faults/selections/survives.ts';
 
 const PARTICIPLES = {

@@ -1,7 +1,7 @@
 /** Searches for the fewest changes with which the failed cells pass, and says which of them do. */
 import { parse } from 'yaml';
 import type { Advice } from '../../analysis/result/answer.ts';
-import { formatCounted, list, listFew } from '../../output/words/phrases.ts';
+import { formatCounted, list, listFew } from '../../text/phrases.ts';
 import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import { createReader } from '../../fixes/edits/reread.ts';

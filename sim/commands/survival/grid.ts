@@ -1,6 +1,6 @@
 /** Makes a scenario for each fault that `survives` adds. Each is the user's file with overrides, as for a fix. */
 import { SECOND_US } from '../../time.ts';
-import { chooseVerb, formatNounWithNames, list } from '../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, list } from '../../text/phrases.ts';
 import { groupQueues } from '../../fixes/large-clusters/groups.ts';
 import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import { reread } from '../../fixes/edits/reread.ts';

@@ -5,7 +5,7 @@ import type { Failure } from '../../analysis/result/result.ts';
 import { findHazardsOfColumns } from '../../analysis/problems/unavoidable-hazards.ts';
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
 import { type Scorecard, type ScorecardColumn, hasProblem } from '../../analysis/scorecard/scorecard.ts';
-import { formatSeconds } from '../../output/words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import type { MetricLimit } from '../../scenario/expect-model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';

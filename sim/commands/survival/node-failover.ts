@@ -6,7 +6,7 @@ import { toDisplayName } from '../../world/records/resource-name.ts';
 import { computeLongestTurnUs } from '../../analysis/facts/messages/availability.ts';
 import type { ConsumerFlows, FaultEffect, MeasuredFailover } from '../../analysis/result/flows.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatSubject, list } from '../../text/phrases.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { BindingGraph } from '../../scenario/queries/binding-graph.ts';
 import { listTargetQueues } from '../../scenario/queries/retired-clients.ts';

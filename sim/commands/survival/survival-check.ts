@@ -2,7 +2,7 @@
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { ProofGap } from '../../analysis/result/proof.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
-import { formatCounted, list } from '../../output/words/phrases.ts';
+import { formatCounted, list } from '../../text/phrases.ts';
 import type { RunJob } from '../../runner/job.ts';
 import type { PlannedSet } from '../../runner/plan.ts';
 import { chooseMetadataStore } from '../../scenario/predictions/metadata-store.ts';

@@ -8,7 +8,7 @@ import {
   toFlowId,
 } from '../../analysis/result/flows.ts';
 import { listPublishedFlows } from '../../analysis/facts/jobs/flows.ts';
-import { capitalise, formatNounWithNames, formatNumber, quote } from '../../output/words/phrases.ts';
+import { capitalise, formatNounWithNames, formatNumber, quote } from '../../text/phrases.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { takesOverFrom } from '../../scenario/queries/retired-clients.ts';
 import { describeRole, isPublisher, isSubscriber } from '../../scenario/workload-roles.ts';

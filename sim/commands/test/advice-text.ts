@@ -1,7 +1,7 @@
 /** The advice for a failed test: as the steps that `run` prints, and as a paragraph for reporters without blocks. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { wordAdvice } from '../../output/fix-text/worded-advice.ts';
 import { formatSteps } from '../../output/document/advice-steps.ts';
 import { listAdviceCaveats } from '../../output/document/advice.ts';

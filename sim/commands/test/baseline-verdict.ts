@@ -9,7 +9,7 @@ import {
   scorecardColumns,
   hasProblem,
 } from '../../analysis/scorecard/scorecard.ts';
-import { capitalise, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { isTimeMetric } from '../../scenario/results.ts';

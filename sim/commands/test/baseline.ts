@@ -2,7 +2,7 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatCell } from '../../runner/plan.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import { formatCounted, list } from '../../output/words/phrases.ts';
+import { formatCounted, list } from '../../text/phrases.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import {
   type BaselineContent,

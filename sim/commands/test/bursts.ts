@@ -1,6 +1,6 @@
 /** Bursts summarize when messages were lost, duplicated or redelivered, compactly enough for a baseline. */
 import type { RunSeries, SeriesKind, SeriesPoint } from '../../analysis/result/result.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import type { MessageMetric } from '../../scenario/results.ts';
 import type { MovedMetric, RunMetrics } from './report.ts';
 import { computeAllowedRange, BURSTS, type Tolerances } from './tolerance.ts';

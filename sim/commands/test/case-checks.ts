@@ -4,7 +4,7 @@ import type { CheckedExpectation } from '../../analysis/result/checked-expectati
 import type { RunResult } from '../../analysis/result/result.ts';
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { listDamageColumns } from '../../output/checks/describe-pass.ts';
-import { formatNumber, formatShortList } from '../../output/words/phrases.ts';
+import { formatNumber, formatShortList } from '../../text/phrases.ts';
 import type { ReportedCheck } from './report.ts';
 import { isKnownGap } from '../../scenario/results.ts';
 

@@ -2,7 +2,7 @@
 import { type Blocks, column, group, item, table, tint } from '../../output/document/blocks.ts';
 import type { Inline, TextSpan } from '../../output/document/document.ts';
 import { nameConfigurations, isStructured } from '../../output/words/configuration-names.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import type { CaseReport, ReportedCheck } from './report.ts';
 import { isGood, statuses, summariseCase } from './wording.ts';
 

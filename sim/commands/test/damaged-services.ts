@@ -2,7 +2,7 @@
 import type { RunResult } from '../../analysis/result/result.ts';
 import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
 import { hasProblem } from '../../analysis/scorecard/scorecard.ts';
-import { formatNumber, quote } from '../../output/words/phrases.ts';
+import { formatNumber, quote } from '../../text/phrases.ts';
 import { formatFaultId, type GridCell } from '../survival/index.ts';
 import { findTotal } from './problem-changes.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';

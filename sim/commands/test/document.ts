@@ -1,5 +1,5 @@
 /** A test run for a terminal: a line for each case as it ends, then everything that failed, then the sums. */
-import { toExcerpt } from '../../output/words/printable.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { chooseTone } from '../../output/document/answer.ts';
 import {

@@ -7,7 +7,7 @@ import {
   toFlowId,
 } from '../../analysis/result/flows.ts';
 import { formatFlows } from '../../output/words/flow-names.ts';
-import { quote } from '../../output/words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import type { BaselineShortfall } from './report.ts';
 
 /** A header or a hash decides some routes, so a share varies a little with the number of messages. */

@@ -3,8 +3,8 @@
  * failures.
  */
 import { formatMermaidTimeline } from '../../../reports/sections/mermaid-timeline.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import {
   type Blocks,
   code,

@@ -1,5 +1,5 @@
 /** Finds the safeguards that a setup has lost since its baseline. No run has to show what that costs. */
-import { quote } from '../../output/words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import { type Safeguard, safeguardEffects } from '../survival/index.ts';
 import type { BaselineShortfall, StoredSafeguards } from './report.ts';
 

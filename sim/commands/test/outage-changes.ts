@@ -1,7 +1,7 @@
 /** Compares the outages of each workload under the added faults with those of a baseline. */
 import { SECOND_US } from '../../time.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import { formatSeconds, quote } from '../../output/words/phrases.ts';
+import { formatSeconds, quote } from '../../text/phrases.ts';
 import { type AddedFaultKind, addedFaultKinds, findFaultScope } from '../../scenario/results.ts';
 import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineShortfall, Resilience, SurvivalReport } from './report.ts';

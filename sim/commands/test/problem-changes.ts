@@ -12,7 +12,7 @@ import {
 } from '../../analysis/result/problems.ts';
 import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { formatNumber, formatSeconds, quote } from '../../output/words/phrases.ts';
+import { formatNumber, formatSeconds, quote } from '../../text/phrases.ts';
 import type { ProblemCost } from './report.ts';
 import type { ServiceMatches } from './service-matches.ts';
 import { identifyProblem, type StoredProblem } from './stored-problems.ts';

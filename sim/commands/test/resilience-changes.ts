@@ -1,7 +1,7 @@
 /** Compares how a setup survives faults with a baseline. What the baseline did not have cannot have got worse. */
 import { type CountColumn, countColumns } from '../../analysis/scorecard/scorecard.ts';
 import { judgeDamage } from '../../analysis/checks/judge-damage.ts';
-import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
+import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../text/phrases.ts';
 import { findFaultScope } from '../../scenario/results.ts';
 import { compareFailures, formatFaultId, safeguardEffects } from '../survival/index.ts';
 import { coversSeeds } from './grid-moves.ts';

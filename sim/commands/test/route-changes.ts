@@ -1,5 +1,5 @@
 /** Compares the routes of dead letters and retries with a baseline. Renames and tuning change nothing here. */
-import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../output/words/phrases.ts';
+import { formatCounted, formatNounWithNames, formatSeconds, quote } from '../../text/phrases.ts';
 import type { Resilience } from './report.ts';
 
 type FailureRoute = NonNullable<Resilience['routes']>['dead_letters'][string];

@@ -4,7 +4,7 @@ import { formatAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
 import type { ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
-import { formatNounWithNames } from '../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../text/phrases.ts';
 import { writeHeadline, writeProblems } from '../../output/document/json/write-answer.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 

@@ -1,7 +1,7 @@
 /** A scenario's settings as a baseline stores them, and what has changed between two such maps. */
 import { hashText } from '../../kernel/digest.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { toScenarioData } from '../../fixes/edits/reread.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { isPasswordPath, maskPasswords, maskSetting } from '../../scenario/redaction/passwords.ts';

@@ -7,7 +7,7 @@ import {
 } from '../../analysis/result/compare-sizes.ts';
 import { disturbs } from '../../analysis/setup-notes/of-file.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { BaselineShortfall } from './report.ts';
 import type { BaselinePair, StoredRun } from './stored-scorecard.ts';

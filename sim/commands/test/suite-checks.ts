@@ -1,7 +1,7 @@
 /** The checks of a case on the page of a suite: what was expected, what was observed, and the result. */
 import { type Blocks, column, literal, table, tint } from '../../output/document/blocks.ts';
 import type { Inline } from '../../output/document/document.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import type { CaseReport, ReportedCheck } from './report.ts';
 
 /** As in the grid of `survives`. */

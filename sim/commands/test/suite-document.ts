@@ -2,13 +2,13 @@
 import type { Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import {
   capitalise,
-  extractFirstSentence,
   formatCounted,
   formatInSeconds,
   formatNumber,
   formatSeconds,
   formatMoment,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
+import { extractFirstSentence } from '../../output/words/prose.ts';
 import {
   type Blocks,
   bullets,

@@ -1,6 +1,6 @@
 /** Says what could not be compared with a baseline: a whole case, damage in a column, or a part of an entry. */
 import { formatColumn } from '../../output/scorecard/scorecard-words.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import { type BaselineEntry, entryFileExists } from './baseline-file.ts';
 import type { CaseIdentity } from './case-identity.ts';

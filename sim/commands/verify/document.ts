@@ -3,8 +3,8 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import type { ChainSetting } from '../../analysis/result/chain.ts';
 import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { Failure } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { describeOutcome } from '../../output/document/run-answer.ts';
 import {
   type Blocks,

@@ -3,7 +3,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { quoteShellWord } from '../../scenario/text/shell-words.ts';
 import { toOverrides } from '../../fixes/edits/change.ts';
 import { describeArgument, isObject } from '../../inputs/check-arguments.ts';

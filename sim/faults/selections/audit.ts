@@ -1,6 +1,6 @@
 /** The faults with which the rules of `audit` prove their findings. */
 import { SECOND_US } from '../../time.ts';
-import { formatSeconds } from '../../output/words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import {
   computeDetectionUs,

@@ -6,7 +6,7 @@ import { findNextSeries } from '../../catalog/versions/upgrade-path.ts';
 import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
 import { SECOND_US } from '../../time.ts';
 import type { StatefulSet } from '../../kubernetes/stateful-set.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { verbs } from '../../scenario/chaos/verbs.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import type { NodePair, Scenario } from '../../scenario/model.ts';

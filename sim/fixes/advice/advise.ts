@@ -14,7 +14,7 @@ import type { FixCase } from '../search/fix-case.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { isSerious } from '../../analysis/scorecard/run-order.ts';
-import { formatCounted, list } from '../../output/words/phrases.ts';
+import { formatCounted, list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listAssumedLines } from './assumed-settings.ts';
 import { findMigrationGuide, listGrownQueues, listMigrations } from './migrations.ts';

@@ -1,7 +1,7 @@
 /** Describes tested values that are left for the user to choose, because they change what the application does. */
 import type { Advice } from '../../analysis/result/answer.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
-import { list, capitalise } from '../../output/words/phrases.ts';
+import { list, capitalise } from '../../text/phrases.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { findIntent, identifyEdit } from '../edits/edit.ts';
 import { type CureStep, listMoves } from '../search/choose-steps.ts';

@@ -9,7 +9,7 @@ import type { BadEnding, Scorecard, ScorecardColumn } from '../../analysis/score
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { createClaim, readMeasure } from '../../analysis/scorecard/claims.ts';
 import { findColumnHazards } from '../../analysis/problems/unavoidable-hazards.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { mayRepeat, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { DamageLimit } from '../search/goals.ts';

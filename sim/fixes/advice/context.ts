@@ -2,7 +2,7 @@
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
 import type { Measure } from '../../analysis/result/problem-order.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
-import { capitalise, formatNumber } from '../../output/words/phrases.ts';
+import { capitalise, formatNumber } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
 import { expandChanges } from '../edits/representatives.ts';

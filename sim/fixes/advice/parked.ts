@@ -1,6 +1,6 @@
 /** Tells the user to move parked messages back, because nobody processes them otherwise. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatCounted, quoteFew } from '../../output/words/phrases.ts';
+import { formatCounted, quoteFew } from '../../text/phrases.ts';
 
 /** A sentence on the messages that the run has parked, or else that the fix parks. Empty if neither parks any. */
 export function describeReplay(written: RunResult, fixed = written): readonly string[] {

@@ -3,7 +3,7 @@
  * gains do not say.
  */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
-import { capitalise, quoteFew } from '../../output/words/phrases.ts';
+import { capitalise, quoteFew } from '../../text/phrases.ts';
 import { isIdempotent, isSubscriber } from '../../scenario/workload-roles.ts';
 import { type Edits, listChanges, mayRepeat } from '../edits/edit.ts';
 import { type CureContext, joinSentences } from './context.ts';

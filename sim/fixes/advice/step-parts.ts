@@ -6,7 +6,7 @@
  * or Celery, that stands for one of the scenario's general keys.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { list, quote } from '../../output/words/phrases.ts';
+import { list, quote } from '../../text/phrases.ts';
 import { FRAMEWORKS, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
 import { type Edit, type Edits, formatInstruction } from '../edits/edit.ts';
 

@@ -3,7 +3,7 @@ import type { ClaimedMeasure } from '../../analysis/result/claim.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { listGraphDamage, type ServiceDamage, type ServiceGraph } from '../../analysis/result/services.ts';
 import { getColumn, type Scorecard } from '../../analysis/scorecard/scorecard.ts';
-import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../output/words/phrases.ts';
+import { formatSeconds, formatShortList, list, NAMES_MAX, quote } from '../../text/phrases.ts';
 
 /**
  * Names the services that are still affected, beginning with the origin of the damage. Empty unless the service graph

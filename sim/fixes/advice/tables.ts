@@ -10,7 +10,7 @@ import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { noteNeeds } from '../edits/for-release.ts';
 import { listStepNotes } from './step-notes.ts';
 import { findReason } from './step-reasons.ts';

@@ -16,7 +16,7 @@ import { getVersion } from '../../catalog/versions/versions.ts';
 import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import { findProblemLink } from '../../analysis/causes/chain/shorten.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/own-preventions.ts';
 import { type Edits, formatInstruction } from '../edits/edit.ts';

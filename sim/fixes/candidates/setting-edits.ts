@@ -7,7 +7,7 @@ import {
 } from '../../catalog/rules/setting-purposes.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber, formatSeconds } from '../../output/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { formatConfiguredBytes } from '../../output/words/bytes.ts';
 import { findVocabulary } from '../../output/words/vocabulary.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';

@@ -3,7 +3,7 @@ import { getVersion } from '../../catalog/versions/versions.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import { formatShortList, list, quote } from '../../output/words/phrases.ts';
+import { formatShortList, list, quote } from '../../text/phrases.ts';
 import type { Policy, Scenario } from '../../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';

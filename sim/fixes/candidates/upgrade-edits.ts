@@ -4,7 +4,7 @@ import { ADVISED_SERIES } from '../../catalog/versions/releases.ts';
 import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';
 import { compareVersions, getVersion } from '../../catalog/versions/versions.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
-import { formatShortList, list, quote, quoteFew } from '../../output/words/phrases.ts';
+import { formatShortList, list, quote, quoteFew } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';

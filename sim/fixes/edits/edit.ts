@@ -1,7 +1,7 @@
 /** Defines the edit, one thing that a person changes, and formats edits as changes, lines and instructions. */
 import type { Practice, RecipeName } from '../../catalog/rules/practice-row.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { capitalise, list, quoteFew } from '../../output/words/phrases.ts';
+import { capitalise, list, quoteFew } from '../../text/phrases.ts';
 import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
 import type { Intent, SettingPurpose } from '../../catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';

@@ -4,7 +4,7 @@
  */
 import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { isMap } from './draft.ts';
 import type { Change } from './change.ts';

@@ -4,7 +4,7 @@ import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
-import { formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import { SECOND_US } from '../../time.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
 import { MANY_REDELIVERIES } from '../candidates/prefetch-limits.ts';

@@ -1,7 +1,7 @@
 /** Words the "Done when" of a step: the commands that show it, and what to look for. */
 import { chooseTerm } from '../../catalog/versions/old-releases/needs.ts';
 import type { RecoveryStep } from '../../analysis/result/recovery.ts';
-import { list, quoteFew } from '../../output/words/phrases.ts';
+import { list, quoteFew } from '../../text/phrases.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import { selectVhost } from '../../scenario/settings/shell-commands.ts';
 import { type EndState, nameQueues } from './end-state.ts';

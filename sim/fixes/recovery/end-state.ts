@@ -1,7 +1,7 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import { type WaitCause, listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
-import { formatNounWithNames } from '../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../text/phrases.ts';
 import type { NodeState, RunResult, WaitCauseKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';

@@ -2,7 +2,7 @@
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { formatDefinitions } from '../../output/words/definitions.ts';
-import { formatCounted, formatNounWithNames, formatNumber, list } from '../../output/words/phrases.ts';
+import { formatCounted, formatNounWithNames, formatNumber, list } from '../../text/phrases.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { PlanRun } from './rehearsal.ts';
 import type { FoundRecovery, TemptingMistake } from './search.ts';

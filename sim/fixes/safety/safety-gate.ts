@@ -1,6 +1,6 @@
 /** Refuses changes that make the cluster less safe. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../world/records/observation.ts';
 import { listNeighbours } from '../candidates/candidates.ts';

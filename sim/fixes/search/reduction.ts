@@ -8,7 +8,7 @@ import { type Measure, failureMeasures } from '../../analysis/result/problem-ord
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import { listTotalRates, lowerRates, slowDown } from '../../runs/lower-rates.ts';
 import type { Scenario } from '../../scenario/model.ts';

@@ -1,6 +1,6 @@
 /** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../clients/library.ts';
-import { quoteFew } from '../../output/words/phrases.ts';
+import { quoteFew } from '../../text/phrases.ts';
 import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';

@@ -16,7 +16,7 @@ import { formatTime } from '../../scenario/units.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
 import { nameOneFault } from '../../output/words/fault-nouns.ts';
-import { formatSeconds } from '../../output/words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import type { TriedRun } from './trials.ts';
 import { listPlacements, type FaultPlacement } from './placements.ts';
 

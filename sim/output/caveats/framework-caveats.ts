@@ -1,6 +1,6 @@
 /** Caveats for a run whose frameworks were never run, or have settings without an effect. */
 import type { Scenario } from '../../scenario/model.ts';
-import { list } from '../words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 
 export function listFrameworkCaveats({ workloads }: Pick<Scenario, 'workloads'>): readonly string[] {
   const uses = workloads.flatMap(({ framework }) => framework ?? []);

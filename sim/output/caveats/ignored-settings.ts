@@ -6,7 +6,7 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listSeries } from '../../scenario/series.ts';
 import { listOwnHeaders } from '../../scenario/workload-roles.ts';
-import { list, formatNumber, chooseVerb } from '../words/phrases.ts';
+import { list, formatNumber, chooseVerb } from '../../text/phrases.ts';
 
 const NAMED_MAX = 6;
 

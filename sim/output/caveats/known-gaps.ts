@@ -3,7 +3,7 @@ import type { KnownGap, KnownGapSubjects } from '../../analysis/notes/known-gap.
 import type { KnownGapName } from '../../scenario/results.ts';
 import { formatBytes } from '../words/bytes.ts';
 import { nameLink } from '../words/names.ts';
-import { formatNounWithNames, formatNumber } from '../words/phrases.ts';
+import { formatNounWithNames, formatNumber } from '../../text/phrases.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { RunCaveat } from './run-caveat.ts';
 

@@ -13,7 +13,7 @@ import {
   needsRecoveryCode,
 } from '../../scenario/workload-clients.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
-import { chooseVerb, formatNounWithNames, list } from '../words/phrases.ts';
+import { chooseVerb, formatNounWithNames, list } from '../../text/phrases.ts';
 import type { Explainer } from '../../analysis/causes/chain/explainer.ts';
 
 const QUESTIONS = Object.keys(HANDLING_SUBJECTS) as HandlingQuestion[];

@@ -1,5 +1,5 @@
 /** The caveat of a run that has not simulated every round of a requeue loop. */
-import { formatNumber } from '../words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 export function listLoopCaveats(computedRedeliveries: number): readonly string[] {
   if (computedRedeliveries === 0) return [];

@@ -3,7 +3,7 @@ import type { Scenario, Workload } from '../../scenario/model.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { MessagesAtStake } from '../../analysis/result/measured-run.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
-import { list, formatCounted, formatSubject, chooseVerb } from '../words/phrases.ts';
+import { list, formatCounted, formatSubject, chooseVerb } from '../../text/phrases.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
 
 export interface LuckFacts {

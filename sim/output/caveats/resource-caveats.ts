@@ -5,7 +5,7 @@ import { type Version, getVersion } from '../../catalog/versions/versions.ts';
 import type { NodeSpec, Scenario } from '../../scenario/model.ts';
 import type { NodeResources } from '../../world/records/resource-metrics.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
-import { listFew, formatNumber } from '../words/phrases.ts';
+import { listFew, formatNumber } from '../../text/phrases.ts';
 
 /** A caveat has one sentence for all nodes to which it applies, with the metrics of the first of them. */
 interface Caveat {

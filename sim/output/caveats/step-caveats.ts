@@ -2,7 +2,7 @@
 import { hasHit } from '../../world/records/step-report.ts';
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { formatMoment } from '../words/phrases.ts';
+import { formatMoment } from '../../text/phrases.ts';
 
 export function listStepCaveats(
   { warnings = [] }: Pick<Scenario, 'warnings'>,

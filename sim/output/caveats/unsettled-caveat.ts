@@ -2,7 +2,7 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { PendingChange, UnsettledEnd } from '../../world/records/pending-change.ts';
 import { nameHost } from '../clauses/client-words.ts';
-import { chooseVerb, formatMoment, formatNounWithNames, listFew } from '../words/phrases.ts';
+import { chooseVerb, formatMoment, formatNounWithNames, listFew } from '../../text/phrases.ts';
 
 /** More would bury the answer. `unsettled` in the JSON result has all. */
 const KINDS_MAX = 2;

@@ -10,7 +10,7 @@ import { DEFAULT_VERSION, getVersion } from '../../catalog/versions/versions.ts'
 import type { Observation } from '../../world/records/observation.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import { describeCrashingBugs, describeKnownBugs } from '../words/known-bugs.ts';
-import { list } from '../words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { KNOWN_BUGS, type BugFeature } from '../../catalog/versions/known-bugs.ts';
 import { listProtocols } from '../../scenario/protocol-support.ts';
 import { type BrokerUse, findRelevantBugs } from '../../catalog/versions/find-known-bugs.ts';

@@ -15,7 +15,7 @@ import {
   mergeScorecards,
 } from '../../analysis/scorecard/scorecard.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
-import { toPrintable } from '../words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { getEnding } from '../../analysis/checks/expect-columns.ts';
 import { isFlowCheck } from '../../analysis/checks/expect-flows.ts';
 import type { Judgement } from '../../analysis/checks/expectations.ts';

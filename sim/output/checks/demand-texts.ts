@@ -2,7 +2,7 @@
 import { isKnownGap, type KnownGapName, type ProofGapKind } from '../../scenario/results.ts';
 import type { FlowPattern, Bound } from '../../scenario/expect-model.ts';
 import { formatConfiguredBytes } from '../words/bytes.ts';
-import { quote } from '../words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import type { CheckedMoment, DemandSubjects } from '../../analysis/checks/judged-check.ts';
 import { SECOND_US } from '../../time.ts';
 import { createDescriber } from '../words/statement-texts.ts';

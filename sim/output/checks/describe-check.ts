@@ -7,7 +7,7 @@ import { formatBytes } from '../words/bytes.ts';
 import { describeDemand, formatNodes } from './demand-texts.ts';
 import { describeCheckRemark } from './remark-texts.ts';
 import { createDescriber } from '../words/statement-texts.ts';
-import { list, quote, formatMoment, formatNumber, formatSeconds } from '../words/phrases.ts';
+import { list, quote, formatMoment, formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { formatFlows } from '../words/flow-names.ts';
 import { SECOND_US } from '../../time.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';

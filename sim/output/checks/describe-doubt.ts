@@ -1,6 +1,6 @@
 /** Words what the service graph leaves in doubt. */
 import type { ServiceDoubt } from '../../analysis/result/services.ts';
-import { formatCounted, formatSeconds, quote } from '../words/phrases.ts';
+import { formatCounted, formatSeconds, quote } from '../../text/phrases.ts';
 import { type SameWorkDoubt, isSameWorkDoubt } from '../../analysis/checks/doubts.ts';
 
 const LIMIT_EFFECTS = {

@@ -4,7 +4,7 @@ import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { GapSubjects, FoundGap } from '../../analysis/notes/found-gap.ts';
 import { noteSentence } from '../notes/note-texts.ts';
-import { formatNounWithNames, quote, capitalise } from '../words/phrases.ts';
+import { formatNounWithNames, quote, capitalise } from '../../text/phrases.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { describeKnownGap } from '../caveats/known-gaps.ts';

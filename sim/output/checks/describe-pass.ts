@@ -14,8 +14,8 @@ import {
 import type { Expectations } from '../../scenario/model.ts';
 import { formatScorecardCell } from '../scorecard/scorecard-table.ts';
 import { formatColumn } from '../scorecard/scorecard-words.ts';
-import { formatShortList } from '../words/phrases.ts';
-import { toPrintable } from '../words/printable.ts';
+import { formatShortList } from '../../text/phrases.ts';
+import { toPrintable } from '../../text/printable.ts';
 
 /** What a sound failover costs. */
 const COST_COLUMNS: readonly ScorecardColumn[] = ['outage', 'duplicates', 'refused'];

@@ -1,6 +1,6 @@
 /** Words the verdict of a run: its checks, its other failures, its steps and its gaps. */
 import type { Judgement } from '../../analysis/checks/expectations.ts';
-import { formatMoment } from '../words/phrases.ts';
+import { formatMoment } from '../../text/phrases.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import { toLimitFailure } from '../words/early-end.ts';
 import type { ChaosTime } from '../../scenario/chaos/row-model.ts';

@@ -6,7 +6,7 @@ import {
   formatNumber,
   listFew,
   formatSubject,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { CheckRemarkSubjects } from '../../analysis/checks/judged-check.ts';
 import { describeDoubt } from './describe-doubt.ts';

@@ -7,7 +7,7 @@ import type { LostPeer } from '../../analysis/facts/cluster/fact.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import { nameQueue } from '../words/names.ts';
 import { describeOutage } from '../words/outages.ts';
-import { capitalise, listFew } from '../words/phrases.ts';
+import { capitalise, listFew } from '../../text/phrases.ts';
 import { describeUnroutedLetters } from './missing-route.ts';
 import { describeAutohealObstacle, describeStrategyOutage } from './strategy-clauses.ts';
 import { row } from './clause.ts';

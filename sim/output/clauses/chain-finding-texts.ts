@@ -10,7 +10,7 @@ import {
   capitalise,
   list,
   formatMoment,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { createDescriber } from '../words/statement-texts.ts';
 import type { ChainFindingSubjects } from '../../analysis/causes/evidence/chain-finding.ts';
 import { formatMissingRoute, missingRouteTexts } from './missing-route.ts';

@@ -6,7 +6,7 @@ import * as links from '../../world/records/links.ts';
 import * as messages from '../../world/records/messages.ts';
 import * as proxies from '../../world/records/proxies.ts';
 import { nameLink } from '../words/names.ts';
-import { capitalise, formatBrokerError, formatSeconds } from '../words/phrases.ts';
+import { capitalise, formatBrokerError, formatSeconds } from '../../text/phrases.ts';
 import { findClientWords, nameHost } from './client-words.ts';
 import { row } from './clause.ts';
 import { clientDismissed } from '../../world/records/protocols.ts';

@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../time.ts';
 import { formatBitRate } from '../../scenario/chaos/phrases.ts';
 import { describeLastingOutages } from '../words/outages.ts';
-import { chooseVerb, formatCounted, formatMoment, formatSeconds, formatSubject } from '../words/phrases.ts';
+import { chooseVerb, formatCounted, formatMoment, formatSeconds, formatSubject } from '../../text/phrases.ts';
 import {
   type ExplanationRemark,
   type ExplanationSource,

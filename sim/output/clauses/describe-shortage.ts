@@ -1,6 +1,6 @@
 /** Words an alarm or a crash that the workload caused: what filled the node, and what followed. */
 import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
-import { formatMoment, listFew, formatSeconds, formatTimes } from '../words/phrases.ts';
+import { formatMoment, listFew, formatSeconds, formatTimes } from '../../text/phrases.ts';
 import { describeFailedBoots, describeFilling, describeLimit, describeUnaware } from './shortage-words.ts';
 import {
   type ShortageFacts,

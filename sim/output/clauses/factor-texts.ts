@@ -1,7 +1,7 @@
 /** Sentences for the settings that let the events of a chain do their damage. */
 import { createDescriber } from '../words/statement-texts.ts';
 import type { FactorSubjects } from '../../analysis/causes/factors/factor-statement.ts';
-import { formatSeconds } from '../words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import { SECOND_US } from '../../time.ts';
 
 export const describeFactorStatement = createDescriber<FactorSubjects>({

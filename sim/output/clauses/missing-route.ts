@@ -2,7 +2,7 @@
 import type { History } from '../../analysis/facts/cluster/history.ts';
 import type { LoggedRecord } from '../../analysis/facts/cluster/record-log.ts';
 import { nameQueue } from '../words/names.ts';
-import { capitalise, formatNounWithNames } from '../words/phrases.ts';
+import { capitalise, formatNounWithNames } from '../../text/phrases.ts';
 import {
   findMissingRouteOfLetters,
   type RouteFailure,

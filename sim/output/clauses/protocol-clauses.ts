@@ -1,6 +1,6 @@
 /** Clauses for the records and waits of the protocols besides AMQP 0-9-1, in their own words. */
 import type { DismissalReason } from '../../world/records/protocols.ts';
-import { capitalise, formatBrokerError } from '../words/phrases.ts';
+import { capitalise, formatBrokerError } from '../../text/phrases.ts';
 import type { RecordReading } from '../../analysis/causes/evidence/records/record-traits.ts';
 
 interface Dismissal {

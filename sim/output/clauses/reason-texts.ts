@@ -7,7 +7,7 @@ import {
 } from '../../analysis/causes/evidence/reasons/reason-table.ts';
 import { nameLink, nameQueue } from '../words/names.ts';
 import { describeLastingOutages, describeOutage } from '../words/outages.ts';
-import { capitalise, chooseVerb, formatCounted, formatSubject, list, listFew } from '../words/phrases.ts';
+import { capitalise, chooseVerb, formatCounted, formatSubject, list, listFew } from '../../text/phrases.ts';
 import { chooseVocabulary } from '../words/vocabulary.ts';
 import { nameHost } from './client-words.ts';
 import { formatMissingRoute } from './missing-route.ts';

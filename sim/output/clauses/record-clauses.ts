@@ -1,6 +1,6 @@
 /** Finds the clause for a record on a causal chain, in the tables beside this file. */
 import { waitBegan } from '../../world/records/reasons.ts';
-import { capitalise } from '../words/phrases.ts';
+import { capitalise } from '../../text/phrases.ts';
 import { WAIT_CLAUSES } from './wait-clauses.ts';
 import { BROKER_CLAUSES } from './broker-clauses.ts';
 import { CLIENT_CLAUSES } from './client-clauses.ts';

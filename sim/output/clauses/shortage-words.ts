@@ -10,7 +10,7 @@ import {
   quote,
   formatSubject,
   chooseVerb,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import type { ShortageContext } from '../../analysis/causes/chain/explain-shortage.ts';
 
 /** Which node reached which limit, and when. Without a full stop. */

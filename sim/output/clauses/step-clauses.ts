@@ -1,7 +1,7 @@
 /** The words for the steps of `chaos` that have happened. */
 import type { PerformedChaos } from '../../scenario/run-ending.ts';
 import { SECOND_US } from '../../time.ts';
-import { formatMoment, formatTimes } from '../words/phrases.ts';
+import { formatMoment, formatTimes } from '../../text/phrases.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import { describePerformed } from '../words/step-outcomes.ts';
 import type { StatedStep } from '../../analysis/causes/chain/steps.ts';

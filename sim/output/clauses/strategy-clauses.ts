@@ -1,7 +1,7 @@
 /** The acts of `cluster_partition_handling` in words, each with its reason. */
 import type { OutageFact } from '../../analysis/facts/cluster/fact.ts';
 import type { History } from '../../analysis/facts/cluster/history.ts';
-import { chooseVerb, list } from '../words/phrases.ts';
+import { chooseVerb, list } from '../../text/phrases.ts';
 import { followsAbort } from '../../analysis/causes/evidence/records/of-brokers.ts';
 
 /** Null unless the outage is a pause or a restart by autoheal. */

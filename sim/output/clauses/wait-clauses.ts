@@ -1,6 +1,6 @@
 /** One clause for each kind of wait. */
 import { nameLink } from '../words/names.ts';
-import { capitalise, formatSeconds } from '../words/phrases.ts';
+import { capitalise, formatSeconds } from '../../text/phrases.ts';
 import { findClientWords } from './client-words.ts';
 import { PROTOCOL_WAIT_CLAUSES } from './protocol-clauses.ts';
 import type { RecordReading } from '../../analysis/causes/evidence/records/record-traits.ts';

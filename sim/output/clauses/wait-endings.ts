@@ -1,6 +1,6 @@
 /** The words for the end of each part of a wait. They follow its length: `69 s until rabbit3 declared rabbit1 down`. */
 import { nameLink, nameQueue } from '../words/names.ts';
-import { formatMoment, formatTimes } from '../words/phrases.ts';
+import { formatMoment, formatTimes } from '../../text/phrases.ts';
 import type {
   ClientEndingKind,
   EndingSubjects,

@@ -18,7 +18,7 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { nameLink } from '../words/names.ts';
 import { AMQP_091_WORDS, findVocabulary, type Vocabulary } from '../words/vocabulary.ts';
 import { ALIKE_SHARE } from '../../analysis/result/waits.ts';

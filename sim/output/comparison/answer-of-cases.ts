@@ -3,7 +3,7 @@ import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { quoteIfNeeded } from '../sweep/recommendation-words.ts';
 import type { Recommendation, SweepCell, SweepReport } from '../../analysis/sweep/sweep.ts';
-import { formatCounted, formatNumber, list } from '../words/phrases.ts';
+import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
 import { describeChoice, labelWinners } from './answer-of-sweep.ts';
 import { nameCase, nameWithinCase } from './case-names.ts';
 

@@ -23,7 +23,7 @@ import { hasWinner } from '../sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
 import { getRating, findWorstKind } from '../../analysis/result/headlines.ts';
 import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
-import { formatCounted, listFew, list } from '../words/phrases.ts';
+import { formatCounted, listFew, list } from '../../text/phrases.ts';
 import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../words/create-answer.ts';

@@ -1,7 +1,7 @@
 /** Names the cases of a matrix that also varies faults or load. Each case compares the same configurations. */
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
 import { isStructured, nameConfigurations } from '../words/configuration-names.ts';
-import { list } from '../words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 
 /** `chaos.0.for = 9s`, `partition mq1 for 30s`. Empty if the matrix varies only what an operator can choose. */
 export function nameCase({ given }: Recommendation, all: readonly Recommendation[]): string {

@@ -27,7 +27,7 @@ import {
 } from '../sweep/map-outcomes.ts';
 import { describeFaultLengths } from '../scorecard/scorecard-words.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
-import { list, listFew } from '../words/phrases.ts';
+import { list, listFew } from '../../text/phrases.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 
 export interface MappedFacts {

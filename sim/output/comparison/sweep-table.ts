@@ -3,7 +3,7 @@ import { countUnfinishedRuns } from '../../analysis/sweep/measures.ts';
 import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { buildScorecardTable } from '../scorecard/scorecard-table.ts';
 import type { SweepCell } from '../../analysis/sweep/sweep.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import type { AnswerTable } from '../../analysis/result/answer.ts';
 
 /** A row for each configuration, with the worst that any of its seeds showed. */

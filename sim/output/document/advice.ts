@@ -1,6 +1,6 @@
 /** The advice of an answer: the change, its figures, and what remains. */
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
-import { formatShortList, quote, list } from '../words/phrases.ts';
+import { formatShortList, quote, list } from '../../text/phrases.ts';
 import { omitRecovery } from './advice-steps.ts';
 import {
   BEYOND_BRIEF,

@@ -1,7 +1,7 @@
 /** What the advice achieves: the scenario as written beside the fixed one, and what remains. */
 import type { Advice, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
 import type { LengthMap } from '../../analysis/result/length-map.ts';
-import { capitalise, formatNumber } from '../words/phrases.ts';
+import { capitalise, formatNumber } from '../../text/phrases.ts';
 import { listMeasureRows, type MeasureRow } from './measures.ts';
 import { buildScorecardTable } from '../scorecard/scorecard-table.ts';
 import { describeMapRisk, findMeasure, listMapOutcomes, listPlacedMaps } from '../sweep/map-outcomes.ts';

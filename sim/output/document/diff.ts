@@ -1,6 +1,6 @@
 /** A change of the user's file, as a diff. */
 import type { AdviceDiff } from '../../analysis/result/answer.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { type Blocks, code, only, paragraph, tint } from './blocks.ts';
 import type { Block } from './document.ts';
 

@@ -1,6 +1,6 @@
 /** The lines of a first screen that follow a search: a worse variation, and what to do next. */
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
-import { list } from '../words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { quoteArgument } from '../../scenario/text/quote-argument.ts';
 import { type Blocks, code, command, only, prose, TERMINAL, topic } from './blocks.ts';
 import { describeVariations } from './run-answer.ts';

@@ -5,7 +5,7 @@ import { type BadEnding, badEndings } from '../../analysis/scorecard/scorecard.t
 import { column, strong, tint } from './blocks.ts';
 import type { Inline, TableBlock } from './document.ts';
 import { OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
-import { formatCounted, formatNumber } from '../words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { endingNames, formatBadEndings, nameColumn } from '../scorecard/scorecard-table.ts';
 
 export interface MeasureRow {

@@ -1,6 +1,6 @@
 /** Describes the further runs in which a fix was tested, each with the commands that repeat it. */
 import type { OtherRuns } from '../../analysis/result/other-runs.ts';
-import { capitalise } from '../words/phrases.ts';
+import { capitalise } from '../../text/phrases.ts';
 import { type Blocks, code, details, field } from './blocks.ts';
 import { summariseScorecards } from '../scorecard/scorecard-words.ts';
 

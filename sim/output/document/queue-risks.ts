@@ -2,7 +2,7 @@
 import { countOutcomesByQueue } from '../../analysis/result/job-outcomes.ts';
 import type { QueueRisk, QueueSurvey } from '../../analysis/result/queue-risks.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { capitalise, formatNumber, quote, formatShortList } from '../words/phrases.ts';
+import { capitalise, formatNumber, quote, formatShortList } from '../../text/phrases.ts';
 import { type Blocks, field, only, paragraph } from './blocks.ts';
 
 type QueueClass = Pick<QueueRisk, 'label' | 'queues'>;

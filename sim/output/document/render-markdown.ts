@@ -1,5 +1,5 @@
 /** Renders a document as Markdown, for a pull request or the summary of a CI job. */
-import { toExcerpt, toPrintable } from '../words/printable.ts';
+import { toExcerpt, toPrintable } from '../../text/printable.ts';
 import { listSpans, selectBlocks, stripStyles } from './blocks.ts';
 import type {
   Block,

@@ -3,7 +3,7 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../../analysis/result/result.ts';
 import { compareSeverity, isSerious } from '../../analysis/scorecard/run-order.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
-import { capitalise, formatCounted } from '../words/phrases.ts';
+import { capitalise, formatCounted } from '../../text/phrases.ts';
 import { describeChange, listAdviceCaveats } from './advice.ts';
 import { describeVerdict } from './answer.ts';
 import { type Blocks, details, IN_FULL, item, only, paragraph, remark, titledCommand } from './blocks.ts';

@@ -3,7 +3,7 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isGrave } from '../../analysis/scorecard/scorecard.ts';
 import { formatAssumed } from '../words/assumed.ts';
-import { formatShortList } from '../words/phrases.ts';
+import { formatShortList } from '../../text/phrases.ts';
 import { describeCaveats } from './caveats.ts';
 import { type Blocks, item, only } from './blocks.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';

@@ -5,7 +5,7 @@ import { describeSeedEndings, summariseDrawnRun } from '../sweep/endings.ts';
 import { quoteIfNeeded } from '../sweep/recommendation-words.ts';
 import type { DrawnRun } from '../../analysis/sweep/sweep.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
-import { list } from '../words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { listWhyLines } from '../words/why-lines.ts';
 import { type Blocks, item, strong, tint, topic } from './blocks.ts';
 

@@ -1,6 +1,6 @@
 /** "Do this", with what each step gains and costs, and what remains. */
 import { type ChangeLine, groupByRun } from '../words/change-lines.ts';
-import { capitalise } from '../words/phrases.ts';
+import { capitalise } from '../../text/phrases.ts';
 import type { WordedAction, WordedAdvice, WordedStep } from '../fix-text/worded-advice.ts';
 import { type Blocks, code, column, item, only, prose, table, tint, topic, IN_FULL } from './blocks.ts';
 import type { Block, Inline } from './document.ts';

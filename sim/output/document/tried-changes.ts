@@ -1,6 +1,6 @@
 /** Tables of the changes that were tried, and the lines to copy. */
 import type { AdviceLine, Answer, AnswerTable } from '../../analysis/result/answer.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { type Blocks, column, details, group, only, TERMINAL } from './blocks.ts';
 import type { Block, ChangesBlock, TableBlock } from './document.ts';
 import { describeCells, listMeasureRows, tabulateMeasures } from './measures.ts';

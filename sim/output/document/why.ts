@@ -1,6 +1,6 @@
 /** "Why", and the block of a run that is worse than the user's. */
 import type { WorseRun } from '../../analysis/result/other-runs.ts';
-import { formatMoment, list } from '../words/phrases.ts';
+import { formatMoment, list } from '../../text/phrases.ts';
 import { groupBySentence } from '../words/problem-words.ts';
 import { shortenWhy } from '../words/shorten-why.ts';
 import { readVocabulary, type Vocabulary } from '../words/vocabulary.ts';

@@ -6,7 +6,7 @@ import type { OtherRuns } from '../../analysis/result/other-runs.ts';
 import { measureProblem, type ProblemChange, isBadEnding } from '../../analysis/result/problems.ts';
 import { summariseOtherRuns } from '../scorecard/other-runs-words.ts';
 import { type ChangeLine, groupAlike, groupByWording, listChangeLines } from '../words/change-lines.ts';
-import { formatShortList, list, quote } from '../words/phrases.ts';
+import { formatShortList, list, quote } from '../../text/phrases.ts';
 import {
   formatProblemSizes,
   identifyWording,

@@ -3,7 +3,7 @@
  * force.
  */
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import type { Note } from '../../analysis/notes/note.ts';
 
 const BLIND_SPOTS: ReadonlySet<string> = new Set([

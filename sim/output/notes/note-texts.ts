@@ -15,7 +15,7 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { OUTCOME_PHRASES, shortenStepReason, nameStep } from '../words/step-outcomes.ts';
 import { describeReason } from '../clauses/describe-reason.ts';
 

@@ -1,6 +1,6 @@
 /** Counts the other runs of a fix that end in each way, as written and fixed. */
 import type { OtherRun, OtherRuns, OtherRunsRow } from '../../analysis/result/other-runs.ts';
-import { formatCounted, formatInSeconds, formatNumber } from '../words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber } from '../../text/phrases.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { formatScorecardCell } from './scorecard-table.ts';

@@ -5,7 +5,7 @@ import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { hasProblem, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { capitalise, formatCounted, formatInSeconds, formatNumber, list } from '../words/phrases.ts';
+import { capitalise, formatCounted, formatInSeconds, formatNumber, list } from '../../text/phrases.ts';
 import { formatScorecardCell } from './scorecard-table.ts';
 
 /** What runs with the damage did, and what the fix brings if it adds to it. The worst damage is first. */

@@ -1,7 +1,7 @@
 /** Which lengths of a fault were at risk, which were safe, and which untried. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { RiskRange, Scorecard, TriedVariation } from '../../analysis/result/measured-run.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { countProblems, formatLengths } from './scorecard-words.ts';
 import { isGrave } from '../../analysis/scorecard/scorecard.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';

@@ -1,6 +1,6 @@
 /** A set of runs as one row with the worst of each column, and tables of such rows. */
 import type { AnswerCell, AnswerRow, AnswerTable, RowRunCounts } from '../../analysis/result/answer.ts';
-import { formatCounted, formatInSeconds, formatNumber, type LengthFormat } from '../words/phrases.ts';
+import { formatCounted, formatInSeconds, formatNumber, type LengthFormat } from '../../text/phrases.ts';
 import {
   type BadEnding,
   badEndings,

@@ -1,7 +1,7 @@
 /** Scorecards as running text, for places that have no room for a table. The figures are those of the table. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../text/phrases.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/scorecard/run-order.ts';
 import {
   formatScorecardCell,

@@ -1,7 +1,7 @@
 /** Words the claim that another run of the same scenario is worse. */
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import { capitalise, formatNumber } from '../words/phrases.ts';
+import { capitalise, formatNumber } from '../../text/phrases.ts';
 import { nameAmount } from './scorecard-table.ts';
 import { describeFaultLengths, findWorstVariation, formatColumn } from './scorecard-words.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';

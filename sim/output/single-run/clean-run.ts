@@ -5,7 +5,7 @@ import { isStaging } from '../../scenario/chaos/clients.ts';
 import { computeDurationUs } from '../../scenario/chaos/endings.ts';
 import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { describePerformed } from '../words/step-outcomes.ts';
 
 const STEPS_NAMED_MAX = 3;

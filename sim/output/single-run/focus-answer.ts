@@ -3,7 +3,7 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import { type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { stateAll } from '../words/headline.ts';
-import { capitalise } from '../words/phrases.ts';
+import { capitalise } from '../../text/phrases.ts';
 import { getHeadlineLabel } from '../words/headline-labels.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { formatMainCause } from '../words/main-cause.ts';

@@ -9,7 +9,7 @@ import {
   formatSubject,
   list,
   NAMES_MAX,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { findMostProcessed } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';

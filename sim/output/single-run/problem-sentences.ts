@@ -1,7 +1,8 @@
 /** Words the symptoms of a run: one sentence for a wait, or for all messages that ended alike. */
 import type { ProblemSymptom, Symptom, SymptomFacts } from '../../analysis/diagnosis/symptoms.ts';
 import { describeBacklog, describeMessageSymptom } from './message-sentences.ts';
-import { formatCounted, formatNounWithNames, formatNumber, toClause } from '../words/phrases.ts';
+import { formatCounted, formatNounWithNames, formatNumber } from '../../text/phrases.ts';
+import { toClause } from '../words/prose.ts';
 import { describeStop } from '../words/early-end.ts';
 import { describeWaitCause } from '../clauses/wait-texts.ts';
 import { listUnbound } from '../../analysis/problems/evidence.ts';

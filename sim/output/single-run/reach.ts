@@ -10,7 +10,7 @@ import { listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { AffectedRow } from '../../analysis/diagnosis/affected-rows.ts';
-import { formatCounted, formatNumber, formatSubject, quote } from '../words/phrases.ts';
+import { formatCounted, formatNumber, formatSubject, quote } from '../../text/phrases.ts';
 import type { ProblemSymptom } from '../../analysis/diagnosis/symptoms.ts';
 import { countJobs } from '../../analysis/diagnosis/message-symptoms.ts';
 

@@ -17,7 +17,7 @@ import {
   formatTimes,
   listFew,
   formatNounWithNames,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import type { ServiceEffect } from '../../analysis/result/answer.ts';
 import type { Vocabulary } from '../words/vocabulary.ts';
 import { isLock } from '../../analysis/facts/cluster/replies.ts';

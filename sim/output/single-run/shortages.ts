@@ -2,7 +2,7 @@
 import type { Shortage } from '../../analysis/facts/cluster/fact.ts';
 import { stateAll } from '../words/headline.ts';
 import { formatBytes, formatConfiguredBytes } from '../words/bytes.ts';
-import { formatCounted, formatMoment, formatSeconds } from '../words/phrases.ts';
+import { formatCounted, formatMoment, formatSeconds } from '../../text/phrases.ts';
 import {
   findAlarm,
   listCrashLoop,

@@ -14,9 +14,9 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-  joinClauses,
   list,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
+import { joinClauses } from '../words/prose.ts';
 import { findPublisherWords } from '../words/vocabulary.ts';
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
 import { describeUnroutable } from '../words/unroutable.ts';

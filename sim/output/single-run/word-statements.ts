@@ -1,6 +1,6 @@
 /** Gives each statement of a run's diagnosis its sentence. */
 import { describeExplanation, describeReason } from '../clauses/describe-reason.ts';
-import { formatNounWithNames, formatSubject } from '../words/phrases.ts';
+import { formatNounWithNames, formatSubject } from '../../text/phrases.ts';
 import type { RunStatement } from '../../analysis/diagnosis/statements.ts';
 import type { Symptom } from '../../analysis/diagnosis/symptoms.ts';
 import { describeFactorStatement } from '../clauses/factor-texts.ts';

@@ -1,7 +1,7 @@
 /** How the seeds of a configuration ended, and which of them its timeline draws. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
-import { formatNumber } from '../words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { summariseWorst } from '../scorecard/scorecard-words.ts';
 import { isGrave, type Scorecard, mergeScorecards } from '../../analysis/scorecard/scorecard.ts';
 import { classifyMapCell, formatMapCell, MAP_OUTCOMES, rankMapOutcome } from './map-outcomes.ts';

@@ -3,7 +3,7 @@ import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analy
 import type { Scorecard } from '../../analysis/result/measured-run.ts';
 import { type ProblemKind, sortByProblem } from '../../analysis/result/problem-order.ts';
 import { formatLength, formatLengths, describeFaultLengths } from '../scorecard/scorecard-words.ts';
-import { list, formatCounted, formatNumber } from '../words/phrases.ts';
+import { list, formatCounted, formatNumber } from '../../text/phrases.ts';
 import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { weighStake } from '../../analysis/sweep/measures.ts';
 import { nameOneFault } from '../words/fault-nouns.ts';

@@ -11,7 +11,7 @@ import {
   hasProblem,
   mergeScorecards,
 } from '../../analysis/scorecard/scorecard.ts';
-import { capitalise, formatNumber, formatSeconds, list, listFew } from '../words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds, list, listFew } from '../../text/phrases.ts';
 import { nameFaultKind } from '../words/fault-nouns.ts';
 import { averageRuns, type Contender, findLead, missesDetection } from '../../analysis/sweep/measures.ts';
 import { listOwnCriticalFindings, listOwnLiabilities } from '../../analysis/sweep/risk-order.ts';

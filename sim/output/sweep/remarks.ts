@@ -1,5 +1,5 @@
 /** Counts over the runs of a configuration. */
-import { formatCounted, formatNumber } from '../words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import type { SweepCell } from '../../analysis/sweep/sweep.ts';
 
 /** A mean count without needless digits. */

@@ -13,7 +13,7 @@ import {
   formatNumber,
   formatSubject,
   listFew,
-} from '../words/phrases.ts';
+} from '../../text/phrases.ts';
 import { listStuckGroups } from '../report-data/format/result-lanes.ts';
 import type { NarratedRun } from '../scenario-run.ts';
 

@@ -10,7 +10,7 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { maskPasswords } from '../../scenario/redaction/passwords.ts';
 import type { RunFacts } from '../../analysis/facts/gather-facts.ts';
 import type { FaultLane } from '../../analysis/result/lanes.ts';
-import { formatCounted } from '../words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { findStep } from '../../analysis/causes/evidence/trace.ts';
 import { listClientNames } from '../../analysis/facts/messages/availability.ts';
 

@@ -1,6 +1,6 @@
 /** When bursts happened, in words. */
 import { type BurstSpan, isInstant } from '../../analysis/result/bursts.ts';
-import { formatMoment, formatNumber, list } from './phrases.ts';
+import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 
 const LISTED_MAX = 5;
 

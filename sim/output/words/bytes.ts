@@ -1,6 +1,6 @@
 /** Sizes, and the owners of a node's memory and disk, in words. */
 import type { Owner, OwnerKind } from '../../world/records/resources.ts';
-import { formatNumber, quote } from './phrases.ts';
+import { formatNumber, quote } from '../../text/phrases.ts';
 
 const MIB = 1_048_576;
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB'] as const;

@@ -1,7 +1,7 @@
 /** Names the definitions that a recovery discards. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { DiscardedDefinition } from '../../analysis/result/recovery.ts';
-import { formatCounted, list, quote } from './phrases.ts';
+import { formatCounted, list, quote } from '../../text/phrases.ts';
 
 const NAMED_MAX = 4;
 

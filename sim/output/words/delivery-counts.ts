@@ -2,7 +2,7 @@
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countMessages, classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import { hasFanOut } from './job-table.ts';
-import { formatCounted, formatNumber } from './phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { findPublisherWords } from './vocabulary.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 

@@ -2,7 +2,7 @@
 import type { Workload } from '../../scenario/workload-model.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Failure, MessageMetrics } from '../../analysis/result/result.ts';
-import { formatCounted, formatNumber, quote } from './phrases.ts';
+import { formatCounted, formatNumber, quote } from '../../text/phrases.ts';
 import type { BrokenOff } from '../../analysis/result/broken-off.ts';
 
 /** The reached limit as a failure of the result. */

@@ -1,6 +1,6 @@
 /** The caveat of a fast-forwarded run: which periods were computed in bulk, and why others were not. */
 import type { FastForwardSummary } from '../../analysis/result/result.ts';
-import { formatCounted, list, formatMoment, formatSeconds } from './phrases.ts';
+import { formatCounted, list, formatMoment, formatSeconds } from '../../text/phrases.ts';
 
 const PERIODS_NAMED_MAX = 4;
 /** Shorter exact periods are only listed in the result. */

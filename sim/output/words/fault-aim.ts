@@ -1,6 +1,6 @@
 /** Says at which stage of a message an aimed fault comes. */
 import type { FaultAim, MessageStage } from '../../analysis/result/message-stage.ts';
-import { formatMoment } from './phrases.ts';
+import { formatMoment } from '../../text/phrases.ts';
 
 const STAGE_TEXTS: Readonly<Record<MessageStage, (client: string) => string>> = {
   sent: (client) => `a message from "${client}" is on its way to the broker`,

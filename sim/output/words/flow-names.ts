@@ -1,6 +1,6 @@
 /** Names of flows. */
 import type { MessageFlowKey } from '../../analysis/result/flows.ts';
-import { listFew, quote } from './phrases.ts';
+import { listFew, quote } from '../../text/phrases.ts';
 
 /** `"order.paid" and "order.created"`. A flow without a routing key goes by its exchange. */
 export function formatFlows(flows: readonly MessageFlowKey[]): string {

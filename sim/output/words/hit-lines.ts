@@ -1,7 +1,7 @@
 /** The services that were hit, in at most two lines of a terminal. */
 import type { HitServices } from '../../analysis/result/hit-services.ts';
-import { formatNumber, formatShortList, quote } from './phrases.ts';
-import { toExcerpt } from './printable.ts';
+import { formatNumber, formatShortList, quote } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 
 /** What is left of 80 columns beside a label. */
 const LINE_CHARACTERS_MAX = 72;

@@ -6,7 +6,7 @@ import {
   type ServiceNode,
   sumDamage,
 } from '../../analysis/result/services.ts';
-import { formatCounted, formatNumber, formatSubject, listFew, quote } from './phrases.ts';
+import { formatCounted, formatNumber, formatSubject, listFew, quote } from '../../text/phrases.ts';
 
 /** One sentence for each subscriber that inherited any damage. */
 export function describeInheritedDamage(graph: ServiceGraph | undefined): readonly string[] {

@@ -10,7 +10,7 @@ import {
   listUsedFeatures,
 } from '../../catalog/versions/find-known-bugs.ts';
 import { KNOWN_BUGS, type KnownBug } from '../../catalog/versions/known-bugs.ts';
-import { formatCounted } from './phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { compareReleases } from '../../catalog/versions/versions.ts';
 import { isOldRelease, toFirstRelease } from '../../catalog/versions/old-releases/releases.ts';
 import type { RunResult } from '../../analysis/result/result.ts';

@@ -1,6 +1,6 @@
 /** The names and figures of a timeline's lanes, which the terminal and the page share. */
 import type { LaneWait, RunLanes, StatePeriod } from '../../analysis/result/lanes.ts';
-import { formatCounted, formatSeconds, list } from './phrases.ts';
+import { formatCounted, formatSeconds, list } from '../../text/phrases.ts';
 
 export const LEADER_LANE = 'leader';
 export const SHARED_WAIT_LANE = 'shared wait';

@@ -1,6 +1,6 @@
 /** Outages of nodes in words. */
 import type { LongestOutage } from '../../analysis/result/measured-run.ts';
-import { chooseVerb, formatSeconds, list } from './phrases.ts';
+import { chooseVerb, formatSeconds, list } from '../../text/phrases.ts';
 import { listStoppedNodes, type NodeOutage } from '../../analysis/result/outage.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
 

@@ -10,7 +10,7 @@ import type {
   WaitCauseKind,
   Verdict,
 } from '../../analysis/result/result.ts';
-import { formatCounted } from './phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { getHeadlineLabel, getHeadlinePredicate } from './headline-labels.ts';
 
 type OfHeadlines = { readonly [kind in HeadlineKind]: string };

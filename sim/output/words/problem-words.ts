@@ -20,7 +20,7 @@ import {
   listFew,
   quoteFew,
   formatMoment,
-} from './phrases.ts';
+} from '../../text/phrases.ts';
 import { AMQP_091_WORDS, type Vocabulary } from './vocabulary.ts';
 
 /** The parts from which the sentences below are written. */

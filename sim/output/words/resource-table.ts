@@ -2,7 +2,7 @@
 import type { NodeResources, ResourceRisk } from '../../world/records/resource-metrics.ts';
 import type { OwnedBytes } from '../../world/records/resources.ts';
 import { formatBytes, formatConfiguredBytes, describeOwner } from './bytes.ts';
-import { list } from './phrases.ts';
+import { list } from '../../text/phrases.ts';
 import type { StepOutcome } from '../../analysis/result/step-outcome.ts';
 
 type ResourcesByNode = Readonly<Record<string, NodeResources>>;

@@ -18,7 +18,7 @@ import {
   formatNumber,
   formatSeconds,
   type LengthFormat,
-} from './phrases.ts';
+} from '../../text/phrases.ts';
 
 export interface ServiceRemark {
   readonly kind: 'own' | 'inherited' | 'unknown' | 'wait' | 'lateness';

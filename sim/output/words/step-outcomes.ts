@@ -2,7 +2,7 @@
 import type { PerformedStep, ChaosRow } from '../../scenario/chaos/row-model.ts';
 import { describeStep } from '../../scenario/chaos/step-text.ts';
 import type { StepOutcome } from '../../analysis/result/step-outcome.ts';
-import { toExcerpt } from './printable.ts';
+import { toExcerpt } from '../../text/printable.ts';
 
 export const OUTCOME_PHRASES: Readonly<Record<StepOutcome['outcome'], string>> = {
   took_effect: 'succeeded',

@@ -1,6 +1,6 @@
 /** Words for messages that got no confirm and reached no consumer. */
 import type { UnconfirmedCounts } from '../../analysis/result/result.ts';
-import { formatCounted, list, formatNumber } from './phrases.ts';
+import { formatCounted, list, formatNumber } from '../../text/phrases.ts';
 import { AMQP_091_WORDS, type Vocabulary } from './vocabulary.ts';
 
 type UnconfirmedFate = keyof UnconfirmedCounts;

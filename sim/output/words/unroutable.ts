@@ -1,6 +1,6 @@
 /** Messages that no queue was meant to take, as a sentence. */
 import type { UnroutableSummary } from '../../analysis/result/result.ts';
-import { formatCounted, formatNounWithNames } from './phrases.ts';
+import { formatCounted, formatNounWithNames } from '../../text/phrases.ts';
 
 /** Names the exchanges and the clients. Empty if there are no such messages. */
 export function describeUnroutable(metrics: readonly UnroutableSummary[]): string {

@@ -2,7 +2,7 @@
 import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { WaitPart } from '../../analysis/result/wait-parts.ts';
 import { measureWait } from '../../analysis/result/waits.ts';
-import { formatInSeconds, formatMoment, formatNumber } from './phrases.ts';
+import { formatInSeconds, formatMoment, formatNumber } from '../../text/phrases.ts';
 import { findLine } from './why-lines.ts';
 
 export interface WaitLines {

@@ -15,7 +15,7 @@ import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { measureWait } from '../../analysis/result/waits.ts';
 import { formatDuplicateSize } from './duplicate-size.ts';
 import { NamedFaults } from './named-faults.ts';
-import { formatMoment, formatNumber, list } from './phrases.ts';
+import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { type ProblemFormat, stateProblems } from './problem-words.ts';
 import { describeWaitParts, haveAlikeParts, saysMoreThanLanes, type WaitLines } from './wait-lines.ts';
 import type { Vocabulary } from './vocabulary.ts';

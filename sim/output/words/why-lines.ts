@@ -3,7 +3,7 @@
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { Attribution, Chain, ChainLink, ChainSetting } from '../../analysis/result/chain.ts';
 import type { ProblemCause } from '../../analysis/result/problems.ts';
-import { formatMoment, formatNumber, list } from './phrases.ts';
+import { formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { listShownLinks } from '../../analysis/causes/chain/shorten.ts';
 import { listShownSettings } from '../../analysis/diagnosis/shown-settings.ts';
 

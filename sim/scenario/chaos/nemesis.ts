@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { fail } from '../../kernel/invariant.ts';
 import type { RandomStream } from '../../kernel/random.ts';
 import { positiveTime } from '../values/values.ts';
-import { formatThousands } from '../text/format-thousands.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { type ChaosAction, type DrawnFrom, type NemesisKind, nemesisKinds } from './actions.ts';
 import { EVERY_HOST, EVERY_LINK, defineVerb } from './verb.ts';
 import { PLAIN_STEP } from './traits.ts';
@@ -47,7 +47,7 @@ export const nemesis = defineVerb('nemesis', {
         'shorten "every", or move "until"',
       );
     if (until / every > mostSteps)
-      at.in('every').problem(`this nemesis exceeds the limit of ${formatThousands(mostSteps)} faults`);
+      at.in('every').problem(`this nemesis exceeds the limit of ${formatNumber(mostSteps)} faults`);
     return { kinds, everyUs: every, lastingUs: lasting, untilUs: until };
   },
   mayBreak: () => [EVERY_LINK, EVERY_HOST],

@@ -9,7 +9,7 @@ import type { Readable } from 'node:stream';
 import { noteFileRead } from './files-read.ts';
 import { decodeText, readOrdinaryFile, UnreadableError, describeFileError } from './ordinary-file.ts';
 import { resolveStoredPath } from './user-path.ts';
-import { formatThousands } from '../text/format-thousands.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 const STDIN = 0;
 const CHUNK_BYTES = 65_536;
@@ -101,7 +101,7 @@ function readBytes(name: string, bytesMax: number): Buffer {
         parts.push(part);
         length += part.length;
         if (length > bytesMax)
-          throw new UnreadableError(`it exceeds the limit of ${formatThousands(bytesMax)} bytes`);
+          throw new UnreadableError(`it exceeds the limit of ${formatNumber(bytesMax)} bytes`);
       }
     } finally {
       if (descriptor !== STDIN) closeSync(descriptor);

@@ -5,7 +5,7 @@
 import { closeSync, fstatSync, openSync, readFileSync, statSync } from 'node:fs';
 import { createDecoder, decodeLeniently } from './decode-text.ts';
 import { noteFileRead } from './files-read.ts';
-import { formatThousands } from '../text/format-thousands.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 /** Error for a file that was not read. The message is half a sentence about the file: `this is a folder`. */
 export class UnreadableError extends Error {
@@ -40,7 +40,7 @@ export function readOrdinaryFile(file: string, bytesMax: number, decode = decode
       const { size } = fstatSync(descriptor);
       if (size > bytesMax)
         throw new UnreadableError(
-          `it is ${formatThousands(size)} bytes long, but the limit is ${formatThousands(bytesMax)}`,
+          `it is ${formatNumber(size)} bytes long, but the limit is ${formatNumber(bytesMax)}`,
         );
       return decode(readFileSync(descriptor));
     } finally {

@@ -5,7 +5,7 @@ import type { FieldValue } from '../model-parts.ts';
 import { setPath } from '../settings/overrides.ts';
 import { ScenarioError } from '../problem.ts';
 import { applyCellExpectations, checkCellNames } from './cell-expectations.ts';
-import { formatThousands } from '../text/format-thousands.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 export interface ExpandedCell {
   readonly document: SourceDocument;
@@ -32,14 +32,10 @@ export function expandMatrix(document: SourceDocument, read: () => SourceDocumen
     fail(
       document,
       ['matrix'],
-      `the matrix has ${formatThousands(count)} combinations, but the limit is ${formatThousands(cellLimit)}`,
+      `the matrix has ${formatNumber(count)} combinations, but the limit is ${formatNumber(cellLimit)}`,
     );
   if (count * (document.text.length + (document.imported?.text.length ?? 0)) > characterLimit)
-    fail(
-      document,
-      ['matrix'],
-      `the file is too large for a matrix of ${formatThousands(count)} combinations`,
-    );
+    fail(document, ['matrix'], `the file is too large for a matrix of ${formatNumber(count)} combinations`);
   const cells: ExpandedCell[] = [];
   for (let index = 0; index < count; index++) {
     const cell = read();

@@ -24,7 +24,7 @@ import {
 } from '../problem.ts';
 import { findMisleadingText, listSyntaxFaults } from './syntax.ts';
 import { findSplitNumber } from './split-number.ts';
-import { formatThousands } from './format-thousands.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 /** Maximum length of a text: about 20,000 queues, each with a publisher and a consumer. */
 export const SCENARIO_CHARACTERS_MAX = 10_000_000;
@@ -108,7 +108,7 @@ export function readDocument(file: string, text: string): SourceDocument {
     throw new ScenarioError([createSyntaxProblem(origin, offset, message, hint)]);
   };
   if (text.length > SCENARIO_CHARACTERS_MAX)
-    refuse(0, `the file exceeds the limit of ${formatThousands(SCENARIO_CHARACTERS_MAX)} characters`);
+    refuse(0, `the file exceeds the limit of ${formatNumber(SCENARIO_CHARACTERS_MAX)} characters`);
   const tokens = parseTokens(text, depthLimit, (offset) => refuse(offset, 'the nesting is too deep'));
   // `toData` applies merge keys. It also finds duplicate keys, for which the library takes quadratic time.
   const composer = new Composer({ version: '1.2', merge: false, uniqueKeys: false });

@@ -6,7 +6,7 @@ import type { JobReason } from '../../analysis/result/work.ts';
 import { listLongestWaits, toLaneWait } from '../../analysis/result/waits.ts';
 import { type WaitCause, listWaitCauses, getPeriod } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 
 export interface AlertableImpact {
   /** `refused`: consumers rejected messages, and no dead-letter exchange kept them. */

@@ -3,13 +3,7 @@ import type { Advice, AdviceLine, Answer, AnswerRow, AnswerTable } from '../../a
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
 import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
-import {
-  formatCounted,
-  formatMoment,
-  formatNounWithNames,
-  formatSeconds,
-  list,
-} from '../../output/words/phrases.ts';
+import { formatCounted, formatMoment, formatNounWithNames, formatSeconds, list } from '../../text/phrases.ts';
 import {
   listFailureCaveats,
   describeFailure,

@@ -2,7 +2,7 @@
  * Applies `interval` and `query_offset` of rule groups. promtool evaluates every rule at every step and ignores both,
  * so the times of such alerts are derived from the steps at which their conditions were true.
  */
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { parseSeconds } from './durations.ts';
 import { type Cadence, STEP_S } from './firing.ts';
 import { createDependencyLookup } from './recording-rules.ts';

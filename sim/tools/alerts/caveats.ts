@@ -1,7 +1,7 @@
 /** Says what a trial of alert rules did not check, and why. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCounted, list, listFew } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted, list, listFew } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import type { Unjudged } from './judge-rules.ts';
 import type { FailedRule, TriedIncident } from './tried-rules.ts';
 

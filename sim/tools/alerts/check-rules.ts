@@ -1,7 +1,7 @@
 /** Has promtool check the rules as they are written, because Prometheus loads none of a file that has one mistake. */
 import { ScenarioError } from '../../scenario/problem.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { describeFailure, type Promtool } from './promtool.ts';
 import { findTemplateHint, type RuleGroup } from './rule-file.ts';
 

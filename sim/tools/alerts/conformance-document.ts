@@ -1,6 +1,6 @@
 /** The same alert rules on a real cluster and on a simulated one, and the metrics that differ. */
 import { type Blocks, group, keepFirst, numberTable, paragraph } from '../../output/document/blocks.ts';
-import { formatMoment } from '../../output/words/phrases.ts';
+import { formatMoment } from '../../text/phrases.ts';
 import type { compareAlerts, findDifferingMetrics, Spell } from './same-alerts.ts';
 
 const METRICS_MAX = 20;

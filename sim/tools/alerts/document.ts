@@ -22,7 +22,7 @@ import { describeAnswer } from '../../output/document/answer.ts';
 import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
 import type { Document } from '../../output/document/document.ts';
 import { readPackageVersion } from '../../engine/package.ts';
-import { formatCounted, formatMoment, formatSeconds } from '../../output/words/phrases.ts';
+import { formatCounted, formatMoment, formatSeconds } from '../../text/phrases.ts';
 import { quoteShellWord } from '../../scenario/text/shell-words.ts';
 import { type AlertsAnswer, describeFalseAlarms, describeIdleAlerts, type ImpactRow } from './answer.ts';
 import { tabulateForClauses, type SettingRow, tabulateThresholds } from './other-settings.ts';

@@ -4,7 +4,7 @@ import type { Drawings } from '../../../reports/page/render-page.ts';
 import { type Html, html } from '../../../reports/page/markup.ts';
 import { renderLanesFigure } from '../../../reports/sections/timelines.ts';
 import type { Tone } from '../../output/document/document.ts';
-import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
+import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import { renderScorecard } from '../review/scorecard.ts';
 import type { AlertsAnswer, ImpactRow } from './answer.ts';
 import { SECOND_US } from '../../time.ts';

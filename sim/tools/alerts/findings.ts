@@ -5,7 +5,7 @@ import {
   type FindingLocation,
   rankFindings,
 } from '../../analysis/result/finding.ts';
-import { formatMoment, formatSeconds } from '../../output/words/phrases.ts';
+import { formatMoment, formatSeconds } from '../../text/phrases.ts';
 import { type AlertsAnswer, type ImpactRow, PRINT_BUILT_IN_RULES } from './answer.ts';
 import { describeFailure, describeGap, runCaveats } from './caveats.ts';
 import type { PrometheusRule } from './rule-file.ts';

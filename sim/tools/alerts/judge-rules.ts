@@ -3,7 +3,7 @@
  * judge.
  */
 import type { Labels } from '../../engine/metrics/sample.ts';
-import { formatSeconds } from '../../output/words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import { isOfKbudde, isWrittenForKbudde } from './metric-names.ts';
 import { type MetricLookup, type Missing, MetricNeeds } from './needs.ts';
 import { listSelectors } from './promql.ts';

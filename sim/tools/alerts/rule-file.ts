@@ -7,7 +7,7 @@ import { createOrigin, locateOffset, type Origin } from '../../scenario/text/doc
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { type Place, type Problem, problemLimit, ScenarioError } from '../../scenario/problem.ts';
 import { readForeignYaml } from '../../scenario/text/foreign-yaml.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 import { isDuration } from './durations.ts';
 import { type PromqlExpression, ExpressionError, parseExpression } from './promql.ts';
 import { locateInFile, searchRules } from './rule-search.ts';

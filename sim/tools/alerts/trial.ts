@@ -6,7 +6,7 @@ import { DEFAULT_VERSION } from '../../catalog/versions/versions.ts';
 import { describeAddition, lacks, PROMETHEUS } from '../../catalog/versions/old-releases/additions.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { isOldRelease } from '../../catalog/versions/old-releases/releases.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { type AlertsAnswer, buildAlertsAnswer } from './answer.ts';
 import { listIntervalCaveats } from './cadence.ts';
 import { stripVhost } from './detection.ts';

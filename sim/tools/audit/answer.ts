@@ -1,7 +1,7 @@
 /** The verdict of an audit. It is green only if the audit saw enough of the cluster to vouch for it. */
 import type { Answer } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
-import { formatCounted, formatNumber, list } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
 import type { AuditedCluster, AuditExamination, TriedFailure } from './audit-finding.ts';
 import { describeOutcome } from './failure-table.ts';
 import type { JudgedFinding } from './gate/gate.ts';

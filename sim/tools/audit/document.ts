@@ -32,7 +32,7 @@ import { describeLines } from '../../output/document/tried-changes.ts';
 import { describeVerdict } from '../../output/document/answer.ts';
 import { SEVERITY_TONES } from '../../output/document/tone.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { capitalise, formatCounted, list } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, list } from '../../text/phrases.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
 import type { AuditData } from './audit-data.ts';
 import type { AuditedCluster, Remark } from './audit-finding.ts';

@@ -8,7 +8,7 @@ import type { AsyncFeature } from '../../runner/rounds.ts';
 import type { Deadline } from '../../runner/deadline.ts';
 import type { Session } from '../../runner/runner.ts';
 import { listSeriesCaveats } from '../../scenario/series.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import type { Project } from '../readers/project/project.ts';
 import { UNUSED_FILE } from '../readers/project/read-project.ts';
 import { runInTime } from '../readers/read-context.ts';

@@ -3,7 +3,7 @@ import { type Blocks, column, paragraph, section, table, tint } from '../../outp
 import { formatOutage } from '../../output/words/outages.ts';
 import { isNoticeable } from '../../analysis/result/key-metrics.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
-import { capitalise, list } from '../../output/words/phrases.ts';
+import { capitalise, list } from '../../text/phrases.ts';
 import type { AuditData } from './audit-data.ts';
 import type { TriedFailure } from './audit-finding.ts';
 import { groupSections } from './words.ts';

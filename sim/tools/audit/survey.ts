@@ -17,7 +17,7 @@ import {
 import type { AuditedCluster, AuditFinding } from './audit-finding.ts';
 import { ClusterAudit } from './cluster-audit.ts';
 import type { AuditSource } from '../readers/audit-sources.ts';
-import { listFew } from '../../output/words/phrases.ts';
+import { listFew } from '../../text/phrases.ts';
 import type { Guess } from '../readers/cluster/guess.ts';
 
 export interface Survey {

@@ -1,6 +1,6 @@
 /** The wording and the sections that the terminal, Markdown, JUnit, SARIF and the page of an audit share. */
 import type { FindingLocation } from '../../analysis/result/finding.ts';
-import { capitalise, formatCounted, list, quote, quoteFew } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, list, quote, quoteFew } from '../../text/phrases.ts';
 import type { AuditData } from './audit-data.ts';
 import type { AuditedCluster, AuditFinding, AuditExamination, Proof, Remark } from './audit-finding.ts';
 import type { JudgedFinding } from './gate/gate.ts';

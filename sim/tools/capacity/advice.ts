@@ -1,6 +1,6 @@
 /** What to change so that a cluster survives an outage, and the table of the changes that were tested. */
 import type { Advice, AnswerCell, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
-import { capitalise, formatCounted, formatNounWithNames, list, quote } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, formatNounWithNames, list, quote } from '../../text/phrases.ts';
 import { formatBytes, formatConfiguredBytes } from '../../output/words/bytes.ts';
 import { type ConsumerOutage, listLosses } from './assess.ts';
 import { holds, isCertain, type Sizing, type TestedChange, type OutageTrial } from './fixes.ts';

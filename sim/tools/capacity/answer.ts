@@ -12,7 +12,7 @@ import {
   list,
   quote,
   quoteFew,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
 import { buildAdvice, needsSentence, buildTable } from './advice.ts';
 import { type Assessment, type ConsumerOutage, listLosses } from './assess.ts';
 import type { CatchUp } from './catch-up.ts';

@@ -13,7 +13,7 @@ import {
   quote,
   quoteFew,
   formatNumber,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
 import { formatBytes, formatConfiguredBytes } from '../../output/words/bytes.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import { findGreedyConsumers } from './classic-backlog.ts';

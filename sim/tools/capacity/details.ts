@@ -1,6 +1,6 @@
 /** The numbers behind a capacity answer, which `--details` and the page share. */
 import { formatBytes } from '../../output/words/bytes.ts';
-import { formatCounted, formatNumber } from '../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import type { Assessment, ConsumerOutage } from './assess.ts';
 import type { InternalCapacityResult } from './capacity.ts';
 import { DISK_ERROR, PEAK_MEMORY_ERROR } from './forecast.ts';

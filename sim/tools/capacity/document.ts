@@ -24,7 +24,7 @@ import {
 import { describeResources } from '../../output/document/resources.ts';
 import type { Document } from '../../output/document/document.ts';
 import { findRelease } from '../../scenario/series.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import type { InternalCapacityResult } from './capacity.ts';
 import { findAdvisedChange, describeMethod, QUEUE_COLUMNS, buildQueueRows } from './details.ts';
 

@@ -3,7 +3,7 @@ import type { Rounds } from '../../runner/rounds.ts';
 import { createSkippedFinding, type Finding, rankFindings } from '../../analysis/result/finding.ts';
 import { isHazardId } from '../../catalog/rules/hazard-id.ts';
 import { listClusters } from '../../scenario/clusters.ts';
-import { quoteFew } from '../../output/words/phrases.ts';
+import { quoteFew } from '../../text/phrases.ts';
 import type { ModelledCluster } from '../rules/index.ts';
 import { buildAnswer, type CapacityAnswer, type CapacityVerdict, findLateCatchUp } from './answer.ts';
 import { assess, type Assessment } from './assess.ts';

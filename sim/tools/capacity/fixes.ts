@@ -11,7 +11,7 @@ import { findRelease } from '../../scenario/series.ts';
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';
 import { formatBytes, formatConfiguredBytes } from '../../output/words/bytes.ts';
-import { formatNounWithNames, list, quoteFew } from '../../output/words/phrases.ts';
+import { formatNounWithNames, list, quoteFew } from '../../text/phrases.ts';
 import { createPagingLineLookup } from './classic-backlog.ts';
 import {
   DISK_ERROR,

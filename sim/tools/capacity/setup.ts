@@ -21,7 +21,7 @@ import { refuseDelayedMessages, listDelayedExchanges } from '../../scenario/dela
 import { requireAmqp091 } from '../../scenario/protocol-support.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { SECOND_US } from '../../time.ts';
-import { capitalise, chooseVerb, formatNounWithNames } from '../../output/words/phrases.ts';
+import { capitalise, chooseVerb, formatNounWithNames } from '../../text/phrases.ts';
 import { type ClusterModel, isRunning, type ModelledCluster } from '../rules/index.ts';
 import {
   splitByLane,

@@ -7,7 +7,7 @@ import {
   formatSeconds,
   quote,
   quoteFew,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
 import { describeOwner, formatBytes, formatConfiguredBytes } from '../../output/words/bytes.ts';
 import type { CatchUp } from './catch-up.ts';
 import type { MovedBacklog } from './moved-backlogs.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../output/document/blocks.ts';
 import type { Inline } from '../../output/document/document.ts';
 import { SEVERITY_TONES } from '../../output/document/tone.ts';
-import { chooseVerb, formatCounted, list, quote } from '../../output/words/phrases.ts';
+import { chooseVerb, formatCounted, list, quote } from '../../text/phrases.ts';
 import type { CheckedManifests } from './check-manifests.ts';
 import type { CheckedProject } from './check-project.ts';
 import type { CheckedFile } from './check.ts';

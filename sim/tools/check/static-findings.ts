@@ -5,7 +5,7 @@ import {
   type FindingLocation,
   SEVERITY_RANK,
 } from '../../analysis/result/finding.ts';
-import { omitFullStop } from '../../output/words/phrases.ts';
+import { omitFullStop } from '../../output/words/prose.ts';
 import type { ProjectCluster } from '../readers/project/project.ts';
 import {
   applyRules,

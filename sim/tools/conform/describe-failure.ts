@@ -1,6 +1,6 @@
 /** The first lines of a comparison that failed: why, and what to do. */
 import { type Blocks, paragraph, tint } from '../../output/document/blocks.ts';
-import { chooseVerb, formatCounted, list } from '../../output/words/phrases.ts';
+import { chooseVerb, formatCounted, list } from '../../text/phrases.ts';
 import type { SeedsComparison } from './compare-with-seeds.ts';
 
 const ADVICE =

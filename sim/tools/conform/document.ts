@@ -3,8 +3,8 @@
  * values of the real cluster, the values of the seeds, and the verdict.
  */
 import { type Blocks, column, group, paragraph, table } from '../../output/document/blocks.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import { type ConformanceEvidence, formatStoredLeaders } from './conformance/evidence.ts';
 import type { ConformanceRow, ConformanceVerdict } from './conformance/judge.ts';
 import type { ComparedShare } from './conformance/outcome.ts';

@@ -7,7 +7,7 @@ import {
 } from '../../analysis/result/former-metrics.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { quote } from '../../output/words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import { type ConformanceRecording, recordingShape } from './conformance/recording.ts';
 import { LaboratoryError } from './laboratory-error.ts';
 import { MessageRoutes } from './message-routes.ts';

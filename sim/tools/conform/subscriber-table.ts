@@ -1,7 +1,7 @@
 /** What each subscriber received and lost, real beside simulated. */
 import { type Blocks, column, group, paragraph, table } from '../../output/document/blocks.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatNounWithNames, formatNumber } from '../../output/words/phrases.ts';
+import { formatNounWithNames, formatNumber } from '../../text/phrases.ts';
 import type { ComparedTimelines } from './compared-lanes.ts';
 import type { QueueTotals, UnknownLoss } from './conformance/timelines.ts';
 import { listSubscribers } from './queue-losses.ts';

@@ -3,7 +3,7 @@ import { type Blocks, column, group, paragraph, strong, table } from '../../outp
 import type { ComparisonPicture } from '../../../reports/picture/comparison-picture.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { formatCounted, formatMoment, formatNumber, list } from '../../output/words/phrases.ts';
+import { formatCounted, formatMoment, formatNumber, list } from '../../text/phrases.ts';
 import { showsLosses } from './client-timelines.ts';
 import {
   buildComparedLanes,

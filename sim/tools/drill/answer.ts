@@ -1,7 +1,7 @@
 /** Sums up a drill as an answer: the verdict, why, what to do, and a row for each failover. */
 import type { Answer, AnswerCell, AnswerRow } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import type { DrillResult, FailoverResult } from './drill.ts';
 
 type DrillFacts = Omit<DrillResult, 'answer'>;

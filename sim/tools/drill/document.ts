@@ -20,14 +20,8 @@ import {
 import { describeAnswer } from '../../output/document/answer.ts';
 import { describeChoice } from '../../output/document/tried-changes.ts';
 import type { Document, TableRow, TextSpan } from '../../output/document/document.ts';
-import {
-  capitalise,
-  formatCounted,
-  formatNounWithNames,
-  formatSeconds,
-  list,
-} from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { capitalise, formatCounted, formatNounWithNames, formatSeconds, list } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import type { DrillResult, FailoverResult } from './drill.ts';
 import type { NotWorking } from './not-working.ts';
 

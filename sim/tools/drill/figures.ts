@@ -3,7 +3,7 @@ import type { Drawings } from '../../../reports/page/render-page.ts';
 import type { Html } from '../../../reports/page/markup.ts';
 import { renderClusterFigure } from '../../../reports/replay/cluster-picture.ts';
 import { renderLanesFigure } from '../../../reports/sections/timelines.ts';
-import { formatSeconds } from '../../output/words/phrases.ts';
+import { formatSeconds } from '../../text/phrases.ts';
 import type { DrillResult, FailoverResult } from './drill.ts';
 import { SECOND_US } from '../../time.ts';
 

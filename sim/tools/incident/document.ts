@@ -39,8 +39,8 @@ import type { Block, Document, TimelineBlockEvent } from '../../output/document/
 import { describeCaveats } from '../../output/document/caveats.ts';
 import { describeRecovery, describeRunbook } from '../../output/document/recovery.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
-import { toExcerpt } from '../../output/words/printable.ts';
+import { formatCounted } from '../../text/phrases.ts';
+import { toExcerpt } from '../../text/printable.ts';
 import type { ExplainedIncident } from './replay/explanations.ts';
 import type { InternalIncidentResult } from './incident.ts';
 

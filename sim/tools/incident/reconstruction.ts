@@ -1,6 +1,6 @@
 /** The latest incident that can be reconstructed from the logs, as data. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { chooseVerb, formatSeconds, list } from '../../output/words/phrases.ts';
+import { chooseVerb, formatSeconds, list } from '../../text/phrases.ts';
 import { formatIsoTime, toWallClock } from './logs/calendar.ts';
 import type { Logs } from './logs/log-book.ts';
 import { aboutPeers } from './logs/source-nodes.ts';

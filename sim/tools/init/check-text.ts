@@ -3,7 +3,7 @@ import { findLoadablePath } from '../../scenario/files/named-file.ts';
 import { loadText } from '../../scenario/load.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { toPrintable } from '../../output/words/printable.ts';
+import { toPrintable } from '../../text/printable.ts';
 import { toRowKey } from '../readers/cluster/definitions.ts';
 import type { ScenarioOfCluster } from '../readers/cluster/scenario-of-cluster.ts';
 import { planBindingTraffic } from './binding-traffic.ts';

@@ -1,5 +1,5 @@
 /** What a generated scenario takes from its cluster, and what it does not. */
-import { formatCounted, formatNounWithNames, quote, list } from '../../output/words/phrases.ts';
+import { formatCounted, formatNounWithNames, quote, list } from '../../text/phrases.ts';
 import {
   applyRules,
   describeScenario,

@@ -1,7 +1,7 @@
 /** Makes a first scenario from the files of a real cluster, or from a running one. */
 import type { CommandOptions } from '../../runner/runner.ts';
 import { surveyQueues } from '../../runs/setup-risks.ts';
-import { formatCounted } from '../../output/words/phrases.ts';
+import { formatCounted } from '../../text/phrases.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Warning } from '../../scenario/problem.ts';
 import { type QueueRisk, SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';

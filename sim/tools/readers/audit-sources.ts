@@ -4,7 +4,7 @@ import { didYouMean } from '../../scenario/text/suggest.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { FindingLocation } from '../../analysis/result/finding.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
-import { list, quote } from '../../output/words/phrases.ts';
+import { list, quote } from '../../text/phrases.ts';
 import type { Application } from './application-facts.ts';
 import type { Project } from './project/project.ts';
 import { isInside } from './project/project-files.ts';

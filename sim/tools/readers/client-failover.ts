@@ -1,5 +1,5 @@
 /** Whether clients can fail over: which addresses they have, and whether they reconnect. */
-import { formatNounWithNames, quote } from '../../output/words/phrases.ts';
+import { formatNounWithNames, quote } from '../../text/phrases.ts';
 import type { Application, AppPublisher } from './application-facts.ts';
 import {
   type ClientService,

@@ -6,7 +6,7 @@ import { toMap } from '../../scenario/text/document.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import { compilePattern, PatternError } from '../../rabbitmq/broker/amqp/pattern.ts';
 import { toShortNodeName } from '../../scenario/values/values.ts';
-import { quoteFew } from '../../output/words/phrases.ts';
+import { quoteFew } from '../../text/phrases.ts';
 import {
   choose,
   readDefinitions,

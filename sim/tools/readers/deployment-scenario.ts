@@ -1,6 +1,6 @@
 /** The model that `init` prints and `audit` examines: a deployment with its code, its scripts and the guesses. */
 import path from 'node:path';
-import { listFew, formatShortList } from '../../output/words/phrases.ts';
+import { listFew, formatShortList } from '../../text/phrases.ts';
 import type { AuditSource } from './audit-sources.ts';
 import { citeLine, describeUnreadSources, type Guess } from './cluster/guess.ts';
 import type { Project, ProjectCluster, UnreadPart } from './project/project.ts';

@@ -6,7 +6,7 @@ import { readScenario } from '../../inputs/scenario-files.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { formatShortList, quote } from '../../output/words/phrases.ts';
+import { formatShortList, quote } from '../../text/phrases.ts';
 import { type ClusterFiles, importClusterFiles } from './cluster-scenario.ts';
 import type { ScenarioOfCluster } from './cluster/scenario-of-cluster.ts';
 import { isAddress } from './management/address.ts';

@@ -7,7 +7,7 @@ import { type Data, readField } from '../../scenario/text/document.ts';
 import { tryParseJson } from '../../scenario/text/json.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { joinSettings, readSettingsFiles } from './project/settings-file.ts';
 import { parseAddress, isAddress } from './management/address.ts';
 import type { SnapshotRemark } from './management/facts.ts';

@@ -2,7 +2,7 @@
 import { chooseTextColour } from '../../../reports/page/palette.ts';
 import { type Html, html } from '../../../reports/page/markup.ts';
 import type { Tone } from '../../output/document/document.ts';
-import { formatNumber } from '../../output/words/phrases.ts';
+import { formatNumber } from '../../text/phrases.ts';
 
 /** A count of zero is grey, whatever its tone. */
 export function renderScorecard(

@@ -1,5 +1,5 @@
 /** Where each of the four facts that decide most verdicts comes from. `audit` and `init` ask about the guessed ones. */
-import { formatNounWithNames } from '../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../text/phrases.ts';
 import { findClientFailover } from '../readers/client-failover.ts';
 import type { ClientFailover } from '../readers/failover-keys.ts';
 import { type DecidingFact, toAnsweredFact, toGuessedFact } from '../readers/cluster-answers.ts';

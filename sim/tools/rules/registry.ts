@@ -2,7 +2,8 @@
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Fix } from '../../analysis/result/finding.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { chooseVerb, list, omitFullStop } from '../../output/words/phrases.ts';
+import { chooseVerb, list } from '../../text/phrases.ts';
+import { omitFullStop } from '../../output/words/prose.ts';
 import { canSimulate, type Cluster, hasModel, isRunning, knows, type ValueName } from './cluster/cluster.ts';
 import { listUndecidedValues, listUnreadVariables, noteUnknownFlows } from './messaging/undecided.ts';
 import type { DetectedRisk, Unchecked } from './rule.ts';

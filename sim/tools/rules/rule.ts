@@ -14,7 +14,7 @@ import {
   NAMES_MAX,
   quote,
   quoteFew,
-} from '../../output/words/phrases.ts';
+} from '../../text/phrases.ts';
 import type { Stated } from '../readers/application-facts.ts';
 import type { PodFinding } from './deployment/check-pods.ts';
 import type { Cut } from './trials/cut.ts';

@@ -1,7 +1,7 @@
 /** Advice to change a real client, in the words of its library. */
 import type { Answer } from '../../analysis/result/answer.ts';
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
-import { quote } from '../../output/words/phrases.ts';
+import { quote } from '../../text/phrases.ts';
 import type { ClientIdentity } from './gateway/clients.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { SearchOutcome } from '../../output/describe-run.ts';

@@ -2,7 +2,7 @@
  * Says what real clients are waiting for. From outside, a request that a node never answers looks like a hung client.
  */
 import type { Observation } from '../../world/records/observation.ts';
-import { formatSeconds, quote } from '../../output/words/phrases.ts';
+import { formatSeconds, quote } from '../../text/phrases.ts';
 import type { ClientGateway, OpenRequest } from './gateway/client-gateway.ts';
 import type { LiveCluster } from './live-cluster.ts';
 

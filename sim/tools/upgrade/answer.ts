@@ -5,7 +5,7 @@ import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { toLastRelease } from '../../catalog/versions/old-releases/releases.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import { isClearlyMore } from './affected-jobs.ts';
 import { type InputGaps, NO_GAPS, listSkippedChecks } from './caveats.ts';
 import {

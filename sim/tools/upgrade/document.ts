@@ -20,7 +20,7 @@ import {
 import type { Block, Document, SectionBlock } from '../../output/document/document.ts';
 import { describeAnswer } from '../../output/document/answer.ts';
 import { describeChoice, describeIneffective, describeTable } from '../../output/document/tried-changes.ts';
-import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
+import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import {
   listCostlyMistakes,
   listMistakeCosts,

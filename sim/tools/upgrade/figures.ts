@@ -4,7 +4,7 @@ import type { Html } from '../../../reports/page/markup.ts';
 import type { PictureNode } from '../../../reports/replay/cluster-state.ts';
 import { renderClusterFigure } from '../../../reports/replay/cluster-picture.ts';
 import { renderLanesFigure, type TimelineLanes } from '../../../reports/sections/timelines.ts';
-import { formatMoment } from '../../output/words/phrases.ts';
+import { formatMoment } from '../../text/phrases.ts';
 import type { UpgradeAnswer } from './answer.ts';
 import type { UpgradePlan } from './plan.ts';
 import type { ServicePeriod } from './service-periods.ts';

@@ -2,7 +2,7 @@
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { getWorkloadClients } from '../../scenario/workload-clients.ts';
-import { chooseVerb, formatNounWithNames } from '../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames } from '../../text/phrases.ts';
 import { type Cluster, formatVhostCommand, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
 import type { PlannedStep } from './steps.ts';
 

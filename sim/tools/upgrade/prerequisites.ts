@@ -1,7 +1,7 @@
 /** The changes that an upgrade strategy relies on, and what happens without them. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { chooseVerb, formatCounted, formatNumber, list, listFew } from '../../output/words/phrases.ts';
+import { chooseVerb, formatCounted, formatNumber, list, listFew } from '../../text/phrases.ts';
 import { quoteQueues } from './migration.ts';
 import { isBlocker, listPolicyLines, type UpgradeObstacle } from '../rules/index.ts';
 import type { UpgradePlan } from './plan.ts';

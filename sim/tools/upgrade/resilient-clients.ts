@@ -3,7 +3,7 @@ import { type Change, tryIfValid } from '../../fixes/edits/change.ts';
 import { listSettingChanges } from '../../fixes/candidates/setting-edits.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { capitalise, listFew } from '../../output/words/phrases.ts';
+import { capitalise, listFew } from '../../text/phrases.ts';
 import type { UpgradeStrategy } from './strategies.ts';
 
 /** `usual` with careful clients; none if all clients are careful already. */

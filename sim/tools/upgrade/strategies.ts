@@ -2,7 +2,7 @@
 import { predictPodBehaviour } from '../../scenario/predictions/pods.ts';
 import { findPodRelease } from '../../scenario/series.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { list } from '../../output/words/phrases.ts';
+import { list } from '../../text/phrases.ts';
 import { addResilientClients } from './resilient-clients.ts';
 import { listMigratedQueues, planMigrationSteps, selectStillClassic } from './migration.ts';
 import { planNewNodes } from './new-nodes.ts';

@@ -1,6 +1,6 @@
 /** The verdict on an upgrade: what happened in the rehearsal of the recommended strategy, and why. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../output/words/phrases.ts';
+import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import type { DamageCounts } from './affected-jobs.ts';
 import {
   describeCostWithout,

@@ -15,7 +15,7 @@ import { measureKeyMetrics } from '../../../sim/analysis/result/key-metrics.ts';
 import type { RunResult } from '../../../sim/analysis/result/result.ts';
 import { readPackageVersion } from '../../../sim/engine/package.ts';
 import { formatOutage } from '../../../sim/output/words/outages.ts';
-import { formatNumber } from '../../../sim/output/words/phrases.ts';
+import { formatNumber } from '../../../sim/text/phrases.ts';
 import { renderPlay } from '../../../sim/tools/play/write-page.ts';
 import { loadFile, simulate } from '../../simulation.ts';
 import { inFolder, perform } from '../../app/cli/captured.ts';

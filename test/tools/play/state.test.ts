@@ -18,7 +18,7 @@ import {
   openExperiment,
   type PlayState,
 } from '../../../sim/tools/play/state/state.ts';
-import { extractFirstSentence } from '../../../sim/output/words/phrases.ts';
+import { extractFirstSentence } from '../../../sim/output/words/prose.ts';
 import { describeCells } from '../../../sim/tools/play/text/descriptions.ts';
 import { locateStep } from '../../../sim/tools/play/text/steps.ts';
 import { LINK_OF_0_1, LINK_OF_2_9 } from './released-links.ts';

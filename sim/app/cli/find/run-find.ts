@@ -6,7 +6,7 @@ import { find, findInShard, type InternalFindResult, runSearch } from '../../../
 import type { FindingFile } from '../../../commands/find/search.ts';
 import type { Weakness } from '../../../commands/find/weaknesses.ts';
 import type { SearchHooks, SearchRequest } from '../../../commands/find/search-plan.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
 import { callFeature } from '../call-feature.ts';
 import type { CommandContext, ParsedArguments } from '../command.ts';
@@ -20,7 +20,7 @@ import { parseShard } from '../shard-option.ts';
 
 import { readSearchSettings } from './find-request.ts';
 import { buildHead, joinParts, keepIn, keepsUngroupedSearch, restorePlan } from './kept-search.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 
 type NoteListener = (note: string) => void;
 

@@ -1,6 +1,6 @@
 /** Tells the user before a run what validation found, how large a long run is, and whether it can finish. */
 import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../engine/size-warnings.ts';
-import { formatNumber } from '../../../output/words/phrases.ts';
+import { formatNumber } from '../../../text/phrases.ts';
 import type { RunPlan } from '../../../commands/run/plan.ts';
 import { countPlannedMessages } from '../../../scenario/queries/planned-size.ts';
 import { printWarnings } from '../../../scenario/problem.ts';

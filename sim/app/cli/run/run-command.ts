@@ -1,6 +1,6 @@
 /** The command `watership run`. */
 import path from 'node:path';
-import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../text/phrases.ts';
 import { pointToNext, type WrittenFiles } from '../../../output/document/first-screen.ts';
 import type { RunPlan } from '../../../commands/run/plan.ts';
 import type { RunListener } from '../../../commands/run/run-sets.ts';

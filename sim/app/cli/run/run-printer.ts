@@ -2,7 +2,7 @@
 import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { describePassedCheck } from '../../../commands/run/documents/pass.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { flatten, group, paragraph, pointToMore } from '../../../output/document/blocks.ts';
 import { describeOtherLengths } from '../../../output/document/first-screen.ts';
 import type { BrokenRun } from '../../../runner/runner.ts';

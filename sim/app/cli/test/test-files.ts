@@ -1,6 +1,6 @@
 /** Tests files once: loads and runs them, compares them with the baseline, and reports them. */
 import path from 'node:path';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { readPackageVersion } from '../../../engine/package.ts';
 import type { Durations, TestReport } from '../../../commands/test/report.ts';
 import { runTests, type TestOptions } from '../../../commands/test/run-tests.ts';

@@ -1,7 +1,7 @@
 /** What the commands of a run printed. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
-import { formatMoment, formatTimes } from '../../../output/words/phrases.ts';
+import { formatMoment, formatTimes } from '../../../text/phrases.ts';
 import { OUTCOME_PHRASES } from '../../../output/words/step-outcomes.ts';
 import { type Blocks, code, paragraph, section } from '../../../output/document/blocks.ts';
 

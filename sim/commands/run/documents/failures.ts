@@ -1,7 +1,7 @@
 /** Failed expectations, each with its place in the file. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
-import { toExcerpt, toPrintable } from '../../../output/words/printable.ts';
+import { toExcerpt, toPrintable } from '../../../text/printable.ts';
 import {
   type Blocks,
   column,

@@ -17,7 +17,7 @@ import {
 } from '../../../output/document/blocks.ts';
 import { CONFIGURATIONS_MAX, MAP_TONES } from '../../../output/document/configurations.ts';
 import type { Inline, TableBlock } from '../../../output/document/document.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { describeTable } from '../../../output/document/tried-changes.ts';
 import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
 import {

@@ -2,8 +2,8 @@
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
 import { createJobTable, FAN_OUT_REMARK, hasFanOut } from '../../../output/words/job-table.ts';
 import { describeExpectations } from '../../../output/words/outcome-words.ts';
-import { formatCounted, formatNumber, formatSeconds, quote } from '../../../output/words/phrases.ts';
-import { toExcerpt } from '../../../output/words/printable.ts';
+import { formatCounted, formatNumber, formatSeconds, quote } from '../../../text/phrases.ts';
+import { toExcerpt } from '../../../text/printable.ts';
 import { hasGrown } from '../../../output/words/resource-table.ts';
 import { describeInheritedDamage } from '../../../output/words/inherited-damage.ts';
 import {

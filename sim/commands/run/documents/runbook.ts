@@ -1,6 +1,6 @@
 /** The commands of a runbook, each with the time that it took. */
-import { formatSeconds } from '../../../output/words/phrases.ts';
-import { toExcerpt } from '../../../output/words/printable.ts';
+import { formatSeconds } from '../../../text/phrases.ts';
+import { toExcerpt } from '../../../text/printable.ts';
 import { type Blocks, column, table } from '../../../output/document/blocks.ts';
 import type { RunbookStep } from '../runbook/try-runbook.ts';
 import { OUTCOME_PHRASES, shortenStepReason } from '../../../output/words/step-outcomes.ts';

@@ -2,8 +2,8 @@
 import { headlineKinds } from '../../../analysis/result/headlines.ts';
 import { describeHeld, describeOutcomes } from '../../../output/words/outcome-words.ts';
 import type { HeadlineKind } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
-import { toExcerpt } from '../../../output/words/printable.ts';
+import { formatCounted, formatNumber } from '../../../text/phrases.ts';
+import { toExcerpt } from '../../../text/printable.ts';
 import {
   type Blocks,
   column,

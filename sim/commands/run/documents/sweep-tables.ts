@@ -4,7 +4,7 @@ import { getRating } from '../../../analysis/result/headlines.ts';
 import { outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
 import type { HeadlineKind, ExpectationCounts } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../text/phrases.ts';
 import { type JobOutcome, jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
 import { describeWhy } from '../../../output/document/why.ts';
 import {

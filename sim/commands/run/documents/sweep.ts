@@ -5,8 +5,8 @@ import { countRunsWith, countUnfinishedRuns, selectEligible } from '../../../ana
 import { scorecardColumns, hasProblem } from '../../../analysis/scorecard/scorecard.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
 import type { Failure } from '../../../analysis/result/result.ts';
-import { formatCounted, formatNumber, formatShortList } from '../../../output/words/phrases.ts';
-import { toExcerpt } from '../../../output/words/printable.ts';
+import { formatCounted, formatNumber, formatShortList } from '../../../text/phrases.ts';
+import { toExcerpt } from '../../../text/printable.ts';
 import { describeChoice, describeTried } from '../../../output/document/tried-changes.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../output/document/advice.ts';
 import { describeAnswerCaveats, describeAnswerHead } from '../../../output/document/answer.ts';

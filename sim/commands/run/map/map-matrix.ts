@@ -14,7 +14,7 @@ import { describeOwnRun } from '../../../runs/fault-lengths.ts';
 import { applyAdvice } from '../apply-advice.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
-import { listFew } from '../../../output/words/phrases.ts';
+import { listFew } from '../../../text/phrases.ts';
 import { addWinnerAnswer } from './winner-answer.ts';
 import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
 import { addMap } from '../sweep-report.ts';

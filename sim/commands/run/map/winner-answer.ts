@@ -1,7 +1,7 @@
 /** Joins the choice of a matrix and the fix for it, so that the answer advises one value for each setting. */
 import type { Answer } from '../../../analysis/result/answer.ts';
 import type { SweepReport } from '../../../analysis/sweep/sweep.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import { formatCellValues } from '../../../runner/plan.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
 import type { Scenario } from '../../../scenario/model.ts';

@@ -1,5 +1,5 @@
 /** Offers the recovery moves that end a fault which a step of the scenario has left in force. */
-import { list, quoteFew } from '../../../output/words/phrases.ts';
+import { list, quoteFew } from '../../../text/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { isLink, toProcessKeys } from '../../../scenario/chaos/verb.ts';
 import { formatTime } from '../../../scenario/units.ts';

@@ -1,6 +1,6 @@
 /** Offers the recovery moves that overrule a node's peers, or erase a node. None can be undone. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { chooseVerb, list } from '../../../output/words/phrases.ts';
+import { chooseVerb, list } from '../../../text/phrases.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import {
   type EndState,

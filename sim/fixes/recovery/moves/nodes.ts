@@ -1,6 +1,6 @@
 /** Offers the recovery moves that start and restart nodes. */
 import { listTaskMachines } from '../../../kubernetes/kubectl-task.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import type { DoneWhen } from '../../../scenario/rehearsal.ts';

@@ -1,5 +1,5 @@
 /** Builds the steps that back up definitions and data, because a real cluster holds more than its scenario. */
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import { type EndState, listNodes, hasClassicQueues } from '../end-state.ts';
 import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, buildCommandAct } from '../move.ts';
 import { explainDefinitionsTool, formatQueueListing, hasSyntax } from '../shell.ts';

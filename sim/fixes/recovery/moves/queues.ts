@@ -3,7 +3,7 @@ import { formatBindingName } from '../../../rabbitmq/node/holdings.ts';
 import type { DefinitionKind } from '../../../world/records/inventory.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
-import { formatNounWithNames, quoteFew } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, quoteFew } from '../../../text/phrases.ts';
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
 import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';

@@ -1,7 +1,7 @@
 /** Offers the recovery moves that save the messages of some nodes, before another move discards them. */
 import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { list, quoteFew } from '../../../output/words/phrases.ts';
+import { list, quoteFew } from '../../../text/phrases.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { selectVhost } from '../../../scenario/settings/shell-commands.ts';
 import { formatTime } from '../../../scenario/units.ts';

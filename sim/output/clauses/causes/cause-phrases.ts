@@ -4,7 +4,7 @@ import { type Vocabulary, getVocabulary } from '../../words/vocabulary.ts';
 import type { FateCauseKind, CauseVariant } from '../../../analysis/causes/evidence/cause-kinds.ts';
 import { nameQueue, nameLink } from '../../words/names.ts';
 import { formatMissingRoute } from '../missing-route.ts';
-import { formatBrokerError } from '../../words/phrases.ts';
+import { formatBrokerError } from '../../../text/phrases.ts';
 
 /** `queue`, `source` and `link` are noun phrases, such as `queue "orders"`. */
 export interface CausePhrases extends Omit<CauseNames, 'missingRoute' | 'reply'> {

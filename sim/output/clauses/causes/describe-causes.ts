@@ -6,7 +6,7 @@ import { describeRemark, describeReason } from '../describe-reason.ts';
 import type { FoundWaitCause } from '../../../analysis/causes/waits/wait-causes.ts';
 import { UNEXPLAINED } from '../../../analysis/causes/messages/cause.ts';
 import { FATE_NAMES } from '../../words/fate-names.ts';
-import { formatCounted, formatNumber, formatTenths } from '../../words/phrases.ts';
+import { formatCounted, formatNumber, formatTenths } from '../../../text/phrases.ts';
 import { describeUnconfirmed } from '../../words/unconfirmed.ts';
 import { listGroupBursts } from '../../../analysis/causes/messages/group-bursts.ts';
 import { formatBurstTimes } from '../../words/burst-times.ts';

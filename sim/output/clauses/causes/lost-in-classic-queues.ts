@@ -1,5 +1,5 @@
 /** The sentences for the causes of losses in classic queues, and in queues of any type. */
-import { capitalise, list, chooseVerb } from '../../words/phrases.ts';
+import { capitalise, list, chooseVerb } from '../../../text/phrases.ts';
 import type { CauseTexts, CausePhrases } from './cause-phrases.ts';
 
 export const classicQueueTexts = {

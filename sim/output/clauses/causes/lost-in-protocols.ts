@@ -1,5 +1,5 @@
 /** The sentences for the causes of losses that follow from MQTT, STOMP or AMQP 1.0. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 
 const ALLOWED = 'QoS 0 allows this loss';

@@ -1,5 +1,5 @@
 /** The sentences for the causes of losses in quorum queues and streams. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 
 export const replicatedQueueTexts = {

@@ -1,5 +1,5 @@
 /** The sentences for the causes of losses on the way to a queue, between queues, or to a consumer. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import type { CauseTexts, CausePhrases } from './cause-phrases.ts';
 
 export const onTheWayTexts = {

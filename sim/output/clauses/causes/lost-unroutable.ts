@@ -1,5 +1,5 @@
 /** The sentences for the causes of losses of messages for which routing found no queue. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { missingRouteTexts } from '../missing-route.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 

@@ -1,5 +1,5 @@
 /** The sentences for the causes of messages that came out of order. */
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 
 export const reorderedTexts = {

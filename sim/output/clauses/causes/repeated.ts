@@ -1,5 +1,5 @@
 /** The sentences for the causes of duplicates and redeliveries. */
-import { capitalise, list } from '../../words/phrases.ts';
+import { capitalise, list } from '../../../text/phrases.ts';
 import type { CauseTexts } from './cause-phrases.ts';
 
 export const repeatedTexts = {

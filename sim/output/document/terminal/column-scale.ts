@@ -1,7 +1,7 @@
 /** A time axis in the columns of a terminal. */
 import { SECOND_US } from '../../../time.ts';
 import type { LanePeriod } from '../../../analysis/result/lanes.ts';
-import { formatMoment } from '../../words/phrases.ts';
+import { formatMoment } from '../../../text/phrases.ts';
 
 const HOUR_SECONDS = 3_600;
 const TICK_SECONDS = [

@@ -14,8 +14,8 @@ import {
   listWaitLengths,
   SHARED_WAIT_LANE,
 } from '../../words/lane-names.ts';
-import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../words/phrases.ts';
-import { toPrintable } from '../../words/printable.ts';
+import { chooseLengthFormat, formatNumber, type LengthFormat } from '../../../text/phrases.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { tint } from '../blocks.ts';
 import type { Inline, LanesBlock, TextSpan } from '../document.ts';
 import { chooseTimelineTone } from '../tone.ts';

@@ -1,7 +1,7 @@
 /** Draws the states of a node, or the leaders of a queue, and finds room for their names. */
 import type { StatePeriod } from '../../../analysis/result/lanes.ts';
 import { listStateLabels } from '../../words/lane-names.ts';
-import { toPrintable } from '../../words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { tint } from '../blocks.ts';
 import type { TextSpan } from '../document.ts';
 import type { ColumnScale } from './column-scale.ts';

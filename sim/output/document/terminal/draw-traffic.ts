@@ -1,7 +1,7 @@
 /** Draws counts over time as bars, with the waits between them. */
 import type { LanePeriod, LaneWait, TrafficLane } from '../../../analysis/result/lanes.ts';
 import { describeLaneWait, formatLaneWait } from '../../words/lane-names.ts';
-import type { LengthFormat } from '../../words/phrases.ts';
+import type { LengthFormat } from '../../../text/phrases.ts';
 import { tint } from '../blocks.ts';
 import type { TextSpan, TextTone } from '../document.ts';
 import type { ColumnScale } from './column-scale.ts';

@@ -1,5 +1,5 @@
 /** Turns inline text into painted lines that fit a width. */
-import { toPrintable } from '../../words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { listSpans } from '../blocks.ts';
 import type { Inline, TextSpan, TextTone } from '../document.ts';
 import { measureWidth } from './width.ts';

@@ -1,5 +1,5 @@
 /** Renders blocks as text for a terminal. */
-import { toPrintable } from '../../words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { printScenarioError, ScenarioError } from '../../../scenario/problem.ts';
 import { type Blocks, flatten, isEntry, listSpans, selectBlocks, stripStyles, tint } from '../blocks.ts';
 import type {

@@ -9,7 +9,7 @@ import {
   quote,
   quoteFew,
   list,
-} from '../../words/phrases.ts';
+} from '../../../text/phrases.ts';
 import type { Vocabulary } from '../../words/vocabulary.ts';
 import type {
   CountedMessages,

@@ -5,7 +5,7 @@ import type { DamageLane } from '../../../analysis/result/lanes.ts';
 import type { JobGroup } from '../../../analysis/result/work.ts';
 import type { TimelineKind } from './run-report.ts';
 import { nameOutcome, type Vocabulary } from '../../words/vocabulary.ts';
-import { capitalise } from '../../words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 
 export const GONE_TITLE = ['Lost', 'dropped'] as const;
 

@@ -2,7 +2,7 @@
 import type { History } from '../../../analysis/facts/cluster/history.ts';
 import * as records from '../../../world/records/cluster.ts';
 import type { TimelineBoard, KeyEvent } from './timeline-board.ts';
-import { listFew, chooseVerb } from '../../words/phrases.ts';
+import { listFew, chooseVerb } from '../../../text/phrases.ts';
 
 /** Peers that a node loses within this time share one line. */
 const TOGETHER_US = 3_000_000;

@@ -12,7 +12,7 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-} from '../../words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { listLeadership, listQuorumLosses, listRivals } from '../../../analysis/facts/cluster/states.ts';
 
 /** Minimum length of an outage or synchronisation with a line of its own. The cause of shorter ones says enough. */

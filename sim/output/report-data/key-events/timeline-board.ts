@@ -6,7 +6,7 @@ import type { History } from '../../../analysis/facts/cluster/history.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import type { Heard } from '../../../kernel/heard-record.ts';
 import type { Journal, RecordType } from '../../../kernel/journal.ts';
-import { formatCounted, formatMoment } from '../../words/phrases.ts';
+import { formatCounted, formatMoment } from '../../../text/phrases.ts';
 import type { TimelineStep } from '../format/run-report.ts';
 import { SHORT_WAIT_US } from '../../../analysis/facts/messages/accounts.ts';
 

@@ -22,7 +22,7 @@ import {
   formatSeconds,
   formatSubject,
   chooseVerb,
-} from '../../words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { clientRefused, clientStopped } from '../../../world/records/applications.ts';
 import { linkRunning, linkTerminated } from '../../../world/records/links.ts';
 import { proxyRefused, proxyServerDown, proxyServerUp } from '../../../world/records/proxies.ts';

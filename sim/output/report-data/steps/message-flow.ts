@@ -5,7 +5,7 @@
 import type { Journal } from '../../../kernel/journal.ts';
 import type { CauseGroup } from '../../../analysis/causes/messages/cause-tally.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
-import { formatCounted } from '../../words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import type { JobOutcome } from '../../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../../analysis/result/work.ts';
 import type { WorkMetrics } from '../../../analysis/facts/jobs/job-ledger.ts';

@@ -18,7 +18,7 @@ import { forwarded } from '../../../world/records/links.ts';
 import * as records from '../../../world/records/messages.ts';
 import { rules } from '../../../catalog/rules/registry.ts';
 import type { History } from '../../../analysis/facts/cluster/history.ts';
-import { formatCounted } from '../../words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import { AMQP_091_WORDS, type Vocabulary } from '../../words/vocabulary.ts';
 import { findClientWords } from '../../clauses/client-words.ts';
 import type { StepPeer } from '../format/run-report.ts';

@@ -6,7 +6,7 @@ import type { HeadlineKind, Rating, RunResult } from '../../../analysis/result/r
 import { compareCells, toContender } from '../../../analysis/sweep/measures.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
 import { hasProblem } from '../../../analysis/scorecard/scorecard.ts';
-import { formatCounted, formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds } from '../../../text/phrases.ts';
 import { compareKinds } from '../../../analysis/result/headlines.ts';
 import { findPublisherWords, nameOutcome } from '../../../output/words/vocabulary.ts';
 import { hasOpenWait } from '../../../analysis/result/waits.ts';

@@ -5,7 +5,7 @@ import { readText } from '../../../inputs/text-file.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
 import type { Scenario } from '../../../scenario/model.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import {
   type AlertSeries,
   type EvaluatedRun,

@@ -1,7 +1,7 @@
 /** Asks `capacity` whether the cluster holds an outage of its consumers. */
 import type { Rounds } from '../../../runner/rounds.ts';
 import type { Finding } from '../../../analysis/result/finding.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import { listCapacityFindings } from '../../capacity/index.ts';
 import type { ModelledCluster } from '../../rules/index.ts';
 import { type Allowance, formatError } from '../allowance.ts';

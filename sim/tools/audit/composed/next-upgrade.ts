@@ -2,7 +2,7 @@
 import type { Session } from '../../../runner/runner.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import { findNextSeries } from '../../../catalog/versions/upgrade-path.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { runInTime } from '../../readers/read-context.ts';
 import { createUnknownOrigin } from '../../readers/value-origin.ts';
 import { type Cluster, hasModel, setTarget } from '../../rules/index.ts';

@@ -4,7 +4,7 @@ import type { Rounds } from '../../../runner/rounds.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatCounted, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, quote } from '../../../text/phrases.ts';
 import { type Allowance, formatError } from '../allowance.ts';
 import type { Proof } from '../audit-finding.ts';
 import {

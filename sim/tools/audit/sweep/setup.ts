@@ -5,7 +5,7 @@ import type { DataMap } from '../../../scenario/text/document.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
 import type { Scenario } from '../../../scenario/model.ts';
-import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../../text/phrases.ts';
 import { canPartition, type Cluster, type ModelledCluster } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';
 

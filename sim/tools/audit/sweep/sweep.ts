@@ -8,7 +8,7 @@ import type { Rounds } from '../../../runner/rounds.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import { type Allowance, formatError } from '../allowance.ts';
 import { knows, type ModelledCluster, type Risk } from '../../rules/index.ts';
 import type { ClusterAudit } from '../cluster-audit.ts';

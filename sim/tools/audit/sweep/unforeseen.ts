@@ -5,7 +5,7 @@ import type { CellDamage } from '../../adapters/audit/cell-damage.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
 import { isHazardId } from '../../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import { type Allowance, formatError } from '../allowance.ts';
 import {
   addGuesses,

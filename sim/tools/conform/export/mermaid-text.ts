@@ -1,7 +1,7 @@
 /** Writes Mermaid text. Many characters have a meaning there, so texts from outside go through `escaped`. */
 import type { TimelineLine } from '../../../output/report-data/format/run-report.ts';
 import type { Scenario } from '../../../scenario/model.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 
 const entities: Readonly<Record<string, string>> = {
   '#': '#35;',

@@ -2,7 +2,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { WatchedRun } from '../../adapters/events/watch-run.ts';
 import { LANE_TITLES, type ResultLane } from '../../../output/report-data/format/result-lanes.ts';
-import { formatNumber } from '../../../output/words/phrases.ts';
+import { formatNumber } from '../../../text/phrases.ts';
 
 type Concatenation = Extract<TopLevelSpec, { vconcat: unknown }>;
 type LaneSpec = Concatenation['vconcat'][number];

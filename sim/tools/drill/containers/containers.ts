@@ -2,7 +2,7 @@
 import process from 'node:process';
 import { createSecretMask } from '../../../scenario/redaction/secret-mask.ts';
 import { quoteShellWord } from '../../../scenario/text/shell-words.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { runAtExit } from '../../serve/index.ts';
 import { runCalls, runCallsSync } from './calls.ts';
 import { type ContainerCommand, parseContainerCommand } from './command.ts';

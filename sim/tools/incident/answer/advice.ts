@@ -1,7 +1,7 @@
 /** What to do about an incident now. It is given facts only: a guess must never lead anyone to restart a node. */
 import { REHEARSE_RESTART } from '../../../catalog/rules/instructions.ts';
 import { chooseTerm } from '../../../catalog/versions/old-releases/needs.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import type { LoggedFact } from '../evidence/evidence.ts';
 import type { LastNodeState, OpenMatters, OpenSplitBrain } from '../faults/open-matters.ts';
 

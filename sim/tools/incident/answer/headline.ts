@@ -1,7 +1,7 @@
 /** The first lines of the answer, and the limits of the logs that qualify them. */
 import { noteLacking } from '../../../catalog/versions/old-releases/needs.ts';
 import type { IncidentHeadline } from './report-data.ts';
-import { formatCounted, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatCounted, formatSeconds } from '../../../text/phrases.ts';
 import { suggestFollowUp, advise } from './advice.ts';
 import { isOver } from '../faults/open-matters.ts';
 import type { Reconstruction } from '../reconstruction.ts';

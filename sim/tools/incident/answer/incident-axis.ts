@@ -3,7 +3,7 @@ import type { DiagnosisReport, IncidentReport, ReportedPeriod } from './report-d
 import type { Html } from '../../../../reports/page/markup.ts';
 import { renderLanesFigure } from '../../../../reports/sections/timelines.ts';
 import type { Tone } from '../../../output/document/document.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 
 const DAY_MS = 86_400_000;
 /** The axis shows times of day, so it cannot be longer than one. */

@@ -1,7 +1,7 @@
 /** Adds the faults and their replay to what the logs show, for the page about an incident. */
 import type { FaultReport, IncidentReport, LogReport, ReplayReport } from './report-data.ts';
 import { readPackageVersion } from '../../../engine/package.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { MINUTE_MS, toWallClock } from '../logs/calendar.ts';
 import type { Logs } from '../logs/log-book.ts';
 import type { Reconstruction } from '../reconstruction.ts';

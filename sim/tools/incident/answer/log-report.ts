@@ -1,7 +1,7 @@
 /** Puts into words what the logs show by themselves. The terminal prints this before anything is simulated. */
 import type { DiagnosisReport, IncidentHeadline, LogReport, TimelineEntry } from './report-data.ts';
-import { formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { formatNumber, formatSeconds } from '../../../text/phrases.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { MINUTE_MS, formatMoment, toWallClock } from '../logs/calendar.ts';
 import {
   type Diagnosis,

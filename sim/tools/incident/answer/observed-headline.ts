@@ -1,6 +1,6 @@
 /** Sums up what the logs show of an incident. It is given facts only, so it cannot state a guess. */
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
-import { chooseVerb, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
+import { chooseVerb, formatSeconds, list, quote } from '../../../text/phrases.ts';
 import { type Absence, type FactKind, type LoggedFact, ownEnds } from '../evidence/evidence.ts';
 import { shutdownMs } from '../evidence/outages.ts';
 import { capitaliseUnnamed } from '../node-names.ts';

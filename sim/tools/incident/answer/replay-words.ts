@@ -1,5 +1,5 @@
 /** Sentences and data about the simulation of an incident. */
-import { formatCounted, formatNumber, list } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, list } from '../../../text/phrases.ts';
 import type { ComparableEvent } from '../replay/event-match.ts';
 import type {
   ReplayedLosses,

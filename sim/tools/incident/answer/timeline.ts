@@ -1,7 +1,7 @@
 /** The timeline of an incident in words: what the logs show, and between those rows the faults that are assumed. */
 import type { Logs, TimedEvent } from '../logs/log-book.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { list, quoteFew } from '../../../output/words/phrases.ts';
+import { list, quoteFew } from '../../../text/phrases.ts';
 import { QUEUES_NAMED_MAX } from '../../../analysis/result/substantial.ts';
 import type { InferredFault } from '../faults/fault.ts';
 import { endWords, describeFault, type NameShortener } from '../faults/fault-words.ts';

@@ -1,6 +1,6 @@
 /** The state of the cluster at the worst moment of an incident, for its picture. */
 import type { WorstMoment } from './report-data.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { toWallClock } from '../logs/calendar.ts';
 import type { Logs } from '../logs/log-book.ts';
 import type { Reconstruction } from '../reconstruction.ts';

@@ -1,7 +1,7 @@
 /** Turns what the collector counted into diagnoses and groups of unrecognized errors. */
 import type { Logs } from '../logs/log-book.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import { createNameShortener } from '../node-names.ts';
 import type { Aliases } from './aliases.ts';
 import type { Collector } from './collector.ts';

@@ -2,7 +2,7 @@
  * Quotes the error of a failed start without its data. The quote keeps the structure of the term, its atoms, the names
  * of resources and files, and the plain words of error messages. Any other text can be a secret and becomes "…".
  */
-import { toExcerpt } from '../../../output/words/printable.ts';
+import { toExcerpt } from '../../../text/printable.ts';
 import { hasStackTrace } from '../logs/exit-reasons.ts';
 import { type LoggedTerm, parseTerms, readTag } from '../logs/logged-terms.ts';
 import { decodeBytes } from '../logs/wrapped-errors.ts';

@@ -1,6 +1,6 @@
 /** Turns the subjects of a diagnosis into the phrases that signatures use. */
 import { chooseTerm, noteLacking } from '../../../catalog/versions/old-releases/needs.ts';
-import { capitalise, formatNumber, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
+import { capitalise, formatNumber, formatSeconds, list, quote } from '../../../text/phrases.ts';
 import type { DiagnosisFacts, Prose, LogSubjectKind } from './signature.ts';
 import { VALUES_MAX } from './tally.ts';
 

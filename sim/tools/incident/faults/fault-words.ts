@@ -1,5 +1,5 @@
 /** Faults in words. */
-import { list, quote } from '../../../output/words/phrases.ts';
+import { list, quote } from '../../../text/phrases.ts';
 import type { InferredFault } from './fault.ts';
 import { formatSides } from '../node-names.ts';
 

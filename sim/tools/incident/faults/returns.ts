@@ -1,5 +1,5 @@
 /** Determines which nodes of an incident are back in service, as far as the logs show. */
-import { chooseVerb, list } from '../../../output/words/phrases.ts';
+import { chooseVerb, list } from '../../../text/phrases.ts';
 import type { TimedEvent } from '../logs/log-book.ts';
 import type { FaultKind } from './fault.ts';
 import type { Incident } from './incidents.ts';

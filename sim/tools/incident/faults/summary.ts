@@ -1,5 +1,5 @@
 /** Sums up the faults that are assumed for an incident. The reader gets this as a possibility only. */
-import { chooseVerb, formatSeconds, list, quote } from '../../../output/words/phrases.ts';
+import { chooseVerb, formatSeconds, list, quote } from '../../../text/phrases.ts';
 import { formatMoment } from '../logs/calendar.ts';
 import type { Logs, TimedEvent } from '../logs/log-book.ts';
 import { selectEventsBetween } from '../evidence/events-between.ts';

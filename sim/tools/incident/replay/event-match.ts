@@ -1,6 +1,6 @@
 /** Compares the events in the logs with those of a simulated run. */
 import type { TimelineEvent } from '../../../analysis/result/result.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import type { Logs } from '../logs/log-book.ts';
 import { findEndMs, isAutohealPending } from '../evidence/split.ts';
 import { type Incident, QUIET_MS } from '../faults/incidents.ts';

@@ -2,7 +2,7 @@
 import { isDataMap } from '../../../scenario/text/document.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { getVersion } from '../../../catalog/versions/versions.ts';
-import { formatCounted, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, quote } from '../../../text/phrases.ts';
 import {
   type DefinitionFields,
   type DefinitionLists,

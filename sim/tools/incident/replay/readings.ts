@@ -1,5 +1,5 @@
 /** Other explanations of an incident: faults that would have left the same lines in its logs. */
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import type { Logs } from '../logs/log-book.ts';
 import { listPartitionLinks } from './chaos-rows.ts';
 import type { InferredFault, BrokenLink } from '../faults/fault.ts';

@@ -16,7 +16,7 @@ import { readTicktimeS } from '../../readers/cluster/cluster-rows.ts';
 import { parseVersion, parseOldRelease } from '../../readers/cluster/broker-version.ts';
 import { writeFirstScenario } from '../../readers/cluster/write-scenario.ts';
 import { DEFAULT_VERSION, getVersion } from '../../../catalog/versions/versions.ts';
-import { formatCounted, list } from '../../../output/words/phrases.ts';
+import { formatCounted, list } from '../../../text/phrases.ts';
 import type { ReplaySetup } from './cluster-setup.ts';
 import { buildDefinitions, isSameQueue } from './queue-definitions.ts';
 

@@ -1,6 +1,6 @@
 /** The moment at which the next fault begins: a handle on the time axis, and a slider for the keyboard. */
 import { element } from '../../../../reports/script/dom.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
 
 /** The number of arrow steps that a Page key moves the handle. */

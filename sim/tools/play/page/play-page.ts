@@ -17,7 +17,7 @@ import type {
 import type { PlayAction } from '../state/actions.ts';
 import { listSavedFiles } from '../state/saving.ts';
 import { isSameRun, listStateSteps, type PlayState, toExperiment } from '../state/state.ts';
-import { extractFirstSentence } from '../../../output/words/phrases.ts';
+import { extractFirstSentence } from '../../../output/words/prose.ts';
 import { renderDescription, stripHazardId } from '../text/descriptions.ts';
 import {
   chooseGrid,

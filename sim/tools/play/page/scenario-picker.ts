@@ -3,7 +3,7 @@ import { button as buttonThat, element, whenClicked } from '../../../../reports/
 import { type Html, html } from '../../../../reports/page/markup.ts';
 import type { PlayExperiment } from '../../adapters/playground/experiment.ts';
 import { readDescription, renderDescription, stripHazardId, toSearchText } from '../text/descriptions.ts';
-import { extractFirstSentence } from '../../../output/words/phrases.ts';
+import { extractFirstSentence } from '../../../output/words/prose.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 
 export type Choosable = Omit<PlayExperiment, 'seed'>;

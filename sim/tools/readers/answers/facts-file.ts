@@ -8,7 +8,7 @@ import { didYouMean } from '../../../scenario/text/suggest.ts';
 import type { Part } from '../../../inputs/manifests/part.ts';
 import { readParts } from '../../../inputs/manifests/documents.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import {
   type OwnerAnswer,
   ADDRESSES,

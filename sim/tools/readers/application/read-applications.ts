@@ -5,7 +5,7 @@ import { decodeLeniently } from '../../../scenario/files/decode-text.ts';
 import { isFolder } from '../../../inputs/text-file.ts';
 import { tryReadOrdinaryFile } from '../../../scenario/files/ordinary-file.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { findRepository } from '../project/repository.ts';
 import { blankSchemas } from '../project/unread-parts.ts';

@@ -3,7 +3,7 @@ import type { DataMap } from '../../../scenario/text/document.ts';
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import type { AppConsumer, Application, AppPublisher, Stated } from '../application-facts.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { Guess } from './guess.ts';
 
 export interface CodeClient {

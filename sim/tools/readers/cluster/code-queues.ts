@@ -1,7 +1,7 @@
 /** Turns the queues that an application declares or uses into rows of definitions. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { AppBinding, Application, AppQueue } from '../application-facts.ts';
 import { type DefinitionFields, type DefinitionLists, readTextField } from './definitions.ts';
 import type { Guess } from './guess.ts';

@@ -3,7 +3,7 @@ import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 import { readExport } from '../../../scenario/imports/export-contents.ts';
 import { type DataMap, toList, toMap } from '../../../scenario/text/document.ts';
 import { DEFAULT_VERSION } from '../../../catalog/versions/versions.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { DraftRow } from './row.ts';
 
 export type DefinitionFields = DataMap;

@@ -4,7 +4,7 @@ import type { DataMap } from '../../../scenario/text/document.ts';
 import { type Problem, ScenarioError } from '../../../scenario/problem.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
 import { invariant } from '../../../kernel/invariant.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import type { DraftRow } from './row.ts';
 import { isWithheld } from './allowed-settings.ts';
 

@@ -1,7 +1,7 @@
 /** Something that a generated scenario assumes, and how the scenario marks it. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
-import { list } from '../../../output/words/phrases.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { list } from '../../../text/phrases.ts';
+import { toPrintable } from '../../../text/printable.ts';
 
 export interface Guess {
   readonly kind:

@@ -1,6 +1,6 @@
 /** What a scenario assumes because a cluster's files do not say it. Commands show these before their results. */
 import { DELAY_HEADER } from '../../../rabbitmq/broker/routing/delayed-exchange.ts';
-import { chooseVerb, formatShortList, quote, formatNounWithNames } from '../../../output/words/phrases.ts';
+import { chooseVerb, formatShortList, quote, formatNounWithNames } from '../../../text/phrases.ts';
 import { ASSUMED_DELAY_S } from './definition-routes.ts';
 import { DEAD_LETTER_BACKLOG, isUntested, type QueueUse } from './queue-uses.ts';
 import { parseVersion, formatVersion, type VersionNumber } from './broker-version.ts';

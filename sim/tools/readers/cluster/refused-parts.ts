@@ -1,7 +1,7 @@
 /** Names the definitions that a generated scenario had to leave out. */
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
-import { list, quote } from '../../../output/words/phrases.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { list, quote } from '../../../text/phrases.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import { readTextField, readVhost } from './definitions.ts';
 import type { DraftSection } from './draft.ts';
 

@@ -6,7 +6,7 @@ import { formatFlowValue } from '../../../scenario/text/flow-text.ts';
 import type { Problem } from '../../../scenario/problem.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
 import { DEFAULT_VERSION, getVersion, knownVersions } from '../../../catalog/versions/versions.ts';
-import { formatNumber } from '../../../output/words/phrases.ts';
+import { formatNumber } from '../../../text/phrases.ts';
 import { redactSetting } from './allowed-settings.ts';
 import { translateSettings, type ClusterSettings } from './cluster-rows.ts';
 import type { ConfSetting } from './conf-file.ts';

@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Data } from '../../../scenario/text/document.ts';
 import { tryParseJson } from '../../../scenario/text/json.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
-import { formatNumber, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatNumber, formatSeconds } from '../../../text/phrases.ts';
 import { toConnectionError } from './connection-errors.ts';
 
 export interface ApiOptions {

@@ -1,13 +1,7 @@
 /** Words what a derived scenario assumes, and which clients and queues it leaves out. */
 import { DELAYED_MESSAGE } from '../../../rabbitmq/broker/routing/exchange.ts';
 import { getVersion } from '../../../catalog/versions/versions.ts';
-import {
-  chooseVerb,
-  formatNounWithNames,
-  formatNumber,
-  formatSubject,
-  list,
-} from '../../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatNumber, formatSubject, list } from '../../../text/phrases.ts';
 import { ASSUMED_DELAY_S } from '../cluster/definition-routes.ts';
 import type { ClientGroup, ClusterFacts, QueueFacts, SnapshotRemark } from './facts.ts';
 import { chooseSimulatedSeries } from './settings-rows.ts';

@@ -8,7 +8,7 @@ import {
   formatNumber,
   listFew,
   quote,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { quoteShellWord } from '../../../scenario/text/shell-words.ts';
 import type { ClusterFacts, SnapshotRemark } from './facts.ts';
 import {

@@ -3,8 +3,8 @@ import { SCENARIO_CHARACTERS_MAX, type DataMap, isDataMap } from '../../../scena
 import { formatFlowValue, formatKey } from '../../../scenario/text/flow-text.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { capitalise, formatCounted, formatNumber, quote } from '../../../output/words/phrases.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { capitalise, formatCounted, formatNumber, quote } from '../../../text/phrases.ts';
+import { toPrintable } from '../../../text/printable.ts';
 import type { ConfSetting } from '../cluster/conf-file.ts';
 import { ScenarioDraft } from '../cluster/draft.ts';
 import { DraftRow } from '../cluster/row.ts';

@@ -1,7 +1,7 @@
 /** Writes scenario data as a readable file, with one line for each queue, workload or step. */
 import { formatFlowValue, formatKey } from '../../../scenario/text/flow-text.ts';
 import type { Data, DataMap } from '../../../scenario/text/document.ts';
-import { toPrintable } from '../../../output/words/printable.ts';
+import { toPrintable } from '../../../text/printable.ts';
 
 /** Any key of the scenario format may be added to a derived scenario's data, such as `chaos` or `expect`. */
 export function formatScenarioData(data: DataMap, comments: readonly string[] = []): string {

@@ -1,7 +1,7 @@
 /** Reads a running cluster through its management API, one request at a time: it may already be overloaded. */
 import { type Data, type DataMap, isDataMap, readField } from '../../../scenario/text/document.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import { formatAddress } from './address.ts';
 import { type ApiOptions, get } from './api-client.ts';
 import { checkMonitoringTag, isOverview, formatMonitoringHint } from './coverage.ts';

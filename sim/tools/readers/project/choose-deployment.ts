@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { didYouMean } from '../../../scenario/text/suggest.ts';
 import { UsageError } from '../../../inputs/usage-error.ts';
-import { formatCounted, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, quote } from '../../../text/phrases.ts';
 import { isBesideChart } from './helm/own-releases.ts';
 import type { ProjectCluster } from './project.ts';
 import { isInside } from './project-files.ts';

@@ -9,7 +9,7 @@ import { ScenarioError } from '../../../scenario/problem.ts';
 import { looksLikeDefinitions } from '../cluster/definition-sources.ts';
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
-import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../../text/phrases.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import type { ReadContext } from '../read-context.ts';
 import { blankComments } from '../comments.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { isFolder, readText } from '../../../inputs/text-file.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatCounted, formatNumber } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber } from '../../../text/phrases.ts';
 import type { TextFile } from '../kubernetes/manifests/cluster-files.ts';
 import { joinSettings } from './settings-file.ts';
 import { isNodeSetting } from '../cluster/yaml-settings.ts';

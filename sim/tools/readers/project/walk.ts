@@ -3,7 +3,7 @@ import { type Dirent, readdirSync } from 'node:fs';
 import path from 'node:path';
 import ignore, { type Ignore } from 'ignore';
 import { describeFileError, tryReadOrdinaryFile } from '../../../scenario/files/ordinary-file.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import { createTrackedTest } from './repository.ts';
 
 export interface ProjectLimits {

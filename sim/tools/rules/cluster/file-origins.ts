@@ -1,7 +1,7 @@
 /** Decides which values the files of a deployment show, one value at a time. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { getVersion } from '../../../catalog/versions/versions.ts';
-import { formatNounWithNames, list } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, list } from '../../../text/phrases.ts';
 import { isWithheld } from '../../readers/cluster/allowed-settings.ts';
 import { mayDecide } from '../../readers/cluster/unread-settings.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';

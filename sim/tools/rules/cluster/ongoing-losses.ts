@@ -1,5 +1,5 @@
 /** Recognises queues that are discarding messages right now. The API counts no drops, so they are inferred. */
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import type { QueueFacts } from '../../readers/management/facts.ts';
 import { readNumber } from '../../readers/management/snapshot.ts';
 import { isTemporaryName } from './scenario-data.ts';

@@ -1,7 +1,7 @@
 /** The exchanges, queues and clients that the rules leave out, so that their silence is not taken for an all-clear. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import { formatDisplayName, toResourceName } from '../../../world/records/resource-name.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { ClientGroup, ClusterFacts } from '../../readers/management/facts.ts';
 import type { Unchecked } from '../rule.ts';
 import type { Cluster } from './cluster.ts';

@@ -1,5 +1,5 @@
 /** Checks of how the nodes find each other. */
-import { listFew } from '../../../output/words/phrases.ts';
+import { listFew } from '../../../text/phrases.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 
 const checkNeverJoin: StaticCheck = ({ strangers, location, platform, runtime, unreadParts }) => {

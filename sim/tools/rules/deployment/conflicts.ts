@@ -1,6 +1,6 @@
 /** Queues that an application declares differently from the definitions. */
 import { type Data, toMap } from '../../../scenario/text/document.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import type { AppQueue } from '../../readers/application-facts.ts';
 import { importKeys } from '../../readers/project/container.ts';
 import type { DeclaredEntry } from '../../readers/project/project.ts';

@@ -2,7 +2,7 @@
 import { computeOverrideBytes } from '../../../scenario/predictions/container-limit.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { describeRelease } from '../../../catalog/versions/releases.ts';
-import { capitalise, chooseVerb, formatNounWithNames, list } from '../../../output/words/phrases.ts';
+import { capitalise, chooseVerb, formatNounWithNames, list } from '../../../text/phrases.ts';
 import { formatConfiguredBytes } from '../../../output/words/bytes.ts';
 import type { Broker, ProjectCluster } from '../../readers/project/project.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';

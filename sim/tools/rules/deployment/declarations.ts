@@ -6,7 +6,7 @@ import {
   formatNounWithNames,
   formatSubject,
   quoteFew,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { readTextField } from '../../readers/cluster/definitions.ts';
 import type { DeclaredEntry, ProjectCluster } from '../../readers/project/project.ts';
 import { findLiterals } from '../cluster/file-origins.ts';

@@ -1,6 +1,6 @@
 /** Says in one sentence what to change for a weakness of pods, and where that setting belongs. */
 import type { FileKind, ManifestRemedy } from '../../../inputs/manifests/remedies.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import type { PodFinding } from './check-pods.ts';
 
 const podSpec = 'the pod spec (spec.template.spec)';

@@ -2,7 +2,7 @@
 import { inspectText } from '../../../scenario/load.ts';
 import type { Problem } from '../../../scenario/problem.ts';
 import { DEFAULT_VERSION, knownVersions } from '../../../catalog/versions/versions.ts';
-import { capitalise, quote } from '../../../output/words/phrases.ts';
+import { capitalise, quote } from '../../../text/phrases.ts';
 import { filledIn, isWithheld } from '../../readers/cluster/allowed-settings.ts';
 import { toRowKey } from '../../readers/cluster/definitions.ts';
 import type { InvalidRow } from '../../readers/cluster/draft.ts';

@@ -1,5 +1,5 @@
 /** The weaknesses of a scenario's pods and node sizes. */
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { findWeaknesses } from '../pods/judge.ts';
 import { locateWeaknesses } from './check-pods.ts';
 import { toPodFinding } from './pod-finding.ts';

@@ -5,7 +5,7 @@ import { findSettingChange } from '../../../catalog/versions/changes.ts';
 import { knownVersions } from '../../../catalog/versions/versions.ts';
 import { describeRelease } from '../../../catalog/versions/releases.ts';
 import { describeSettingFix, findBootRefusals } from '../../../catalog/versions/boot-refusals.ts';
-import { capitalise, formatNounWithNames } from '../../../output/words/phrases.ts';
+import { capitalise, formatNounWithNames } from '../../../text/phrases.ts';
 import { chooseModelledVersion } from '../../readers/cluster/write-scenario.ts';
 import { importKeys } from '../../readers/project/container.ts';
 import { toLocation } from '../../readers/project/project-files.ts';

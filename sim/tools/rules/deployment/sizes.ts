@@ -1,6 +1,6 @@
 /** Sizes of memory and disk that cannot work, for the cluster of a project. */
 import { loadText } from '../../../scenario/load.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { type SizeProblem, findFileSizeProblems } from './resource-warnings.ts';
 import { reportUnknown, createProblem, type StaticCheck } from './problem.ts';
 

@@ -1,4 +1,4 @@
-import { formatNumber, formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { formatNumber, formatSeconds, quote } from '../../../text/phrases.ts';
 import { type Cut, computeRate } from '../trials/cut.ts';
 import { consumerCrashes, createFailure, LAG_S } from '../trials/failures.ts';
 import { setClientKeys } from '../trials/flow.ts';

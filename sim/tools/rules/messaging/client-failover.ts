@@ -1,6 +1,6 @@
 /** Clients that cannot fail over, however well the cluster does. */
 import type { DataMap } from '../../../scenario/text/document.ts';
-import { list } from '../../../output/words/phrases.ts';
+import { list } from '../../../text/phrases.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { findFailover, hasGuessedType } from '../deciding-facts.ts';
 import {

@@ -18,7 +18,7 @@ import {
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { chooseVerb, formatNounWithNames, formatSubject, quote } from '../../../output/words/phrases.ts';
+import { chooseVerb, formatNounWithNames, formatSubject, quote } from '../../../text/phrases.ts';
 import { buildExchangeGraph } from '../../readers/management/exchange-graph.ts';
 import type { ProjectCluster } from '../../readers/project/project.ts';
 import type { Cluster } from '../cluster/cluster.ts';

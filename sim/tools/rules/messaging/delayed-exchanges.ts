@@ -1,5 +1,5 @@
 /** The exchanges of the delayed message plugin, whose messages no confirm and no queue type protects. */
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
 import { createRisk, type RuleCheck } from '../rule.ts';
 

@@ -3,7 +3,7 @@ import type { StoredRisk } from '../../../runs/setup-risks.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
-import { formatCounted, formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, formatSeconds, quote } from '../../../text/phrases.ts';
 import type { ClusterQueue } from '../cluster/cluster.ts';
 import { createRisk, type RuleCheck } from '../rule.ts';
 

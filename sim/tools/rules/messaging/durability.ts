@@ -1,4 +1,4 @@
-import { formatSeconds } from '../../../output/words/phrases.ts';
+import { formatSeconds } from '../../../text/phrases.ts';
 import type { Cluster, ClusterQueue } from '../cluster/cluster.ts';
 import { hasRefusedQueue } from '../cluster/version-in-use.ts';
 import { clusterRestart, createFailure, killed, LAG_S, createTarget } from '../trials/failures.ts';

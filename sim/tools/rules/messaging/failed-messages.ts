@@ -11,7 +11,7 @@ import {
   createRisk,
 } from '../rule.ts';
 import { isSubscriber } from '../../../scenario/workload-roles.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 
 type RiskWording = Pick<DetectedRisk, 'kind' | 'title' | 'message' | 'hazard'>;
 

@@ -2,7 +2,7 @@
 import { toMap } from '../../../scenario/text/document.ts';
 import { readStaticShovel } from '../../../rabbitmq/node/links/shovel-definition.ts';
 import { hasUnconfirmedCopies } from '../../../scenario/workload-roles.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import { createRisk, type RuleCheck } from '../rule.ts';
 
 export const checkUnconfirmedLinks: RuleCheck = ({ definitions, model, runtime, location }) => {

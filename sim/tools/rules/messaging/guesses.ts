@@ -1,5 +1,5 @@
 /** What a finding about the replicas of queues owes to the guesses of the model. */
-import { list, quote } from '../../../output/words/phrases.ts';
+import { list, quote } from '../../../text/phrases.ts';
 import { citeLine } from '../../readers/cluster/guess.ts';
 import { type Cluster, type ClusterQueue, isInvented, knows } from '../cluster/cluster.ts';
 import { setsKey } from '../cluster/definitions.ts';

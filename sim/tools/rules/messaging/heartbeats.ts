@@ -1,6 +1,6 @@
 import { toMap } from '../../../scenario/text/document.ts';
 import { chooseVocabulary } from '../../../output/words/vocabulary.ts';
-import { formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { formatSeconds, quote } from '../../../text/phrases.ts';
 import { createFailure, LAG_S } from '../trials/failures.ts';
 import { createStandIn, rotateNodes, setClientKeys } from '../trials/flow.ts';
 import type { Cluster, ClusterClient } from '../cluster/cluster.ts';

@@ -7,7 +7,7 @@ import { isExchangePolicyKey } from '../../../catalog/rules/setting-purposes.ts'
 import { policyKeyNames } from '../../../scenario/checks/arguments.ts';
 import { collectDeclarations } from '../../../scenario/declared.ts';
 import { ScenarioQueueSettings } from '../../../scenario/queries/queue-settings.ts';
-import { list, quote } from '../../../output/words/phrases.ts';
+import { list, quote } from '../../../text/phrases.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { hasKnownPattern } from '../cluster/definitions.ts';
 import { toText } from '../cluster/scenario-data.ts';

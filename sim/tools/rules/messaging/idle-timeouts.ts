@@ -8,7 +8,7 @@ import {
 } from '../../../scenario/predictions/clients.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { SECOND_US } from '../../../time.ts';
-import { formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { formatSeconds, quote } from '../../../text/phrases.ts';
 import { createRisk, type RuleCheck } from '../rule.ts';
 
 export const checkIdleTimeouts: RuleCheck = ({ scenario, model }) => {

@@ -1,5 +1,5 @@
 /** Limits and TTLs that discard confirmed messages without dead-lettering them. */
-import { formatCounted, formatNumber, formatSeconds, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, formatSeconds, quote } from '../../../text/phrases.ts';
 import { DEFAULT_DELIVERY_LIMIT, type OngoingLoss } from '../cluster/ongoing-losses.ts';
 import { BACKLOG_MAX, FAILURE_AT_S } from '../trials/cut.ts';
 import { createFailure, LAG_S } from '../trials/failures.ts';

@@ -1,4 +1,4 @@
-import { formatNounWithNames, formatSubject } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, formatSubject } from '../../../text/phrases.ts';
 import { chainFailures, createFailure, killed, nodeLost, createTarget } from '../trials/failures.ts';
 import {
   type TrialFlow,

@@ -2,7 +2,7 @@
 import { listFileNotes } from '../../../analysis/setup-notes/of-file.ts';
 import { summariseNote } from '../../../output/notes/note-texts.ts';
 import { findMisspelling } from '../../../scenario/text/suggest.ts';
-import { formatNounWithNames, quote } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, quote } from '../../../text/phrases.ts';
 import { type Cluster, knows } from '../cluster/cluster.ts';
 import { createRisk, type DetectedRisk, type Detection } from '../rule.ts';
 

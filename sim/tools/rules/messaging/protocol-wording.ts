@@ -1,6 +1,6 @@
 /** The findings about clients, in the words of MQTT, STOMP and AMQP 1.0. For AMQP 0-9-1, each is undefined. */
 import type { ProtocolName } from '../../../world/records/protocols.ts';
-import { capitalise } from '../../../output/words/phrases.ts';
+import { capitalise } from '../../../text/phrases.ts';
 import { chooseVocabulary } from '../../../output/words/vocabulary.ts';
 import type { ClusterClient } from '../cluster/cluster.ts';
 import { formatSubjectAndVerb, toClientsLine } from '../rule.ts';

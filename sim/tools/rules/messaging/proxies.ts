@@ -6,7 +6,7 @@ import {
 } from '../../../scenario/predictions/clients.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
 import { SECOND_US } from '../../../time.ts';
-import { formatNounWithNames, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, formatSeconds } from '../../../text/phrases.ts';
 import { createRisk, type DetectedRisk, type RuleCheck } from '../rule.ts';
 
 /** `setting` is the key of the proxy that has the mistake. */

@@ -1,6 +1,6 @@
 /** Handlers that reject messages for good, although their queue has no dead-letter exchange. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { AppConsumer, Stated } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { formatSubjectAndVerb, listEvidence, listNames, type DetectedRisk, type Unchecked } from '../rule.ts';

@@ -4,7 +4,7 @@ import {
   listRefusedArguments,
   toQuorumArguments,
 } from '../../../scenario/predictions/quorum-conversion.ts';
-import { chooseVerb, formatShortList, list, quote } from '../../../output/words/phrases.ts';
+import { chooseVerb, formatShortList, list, quote } from '../../../text/phrases.ts';
 import { killed, nodeLost, createTarget } from '../trials/failures.ts';
 import { createFlow, rotateNodes, changeQueue } from '../trials/flow.ts';
 import { isRunning, knows, type Cluster, type ClusterQueue } from '../cluster/cluster.ts';

@@ -1,4 +1,4 @@
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import { clusterRestart, killed, createTarget } from '../trials/failures.ts';
 import { setClientKeys, changeQueue } from '../trials/flow.ts';
 import { isMirrored } from '../trials/queue-rows.ts';

@@ -1,6 +1,6 @@
 /** Names the values that the files leave open, so that silence is not taken for an all-clear. */
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { Application } from '../../readers/application-facts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { listNames, type Unchecked } from '../rule.ts';

@@ -4,7 +4,7 @@ import { listClusters } from '../../../scenario/clusters.ts';
 import { listZones } from '../../../scenario/zones.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import type { Cluster, ClusterQueue } from '../cluster/cluster.ts';
 import { findQuorumSize } from '../cluster/definitions.ts';
 import { placeReplicas } from '../cluster/from-scenario.ts';

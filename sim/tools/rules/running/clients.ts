@@ -6,7 +6,7 @@ import {
   formatNumber,
   formatSubject,
   quote,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import type { ClientGroup, ClusterFacts } from '../../readers/management/facts.ts';
 import { sortDistinct, sum } from '../../readers/management/snapshot.ts';
 import { observeAll, type ObservedRisk, observePerVhost } from './observation.ts';

@@ -7,7 +7,7 @@ import {
   formatSubject,
   list,
   listFew,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { formatBytes } from '../../../output/words/bytes.ts';
 import type { ClusterFacts, NodeFacts, ReportedUsage } from '../../readers/management/facts.ts';
 import { sortDistinct } from '../../readers/management/snapshot.ts';

@@ -9,7 +9,7 @@ import {
   formatSubject,
   list,
   quote,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import { formatBytes } from '../../../output/words/bytes.ts';
 import type { ClusterFacts, QueueFacts } from '../../readers/management/facts.ts';
 import { sortDistinct, toResourceKey, readNumber, sum } from '../../readers/management/snapshot.ts';

@@ -4,7 +4,7 @@ import { type Change, tryIfValid } from '../../../fixes/edits/change.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';
 import { type DataMap, readYaml, toMap } from '../../../scenario/text/document.ts';
 import type { Scenario } from '../../../scenario/model.ts';
-import { formatCounted, formatNumber, list, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, formatNumber, list, quote } from '../../../text/phrases.ts';
 import { formatScenarioData } from '../../readers/management/format-scenario-data.ts';
 import { type Cluster, type ClusterQueue, isInvented } from '../cluster/cluster.ts';
 import type { TrialFailure } from './failures.ts';

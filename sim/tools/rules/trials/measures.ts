@@ -2,7 +2,7 @@
 import { judgeDamage } from '../../../analysis/checks/judge-damage.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import type { ScorecardColumn } from '../../../analysis/scorecard/scorecard.ts';
-import { formatCounted, formatSeconds } from '../../../output/words/phrases.ts';
+import { formatCounted, formatSeconds } from '../../../text/phrases.ts';
 
 /** What a failure costs in one run. */
 export interface Cost {

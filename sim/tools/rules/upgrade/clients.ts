@@ -4,7 +4,7 @@ import { isPublisher, isSubscriber, isFireAndForget } from '../../../scenario/wo
 import type { Workload } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { brings } from '../../../catalog/versions/changes.ts';
-import { formatNounWithNames, formatNumber } from '../../../output/words/phrases.ts';
+import { formatNounWithNames, formatNumber } from '../../../text/phrases.ts';
 import type { Hop } from '../cluster/hop.ts';
 import { type UpgradeCheck, denies, type CheckOutcome, listKnownQueues, permitLine } from './obstacle.ts';
 import type { ModelledCluster } from '../cluster/cluster.ts';

@@ -3,7 +3,7 @@ import { brings } from '../../../catalog/versions/changes.ts';
 import { DELAY_PLUGIN, hasDelayPlugin, NATIVE_DELAY } from '../../../catalog/versions/plugins.ts';
 import { compareVersions } from '../../../catalog/versions/versions.ts';
 import { planDelayQueues } from '../../../fixes/candidates/delay-queues.ts';
-import { formatNounWithNames } from '../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../text/phrases.ts';
 import { listExchangeUsers } from '../../../scenario/delayed-exchanges.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import type { Cluster } from '../cluster/cluster.ts';

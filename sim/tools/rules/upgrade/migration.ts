@@ -7,7 +7,7 @@ import { getVersion } from '../../../catalog/versions/versions.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';
-import { chooseVerb } from '../../../output/words/phrases.ts';
+import { chooseVerb } from '../../../text/phrases.ts';
 import type { QueueDefinition } from '../cluster/definitions.ts';
 import { type HopObstacle, toQueuePath, nameQueues } from './obstacle.ts';
 import { planQuorumPolicies } from './quorum-policies.ts';

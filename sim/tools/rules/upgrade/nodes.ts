@@ -13,7 +13,7 @@ import {
 } from '../../../catalog/versions/feature-flags.ts';
 import { describeRelease } from '../../../catalog/versions/releases.ts';
 import { compareVersions } from '../../../catalog/versions/versions.ts';
-import { chooseVerb, list } from '../../../output/words/phrases.ts';
+import { chooseVerb, list } from '../../../text/phrases.ts';
 import type { UpgradeCheck, CheckOutcome } from './obstacle.ts';
 import { isSingleNode } from './single-node.ts';
 import type { ModelledCluster } from '../cluster/cluster.ts';

@@ -4,7 +4,7 @@ import type { AdviceLine } from '../../../analysis/result/answer.ts';
 import type { Finding, FindingLocation } from '../../../analysis/result/finding.ts';
 import type { HazardId } from '../../../catalog/rules/hazard-id.ts';
 import type { DeprecatedFeature } from '../../../catalog/versions/version.ts';
-import { capitalise, chooseVerb, listFew, NAMES_MAX, quote } from '../../../output/words/phrases.ts';
+import { capitalise, chooseVerb, listFew, NAMES_MAX, quote } from '../../../text/phrases.ts';
 import { quoteShellWord } from '../../../scenario/text/shell-words.ts';
 import type { Hop } from '../cluster/hop.ts';
 import type { Cluster, ModelledCluster } from '../cluster/cluster.ts';

@@ -4,7 +4,7 @@ import { brings, findSettingChange, isShippedPlugin } from '../../../catalog/ver
 import { DELAY_PLUGIN } from '../../../catalog/versions/plugins.ts';
 import { findDelayedExchanges } from '../cluster/delayed-exchanges.ts';
 import { describeSettingFix, findBootRefusals } from '../../../catalog/versions/boot-refusals.ts';
-import { formatNumber } from '../../../output/words/phrases.ts';
+import { formatNumber } from '../../../text/phrases.ts';
 import type { UpgradeCheck, HopObstacle, CheckOutcome } from './obstacle.ts';
 import { isSingleNode } from './single-node.ts';
 import { findSetting } from '../cluster/definitions.ts';

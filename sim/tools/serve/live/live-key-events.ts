@@ -1,6 +1,6 @@
 /** The event log of a live cluster, newest first: steps, node failures and recoveries, new leaders, and losses. */
 import type { BrokerCluster } from '../../adapters/broker/broker-cluster.ts';
-import { formatCounted, quote } from '../../../output/words/phrases.ts';
+import { formatCounted, quote } from '../../../text/phrases.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { LiveTimelineEntry } from './live-state.ts';
 

@@ -3,7 +3,7 @@ import type { Downtime } from '../../adapters/broker/recent-history.ts';
 import type { BrokerCluster } from '../../adapters/broker/broker-cluster.ts';
 import type { TimelineSketch } from '../../../../reports/sketch/counted-timeline.ts';
 import type { SeriesKind } from '../../../analysis/result/result.ts';
-import { capitalise, quote } from '../../../output/words/phrases.ts';
+import { capitalise, quote } from '../../../text/phrases.ts';
 import { CLOSED_BY_APPLICATION } from '../gateway/client-gateway.ts';
 
 /** The page shows this much of the past. */

@@ -1,7 +1,7 @@
 /** The messages that a real MQTT client receives over one connection, and its PUBACKs for them. */
 import type { IPublishPacket } from 'mqtt-packet';
 import type { MqttDelivery } from '../../../rabbitmq/protocols/mqtt/packets.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import type { OpenDelivery } from '../gateway/open-messages.ts';
 import { toPublishContent } from './content.ts';
 import type { MqttGateway } from './gateway.ts';

@@ -20,7 +20,7 @@ import type { ObservedClientState } from '../../../world/records/observation.ts'
 import { fail } from '../../../kernel/invariant.ts';
 import { RingQueue } from '../../../kernel/ring-queue.ts';
 import { SECOND_US } from '../../../time.ts';
-import { quote } from '../../../output/words/phrases.ts';
+import { quote } from '../../../text/phrases.ts';
 import {
   ClientGateway,
   CLOSED_BY_APPLICATION,

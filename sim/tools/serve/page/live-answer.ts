@@ -6,7 +6,7 @@ import {
   formatNounWithNames,
   formatSubject,
   list,
-} from '../../../output/words/phrases.ts';
+} from '../../../text/phrases.ts';
 import type { LiveState } from '../live/live-state.ts';
 import { listBrokenLinks, findSides } from './live-picture.ts';
 

@@ -7,7 +7,7 @@ import type {
 } from '../../../../reports/replay/cluster-state.ts';
 import { groupConnectedNodes } from '../../../analysis/facts/cluster/sides.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { formatCounted } from '../../../output/words/phrases.ts';
+import { formatCounted } from '../../../text/phrases.ts';
 import type { LiveState } from '../live/live-state.ts';
 
 const CLIENTS_MAX = 4;

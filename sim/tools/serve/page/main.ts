@@ -6,7 +6,7 @@ import { type Html, html } from '../../../../reports/page/markup.ts';
 import { markUpNames } from '../../../../reports/page/mark-up-names.ts';
 import { renderSketchTimelines } from '../../../../reports/sketch/counted-timeline.ts';
 import { renderTableHead } from '../../../../reports/page/table.ts';
-import { formatMoment, formatNumber } from '../../../output/words/phrases.ts';
+import { formatMoment, formatNumber } from '../../../text/phrases.ts';
 import type { LiveState } from '../live/live-state.ts';
 import { renderFaultMenu } from './fault-menu.ts';
 import { buildLiveAnswer } from './live-answer.ts';

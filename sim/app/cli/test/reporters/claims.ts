@@ -5,7 +5,7 @@ import { describeInvalidFile, describeTestRun } from '../../../../commands/test/
 import type { CaseReport } from '../../../../commands/test/report.ts';
 import { isGood } from '../../../../commands/test/wording.ts';
 import { group, paragraph, strong } from '../../../../output/document/blocks.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import { BUG_NOTICE } from '../../../shared/errors.ts';
 import type { MakeReporter } from '../reporter.ts';
 

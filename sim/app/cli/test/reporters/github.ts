@@ -1,5 +1,5 @@
 /** Reporter for GitHub Actions: an annotation for each failure, and a summary in `GITHUB_STEP_SUMMARY`. */
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import { renderMarkdown } from '../../../../output/document/render-markdown.ts';
 import { describeJob } from '../../../../commands/test/job-summary.ts';
 import { AppendedFile } from '../../../shared/output-file.ts';

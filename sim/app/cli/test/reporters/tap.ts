@@ -1,6 +1,6 @@
 /** Reporter for TAP version 14: a test point for each case, with failures in its YAML block as JSON strings. */
 import type { Place } from '../../../../scenario/problem.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import {
   formatCaseTitle,
   formatFinding,

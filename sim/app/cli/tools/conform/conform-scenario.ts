@@ -3,7 +3,7 @@
  * machine.
  */
 import path from 'node:path';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import { group } from '../../../../output/document/blocks.ts';
 import { compareWithSeeds } from '../../../../tools/conform/compare-with-seeds.ts';
 import type { ConformanceRecording } from '../../../../tools/conform/conformance/recording.ts';

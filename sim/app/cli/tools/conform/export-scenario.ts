@@ -7,7 +7,7 @@ import {
   exportFormats,
   exportRun,
 } from '../../../../tools/conform/export/export-run.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { readSeed, readSetOptions, readTextOption } from '../../options.ts';

@@ -1,7 +1,7 @@
 /** Sends a step of `chaos` to a served cluster, at the cluster's own address. */
 import process from 'node:process';
 import { type Data, type DataMap, isDataMap, readYaml } from '../../../../scenario/text/document.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import {
   CONTROL_VARIABLE,
   listRunningClusters,

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { noteFileRead } from '../../../../scenario/files/files-read.ts';
 import { loadFile, type TextLoadOptions } from '../../../../scenario/load.ts';
 import { findPackageRoot, readPackageVersion } from '../../../../engine/package.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import type { PlayExperiment } from '../../../../tools/adapters/playground/experiment.ts';
 import { applyOverrides } from '../../../../tools/adapters/playground/plain-scenario.ts';
 import { renderPlay } from '../../../../tools/play/write-page.ts';

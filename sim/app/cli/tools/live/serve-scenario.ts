@@ -21,7 +21,7 @@ import { replayRecording } from '../../../../tools/serve/replay.ts';
 import { createSecretMask } from '../../../../scenario/redaction/secret-mask.ts';
 import { ServedCluster } from '../../../../tools/serve/served-cluster.ts';
 import { watchWaits } from '../../../../tools/serve/waiting-clients.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, Interrupted, UsageError } from '../../../shared/errors.ts';
 import {
@@ -44,7 +44,7 @@ import { SeedSet } from '../../../../commands/run/seed-set.ts';
 import type { Terminal } from '../../terminal.ts';
 import { print } from '../../presenter.ts';
 import { printErr, printOut } from '../../print-blocks.ts';
-import { formatNounWithNames } from '../../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../../text/phrases.ts';
 import process from 'node:process';
 import { spawn } from 'cross-spawn';
 import { writeResult } from '../../../../output/document/json/write-result.ts';

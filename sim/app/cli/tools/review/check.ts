@@ -12,7 +12,7 @@ import { podsMax } from '../../../../tools/readers/cluster/set-rows.ts';
 import { printScenarioError, printWarnings } from '../../../../scenario/problem.ts';
 import type { CheckedManifests } from '../../../../tools/check/check-manifests.ts';
 import { check, type CheckedFile } from '../../../../tools/check/check.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode, UsageError } from '../../../shared/errors.ts';
 import { printLeftOut } from '../../left-out.ts';

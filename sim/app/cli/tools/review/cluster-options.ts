@@ -1,5 +1,5 @@
 /** Reads the options that name a cluster: a scenario, the files of a real cluster, or a running cluster. */
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import type { ClusterFiles } from '../../../../tools/readers/cluster-scenario.ts';
 import { type ClusterSources, needsSources } from '../../../../tools/readers/read-cluster.ts';
 import { readPassword, type SourceOptions } from '../../../../tools/readers/sources.ts';

@@ -2,7 +2,7 @@
 import { quoteArgument } from '../../../../scenario/text/quote-argument.ts';
 import { describeQueueClasses } from '../../../../output/document/queue-risks.ts';
 import { printWarnings } from '../../../../scenario/problem.ts';
-import { toPrintable } from '../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../text/printable.ts';
 import { readClusterFileOptions, hasSourceFlags, readSourceOperands } from './cluster-options.ts';
 import type { CommandContext, ParsedArguments } from '../../command.ts';
 import { ExitCode } from '../../../shared/errors.ts';

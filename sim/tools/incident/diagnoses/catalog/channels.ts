@@ -1,5 +1,5 @@
 /** The broker closes a channel or connection because of what a client did on it. */
-import { formatCounted } from '../../../../output/words/phrases.ts';
+import { formatCounted } from '../../../../text/phrases.ts';
 import type { Signature } from '../signature.ts';
 
 export const channelSignatures: readonly Signature[] = [

@@ -1,5 +1,5 @@
 /** Clients cannot connect, or lose their connections. */
-import { formatCounted } from '../../../../output/words/phrases.ts';
+import { formatCounted } from '../../../../text/phrases.ts';
 import type { DiagnosisFacts, Signature } from '../signature.ts';
 
 const isGuest = (f: DiagnosisFacts): boolean => f.value('user', 'guest') === 'guest';

@@ -1,5 +1,5 @@
 /** The settings of brokers that run as Compose services. */
-import { formatNounWithNames } from '../../../../output/words/phrases.ts';
+import { formatNounWithNames } from '../../../../text/phrases.ts';
 import { noteGap } from '../../cluster/unread-settings.ts';
 import { readTicktimeS } from '../../cluster/cluster-rows.ts';
 import type { ConfSetting } from '../../cluster/conf-file.ts';

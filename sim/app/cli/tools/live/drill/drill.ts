@@ -25,7 +25,7 @@ import { guardOutputs } from '../../../../shared/output-file.ts';
 import { formatCommandLine } from '../../../../../engine/replay.ts';
 import { createSecretMask } from '../../../../../scenario/redaction/secret-mask.ts';
 import { type OutputOptions, readOutputOptions, present } from '../../../presenter.ts';
-import { formatCounted } from '../../../../../output/words/phrases.ts';
+import { formatCounted } from '../../../../../text/phrases.ts';
 import { readTextOption, readListOption } from '../../../options.ts';
 import { printErr } from '../../../print-blocks.ts';
 import { buildDrillJunit } from './junit.ts';

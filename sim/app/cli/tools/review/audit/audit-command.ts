@@ -1,7 +1,7 @@
 /** The command `watership audit`. */
 import { isMissingFile } from '../../../../../inputs/text-file.ts';
 import path from 'node:path';
-import { toPrintable } from '../../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../../text/printable.ts';
 import { quoteArgument } from '../../../../../scenario/text/quote-argument.ts';
 import { formatCommandLine } from '../../../../../engine/replay.ts';
 import { audit, type AuditRequest, type AuditResult } from '../../../../../tools/audit/audit.ts';

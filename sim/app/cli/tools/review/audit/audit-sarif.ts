@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { FindingLocation } from '../../../../../analysis/result/finding.ts';
-import { capitalise } from '../../../../../output/words/phrases.ts';
+import { capitalise } from '../../../../../text/phrases.ts';
 import type { AuditData } from '../../../../../tools/audit/audit-data.ts';
 import type { Remark } from '../../../../../tools/audit/audit-finding.ts';
 import type { JudgedFinding } from '../../../../../tools/audit/gate/gate.ts';

@@ -1,5 +1,5 @@
 /** The command `watership capacity`. */
-import { toPrintable } from '../../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../../text/printable.ts';
 import { formatCommandLine } from '../../../../../engine/replay.ts';
 import { capacity } from '../../../../../tools/capacity/capacity.ts';
 import { describeCapacity } from '../../../../../tools/capacity/document.ts';

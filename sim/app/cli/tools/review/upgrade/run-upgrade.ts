@@ -1,6 +1,6 @@
 /** The command `watership upgrade`. */
 import path from 'node:path';
-import { toPrintable } from '../../../../../output/words/printable.ts';
+import { toPrintable } from '../../../../../text/printable.ts';
 import { formatCommandLine } from '../../../../../engine/replay.ts';
 import { describeUpgrade } from '../../../../../tools/upgrade/document.ts';
 import { upgrade } from '../../../../../tools/upgrade/upgrade.ts';

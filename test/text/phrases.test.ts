@@ -7,9 +7,9 @@ import {
   formatNounWithNames,
   formatNumber,
   formatSeconds,
-  splitAtNames,
   formatSubject,
-} from '../../../sim/output/words/phrases.ts';
+} from '../../sim/text/phrases.ts';
+import { splitAtNames } from '../../sim/output/words/prose.ts';
 
 describe('formatters for prose', () => {
   it('groups thousands, but not decimals', () => {
