@@ -77,7 +77,7 @@ describe.each(readdirSync(FOLDER).filter((name) => name.endsWith('.yaml')))('%s'
         listen: (quiet, onJournal) => simulate(quiet, { onJournal }),
       }),
     );
-    const blamed = findings.flatMap(({ impact }) => (impact.messages > 0 ? impact.queues : []));
+    const blamed = findings.flatMap(({ problem }) => (problem.messages > 0 ? problem.queues : []));
     expect(blamed).toEqual(expect.arrayContaining([...losing]));
     expect(blamed.filter((queue) => spared.includes(queue))).toEqual([]);
   });

@@ -12,6 +12,11 @@ function isUnprocessed({ state, reason, poison }: JobGroup): boolean {
   return state === 'refused' || (reason === 'set_aside' && !poison);
 }
 
+/** True for poison messages in a dead-letter queue, and for messages in a queue that has no consumer by design. */
+export function isContained(group: JobGroup): boolean {
+  return group.state === 'parked' && group.reason !== 'stored' && !isUnprocessed(group);
+}
+
 /** The severity of these jobs' outcome. */
 export function rateGroup(group: JobGroup): DamageLevel {
   const { state, reason } = group;

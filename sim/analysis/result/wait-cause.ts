@@ -5,8 +5,20 @@
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import { SECOND_US } from '../../time.ts';
 import type { WaitCauseKind } from './headline-kind.ts';
-import { compareKinds } from './headlines.ts';
 import type { ClientWait } from './wait.ts';
+
+/** Worst first. A node that is down or a partition comes late, because it holds up no message by itself. */
+export const waitCauseKinds: readonly WaitCauseKind[] = [
+  'cluster_down',
+  'queue_down',
+  'cluster_split',
+  'not_consumed',
+  'left_behind',
+  'not_published',
+  'node_down',
+  'partitioned',
+  'long_wait',
+];
 
 /** What disruptions and the causes of waits have in common. */
 interface TracedWaitCause {
@@ -74,7 +86,7 @@ export function isDisruption<Each extends MeasuredWaitCause>(
 
 /** The worse wait cause comes first. */
 export function compareWaitCauses(a: MeasuredWaitCause, b: MeasuredWaitCause): number {
-  return compareKinds(a.kind, b.kind) || b.messages - a.messages;
+  return waitCauseKinds.indexOf(a.kind) - waitCauseKinds.indexOf(b.kind) || b.messages - a.messages;
 }
 
 /** The disruptions and the causes of waits in one order, the worst first. */

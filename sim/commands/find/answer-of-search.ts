@@ -1,21 +1,16 @@
 /** The answer of a search: the worst weakness, its fix, and the change that prevents the most weaknesses. */
 import type { BestRemedy, ClusterRemedy } from './cluster-remedies.ts';
-import { losses } from './problem-judge.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
 import { formatCounted, formatShortList, list, quote } from '../../text/phrases.ts';
-import {
-  problemWords,
-  describePrice,
-  describeUnfinished,
-  formatWeakness,
-  describeWhen,
-  nameProblem,
-} from './wording.ts';
+import { describePrice, describeUnfinished, describeWhen, nameProblem, formatFinding } from './wording.ts';
 import { countErrors } from './try-all.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
+import { losesMessages } from '../../analysis/problems/problem-traits.ts';
+import { getFindingKind } from '../../output/words/finding-kinds.ts';
+import { rateProblem } from './counted-problem.ts';
 
 /**
  * `ofWorst` is the tested advice for the worst finding. `command` is the search with the best change; empty if there is
@@ -30,16 +25,15 @@ export function buildSearchAnswer(
   const { findings } = found;
   const [worst, ...others] = findings;
   if (worst === undefined) return buildAnswerWithoutFindings(found, gaps);
-  const { impact: problem } = worst;
-  const { label, severity } = problemWords[problem.kind];
+  const { problem } = worst;
   const more = others.length === 0 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
   return {
-    label,
-    gravity: severity === 'critical' ? 'bad' : 'unsure',
-    heading: `${formatWeakness(worst)}.`,
-    sentence: `${formatWeakness(worst)}.${more}`,
-    ...(losses.has(problem.kind) && problem.messages > 0 && { tone: 'lost' }),
-    ...(problem.kind === 'duplicated' && { tone: 'duplicated' }),
+    label: getFindingKind(problem).label,
+    gravity: rateProblem(problem) === 'critical' ? 'bad' : 'unsure',
+    heading: `${formatFinding(worst)}.`,
+    sentence: `${formatFinding(worst)}.${more}`,
+    ...(losesMessages(problem) && problem.messages > 0 && { tone: 'lost' }),
+    ...(problem.kind === 'duplicates' && { tone: 'duplicated' }),
     why: problem.plainSentence ?? problem.sentence,
     hazard: problem.hazard,
     rule: '',
@@ -179,12 +173,12 @@ function buildTable({ findings, remedies }: SearchResult): AnswerTable {
 }
 
 /** One fault can do the same damage to several queues, or in several ways. */
-function nameRows(findings: readonly Weakness[]): readonly string[] {
+function nameRows(findings: readonly SearchFinding[]): readonly string[] {
   const names = findings.map(
-    ({ impact: problem, placed }) => `${nameProblem(problem).label} ${describeWhen(placed)}`,
+    ({ problem, placed }) => `${nameProblem(problem).label} ${describeWhen(placed)}`,
   );
   return names.map((name, nth) => {
-    const { queues, hazard } = findings[nth]!.impact;
+    const { queues, hazard } = findings[nth]!.problem;
     const marks = [formatShortList(queues.map(quote), 1), hazard].filter((mark) => mark !== '');
     const isUnique = names.indexOf(name) === names.lastIndexOf(name);
     return isUnique || marks.length === 0 ? name : `${name} (${marks.join(', ')})`;

@@ -11,13 +11,15 @@ import { formatLabel, listChanges, listLines } from '../../fixes/edits/edit.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
-import { Weaknesses, type Weakness, describeFaults } from './weaknesses.ts';
-import { ProblemJudge, type WeaknessProblem, type JudgeOptions } from './problem-judge.ts';
+import { SearchFindings, type SearchFinding, describeFaults } from './search-findings.ts';
+import { ProblemFilter, type FilterOptions } from './problem-filter.ts';
 import type { Racks } from '../../faults/racks.ts';
 import type { Rounds } from '../../runner/rounds.ts';
 import { planSingleFaults } from './space.ts';
 import { computeSettledUs, Stage } from './stage.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
+import type { CountedProblem } from './counted-problem.ts';
+import { toTraitsKey } from '../../analysis/problems/problem-traits.ts';
 
 export interface ClusterRemedy {
   /** The change in words: `quorum queues`. */
@@ -37,25 +39,25 @@ export interface ClusterRemedy {
  */
 export function* testRemedies(
   scenario: Scenario,
-  findings: readonly Weakness[],
+  findings: readonly SearchFinding[],
   shares: readonly number[],
-  options: JudgeOptions,
+  options: FilterOptions,
 ): Rounds<readonly ClusterRemedy[]> {
   const seeds = shares.map(countRunsToRuleOutChance);
   const faults = [...new Set(findings.flatMap(({ placed }) => placed.map(({ fault }) => fault)))];
   const unchanged = new Stage(scenario, faults);
   const { beside, before } = yield* runWithoutChange(unchanged, findings, seeds, options);
-  const failures = findings.map(({ impact: problem, placed }, nth) => ({
-    kind: `${problem.kind} ${problem.hazard}`,
+  const failures = findings.map(({ problem, placed }, nth) => ({
+    kind: `${toTraitsKey(problem)} ${problem.hazard}`,
     changes: unchanged.changesFor(placed),
     seeds: seeds[nth]!,
   }));
   const createJudge = (fixed: Scenario): FailureJudge => {
     const stage = new Stage(fixed, faults);
-    const judge = new ProblemJudge(fixed, options);
+    const filter = new ProblemFilter(fixed, options);
     return {
       stage: (nth) => stage.with(findings[nth]!.placed),
-      isPrevented: (nth, run) => isPrevented(findings[nth]!, beside[nth]!, judge, run),
+      isPrevented: (nth, run) => isPrevented(findings[nth]!, beside[nth]!, filter, run),
     };
   };
   const fixes = yield* searchAcrossFailures({ scenario, failures, createJudge });
@@ -65,15 +67,15 @@ export function* testRemedies(
 /** The results of each weakness's faults, and their problems with other seeds, which must not be blamed on a change. */
 function* runWithoutChange(
   stage: Stage,
-  findings: readonly Weakness[],
+  findings: readonly SearchFinding[],
   seeds: readonly number[],
-  options: JudgeOptions,
+  options: FilterOptions,
 ): Rounds<{
-  readonly beside: readonly (readonly WeaknessProblem[])[];
+  readonly beside: readonly (readonly CountedProblem[])[];
   readonly before: readonly RunResult[];
 }> {
   const { scenario } = stage;
-  const judge = new ProblemJudge(scenario, options);
+  const filter = new ProblemFilter(scenario, options);
   const problems = findings.map(({ beside }) => [...beside]);
   const before: RunResult[] = [];
   const runs = seeds.flatMap((count, nth) =>
@@ -86,10 +88,10 @@ function* runWithoutChange(
         const { nth, seed } = runs[place]!;
         if (run === null) return;
         // Other problems hide the failed expectations, which would look new once those are prevented.
-        problems[nth]!.push(...judge.judgeExpectations(run.result));
+        problems[nth]!.push(...filter.selectFailures(run.result));
         // The scenario's own seed is the one with which each weakness was found.
         if (seed === scenario.seed) before.push(run.result);
-        else problems[nth]!.push(...judge.listProblems(run, findings[nth]!.placed));
+        else problems[nth]!.push(...filter.select(run, findings[nth]!.placed));
       },
     };
   return { beside: problems, before };
@@ -120,12 +122,12 @@ const RUNS_MAX = 14;
 
 /** True if the problem is gone and no new one has appeared. */
 function isPrevented(
-  { impact: problem, placed }: Weakness,
-  beside: readonly WeaknessProblem[],
-  judge: ProblemJudge,
+  { problem, placed }: SearchFinding,
+  beside: readonly CountedProblem[],
+  filter: ProblemFilter,
   run: TriedRun,
 ): boolean {
-  const left = judge.listProblems(run, placed);
+  const left = filter.select(run, placed);
   return (
     !left.some((each) => isLike(each, problem)) &&
     left.every((each) => beside.some((old) => isLike(each, old)))
@@ -133,11 +135,11 @@ function isPrevented(
 }
 
 /** True for the same kind of problem on the same queue. Queue classes and hazards can change with the settings. */
-function isLike(a: WeaknessProblem, b: WeaknessProblem): boolean {
+function isLike(a: CountedProblem, b: CountedProblem): boolean {
   if (a.kind === 'expectation') return b.kind === a.kind && a.subjects[0] === b.subjects[0];
   const isSameQueue =
     a.queues.length === 0 || b.queues.length === 0 || a.queues.some((each) => b.queues.includes(each));
-  return a.kind === b.kind && isSameQueue;
+  return toTraitsKey(a) === toTraitsKey(b) && isSameQueue;
 }
 
 function findLongestOutage(results: readonly RunResult[]): number {
@@ -153,7 +155,7 @@ function countDuplicated(results: readonly RunResult[]): number {
 export interface BestRemedy extends ClusterRemedy {
   /** The number of faults that the remedy was retested against. `left` has the weaknesses that remain. */
   readonly tried: number;
-  readonly left: readonly Weakness[];
+  readonly left: readonly SearchFinding[];
   /** How many of these are unlike any that the search had seen without the remedy. */
   readonly unseen: number;
 }
@@ -162,14 +164,14 @@ export interface BestRemedy extends ClusterRemedy {
 export function* retestRemedy(
   scenario: Scenario,
   remedy: ClusterRemedy,
-  known: readonly Weakness[],
-  options: JudgeOptions & { readonly racks?: Racks | null },
+  known: readonly SearchFinding[],
+  options: FilterOptions & { readonly racks?: Racks | null },
 ): Rounds<BestRemedy | null> {
   const changed = applyChanges(scenario, remedy.changes);
   if (changed === null) return null;
   const faults = selectSearchFaults(changed, options.racks);
   const stage = new Stage(changed, faults);
-  const findings = new Weaknesses(new ProblemJudge(changed, options));
+  const findings = new SearchFindings(new ProblemFilter(changed, options));
   const experiments = planSingleFaults(faults, computeSettledUs(changed));
   yield {
     scenarios: experiments.map((placed) => stage.with(placed)),
@@ -180,13 +182,13 @@ export function* retestRemedy(
   const left = findings.ranked();
   const prevented = remedy.prevents.filter((nth) => !left.some((each) => existedBefore(known[nth]!, each)));
   if (prevented.length === 0) return null;
-  const unseen = left.filter((each) => !known.some((old) => isLike(each.impact, old.impact))).length;
+  const unseen = left.filter((each) => !known.some((old) => isLike(each.problem, old.problem))).length;
   return { ...remedy, prevents: prevented, tried: experiments.length, left, unseen };
 }
 
 /** True if the same faults had this problem before the change. */
-function existedBefore({ impact: problem, shownBy }: Weakness, left: Weakness): boolean {
-  return isLike(left.impact, problem) && shownBy.has(describeFaults(left.placed));
+function existedBefore({ problem, shownBy }: SearchFinding, left: SearchFinding): boolean {
+  return isLike(left.problem, problem) && shownBy.has(describeFaults(left.placed));
 }
 
 /** Removes the claims of single changes that retesting the best remedy, which contains them, has disproved. */

@@ -3,9 +3,10 @@ import type { Answer } from '../../analysis/result/answer.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import type { ClusterRemedy } from './cluster-remedies.ts';
 import type { Representatives } from '../../fixes/edits/representatives.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
 import { formatChange } from '../../fixes/edits/change.ts';
 import type { SearchResult } from './search.ts';
+import { getFindingKind } from '../../output/words/finding-kinds.ts';
 
 export function findData(
   answer: Answer,
@@ -21,7 +22,7 @@ export function findData(
     scenario: name,
     seed,
     findings: findings.map((finding, nth) => ({
-      ...summariseWeakness(finding),
+      ...summariseFinding(finding),
       cured_by: remedies.filter((remedy) => remedy.prevents.includes(nth)).map(({ change }) => change),
       file: finding.file && { text: finding.file.text, shown: finding.file.shown, of: finding.file.of },
     })),
@@ -31,13 +32,14 @@ export function findData(
     }),
     harmless_pairs: harmless,
     cures: remedies.map(toRemedyData),
-    best_cure: best && { ...toRemedyData(best), tried: best.tried, left: best.left.map(summariseWeakness) },
+    best_cure: best && { ...toRemedyData(best), tried: best.tried, left: best.left.map(summariseFinding) },
   };
 }
 
-function summariseWeakness({ impact: problem, placed, shown, likelihood }: Weakness) {
+function summariseFinding({ problem, placed, shown, likelihood }: SearchFinding) {
   return {
-    kind: problem.kind,
+    kind: getFindingKind(problem).name,
+    problem: problem.inRun ?? null,
     hazard: problem.hazard === '' ? null : problem.hazard,
     sentence: problem.sentence,
     messages: problem.messages,

@@ -38,18 +38,19 @@ import { readPackageVersion } from '../../engine/package.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
 import type { BestRemedy } from './cluster-remedies.ts';
 import type { InternalFindResult } from './find.ts';
-import type { ReproducedWeakness } from './search.ts';
+import type { ReproducedFinding } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
 import {
   describeCoverage,
   describeTimedFaults,
-  problemWords,
   describeRemedy,
   significantSeconds,
-  formatWeakness,
+  formatFinding,
 } from './wording.ts';
 import { QUEUES_NAMED_MAX } from '../../analysis/result/substantial.ts';
+import { getFindingKind } from '../../output/words/finding-kinds.ts';
+import { rateProblem } from './counted-problem.ts';
 
 const SENTENCE_CHARACTERS_MAX = 400;
 const COMMAND_CHARACTERS_MAX = 2_000;
@@ -106,7 +107,7 @@ export function describeSearch(
             title: `Found ${formatCounted(findings.length, 'weakness', 'weaknesses')} in ${plan.name}`,
           },
           findings.map((each, nth) =>
-            describeWeakness(
+            describeFinding(
               each,
               nth,
               describeEvidence(each, describeRemedy(found, each.placed, nth), files[nth]),
@@ -128,16 +129,19 @@ export function describeSearch(
 }
 
 /** An interrupted search has no fixes, and its files are not minimised. */
-export function describeInterruptedSearch(findings: readonly Weakness[], files: readonly string[]): Blocks {
+export function describeInterruptedSearch(
+  findings: readonly SearchFinding[],
+  files: readonly string[],
+): Blocks {
   return section(
     'Found before the search was interrupted:',
-    findings.map((each, nth) => describeWeakness(each, nth, pointToFile('File', files[nth] ?? null))),
+    findings.map((each, nth) => describeFinding(each, nth, pointToFile('File', files[nth] ?? null))),
   );
 }
 
-function describeWeakness({ impact: problem, placed }: Weakness, nth: number, more: Blocks = null): Block {
-  const { label, severity } = problemWords[problem.kind];
-  const tag = { text: label, tone: severity === 'critical' ? 'bad' : 'unsure' } as const;
+function describeFinding({ problem, placed }: SearchFinding, nth: number, more: Blocks = null): Block {
+  const tone = rateProblem(problem) === 'critical' ? 'bad' : 'unsure';
+  const tag = { text: getFindingKind(problem).label, tone } as const;
   return section(
     { id: `finding-${nth + 1}`, number: nth + 1, tag, title: describeTimedFaults(placed) },
     paragraph(toExcerpt(problem.sentence, SENTENCE_CHARACTERS_MAX)),
@@ -146,11 +150,11 @@ function describeWeakness({ impact: problem, placed }: Weakness, nth: number, mo
 }
 
 function describeEvidence(
-  weakness: ReproducedWeakness,
+  weakness: ReproducedFinding,
   remedy: string,
   written: string | null = null,
 ): Blocks {
-  const { shown, file, map, impact: problem } = weakness;
+  const { shown, file, map, problem } = weakness;
   const reproduced =
     file === null ? '' : ` The minimal scenario reproduces it with ${file.shown} of ${file.of} seeds.`;
   const events = (file?.story ?? []).map(({ timeUs, sentence }) => ({
@@ -194,7 +198,7 @@ function describeBest(best: BestRemedy, weaknesses: number, rerun: string | null
   const outcome =
     left.length === 0
       ? `With this change, none of the ${formatCounted(tried, 'single fault')} exposes a weakness.`
-      : `Retested against ${formatCounted(tried, 'single fault')}. Still failing: ${left.map((each) => `${formatWeakness(each)}.`).join(' ')}`;
+      : `Retested against ${formatCounted(tried, 'single fault')}. Still failing: ${left.map((each) => `${formatFinding(each)}.`).join(' ')}`;
   return details(
     { title: `Prevents ${share}: ${change}` },
     paragraph(`${waits}, and ${duplicates}.`),

@@ -7,12 +7,13 @@ import {
   setKeys,
   type Draft,
 } from '../../fixes/edits/draft.ts';
-import { ProblemJudge, isContainedIn, type JudgeOptions } from './problem-judge.ts';
 import type { Rounds } from '../../runner/rounds.ts';
+import { ProblemFilter, type FilterOptions } from './problem-filter.ts';
 import { loadScenario, type Reproduction } from './shrink.ts';
 import type { TimedFault } from './stage.ts';
 import { parseQuantity, time } from '../../scenario/units.ts';
 import { SECOND_US } from '../../time.ts';
+import { isContainedIn } from './counted-problem.ts';
 
 export interface FaultMapReport {
   /** Start times and lengths of the fault, in seconds. */
@@ -27,9 +28,9 @@ const STARTS_US = [0, 10, 250, 500, 1_000, 2_500, 5_000, 10_000].map((ms) => ms 
 
 /** Makes the map. Returns null unless the finding has a single fault with a duration. */
 export function* buildFaultMap(
-  { draft, impact: problem }: Reproduction,
+  { draft, problem }: Reproduction,
   placed: readonly TimedFault[],
-  options: JudgeOptions,
+  options: FilterOptions,
 ): Rounds<FaultMapReport | null> {
   const fault = createFaultPlacer(draft);
   if (fault === null) return null;
@@ -43,8 +44,8 @@ export function* buildFaultMap(
     scenarios,
     onRun: (nth, run) => {
       const scenario = scenarios[nth]!;
-      const judge = new ProblemJudge(scenario, options);
-      const shown = run && judge.listProblems(run, placed).find((each) => isContainedIn(each, problem));
+      const filter = new ProblemFilter(scenario, options);
+      const shown = run && filter.select(run, placed).find((each) => isContainedIn(each, problem));
       if (shown) found.set(nth, shown.messages);
     },
   };

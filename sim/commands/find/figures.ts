@@ -10,7 +10,7 @@ import { simulate } from '../../runner/simulate.ts';
 import { type HandlerModules, listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import { loadText } from '../../scenario/load.ts';
 import type { InternalFindResult } from './find.ts';
-import type { ReproducedWeakness } from './search.ts';
+import type { ReproducedFinding } from './search.ts';
 import type { SearchCoverage } from './try-all.ts';
 import { formatNumber } from '../../text/phrases.ts';
 
@@ -46,7 +46,7 @@ function drawCoverage(covered: readonly SearchCoverage[]): Html {
 }
 
 /** Runs the minimal scenario once more, this time recording what the pictures need. */
-function reproduce(weakness: ReproducedWeakness | undefined, handlers: HandlerModules): RunReport | null {
+function reproduce(weakness: ReproducedFinding | undefined, handlers: HandlerModules): RunReport | null {
   const file = weakness?.file ?? null;
   if (file === null || file.seed === null) return null;
   const [scenario] = loadText(`${file.name}.yaml`, file.text, { handlers });

@@ -16,7 +16,7 @@ import { guardPlanning, guardRuns, startDeadline } from './time-limit.ts';
 import { buildSearchAnswer, buildUnreadAnswer } from './answer-of-search.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { describeGrouping } from '../../fixes/edits/representatives.ts';
-import { expandResult, expandWeakness } from './result-for-all.ts';
+import { expandResult, expandFinding } from './result-for-all.ts';
 import { runWithin } from './run-within.ts';
 import { findData } from './data.ts';
 import { formatChange, tryIfValid } from '../../fixes/edits/change.ts';
@@ -32,7 +32,7 @@ import {
   type SearchResult,
 } from './search.ts';
 import { Stage } from './stage.ts';
-import { problemWords, listGaps } from './wording.ts';
+import { listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
@@ -40,6 +40,7 @@ import { describeOmittedFaults } from '../../faults/omitted.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { countErrors } from './try-all.ts';
 import { listOldReleaseCaveats } from '../../output/caveats/version-caveats.ts';
+import { rateProblem } from './counted-problem.ts';
 
 /** The work on the findings gets this share of a time budget, but rarely needs more than three minutes. */
 const FOLLOW_UP_SHARE = 0.6;
@@ -264,7 +265,7 @@ async function buildSearchOptions(
         () =>
           findings
             .ranked()
-            .map((each) => (groups === null ? each : expandWeakness(groups.representatives, each))),
+            .map((each) => (groups === null ? each : expandFinding(groups.representatives, each))),
         () => draftUnminimisedFiles(getSearchedCluster(plan), findings.ranked()),
       );
     },
@@ -281,9 +282,9 @@ function* findAdviceForWorst(
   const cluster = getSearchedCluster(plan);
   const scenario = tryIfValid(() => reread(cluster, new Stage(cluster, []).changesFor(worst.placed)));
   if (scenario === null) return null;
-  const { kind, hazard, messages } = worst.impact;
+  const { hazard, messages } = worst.problem;
   // What a subscriber misses has no hazard in a finding, although the run may name one.
-  const isMissingWork = hazard === '' && messages > 0 && problemWords[kind].severity === 'critical';
+  const isMissingWork = hazard === '' && messages > 0 && rateProblem(worst.problem) === 'critical';
   const { do_this: advice } = yield* answerWithRemedies(scenario, {
     seed: cluster.seed,
     // The file has clients that the smaller cluster lacks, so no command repeats a trial on representatives.

@@ -10,9 +10,11 @@ import { formatCounted } from '../../text/phrases.ts';
 import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import type { SearchPlan } from './search-plan.ts';
 import type { SearchResult } from './search.ts';
-import { describeCoverage, describeUnfinished, problemWords, formatWeakness } from './wording.ts';
+import { describeCoverage, describeUnfinished, formatFinding } from './wording.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { countLeftOut } from './try-all.ts';
+import { getFindingKind } from '../../output/words/finding-kinds.ts';
+import { rateProblem } from './counted-problem.ts';
 
 export function listSearchFindings(
   found: SearchResult,
@@ -20,18 +22,18 @@ export function listSearchFindings(
   brokenRuns: number,
 ): readonly Finding[] {
   const { findings, remedies, best, covered } = found;
-  const failed = findings.map((weakness, nth): Finding => {
-    const { kind, hazard, queues, sentence, plainSentence = sentence } = weakness.impact;
+  const failed = findings.map((finding, nth): Finding => {
+    const { hazard, queues, sentence, plainSentence = sentence } = finding.problem;
     const remedy = [best, ...remedies].find((each) => each?.prevents.includes(nth) === true);
     return {
       feature: 'find',
-      kind,
+      kind: getFindingKind(finding.problem).name,
       status: 'failed',
-      severity: problemWords[kind].severity,
-      message: `${formatWeakness(weakness)}.`,
+      severity: rateProblem(finding.problem),
+      message: `${formatFinding(finding)}.`,
       location: locateDeclaration(queues, plan),
       hazard: isHazardId(hazard) ? hazard : null,
-      evidence: [plainSentence, `Seen in ${formatCounted(weakness.shown, 'experiment')}.`],
+      evidence: [plainSentence, `Seen in ${formatCounted(finding.shown, 'experiment')}.`],
       fix: remedy ? { summary: `Use ${remedy.change}.`, lines: remedy.lines, tested: true } : null,
     };
   });

@@ -1,13 +1,10 @@
 /** Results of experiments as plain data, which can be stored in a file. */
-import type { WeaknessProblem } from './problem-judge.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { CountedProblem } from './counted-problem.ts';
 
-export interface RememberedProblem {
-  /** Worst first. Kept searches store them under this name. */
-  readonly harms: readonly WeaknessProblem[];
-}
-
-export interface ExperimentResult extends RememberedProblem {
+export interface ExperimentResult {
+  /** Worst first. */
+  readonly problems: readonly CountedProblem[];
   /** Rules and kinds of events that this run has and the run without faults does not have. */
   readonly reached: readonly string[];
 }

@@ -1,8 +1,8 @@
 /** Turns the result of a search on representatives into the result for the whole cluster. */
 import type { ClusterRemedy } from './cluster-remedies.ts';
-import { addQueues } from './problem-judge.ts';
+import { addQueues } from './describe-problem.ts';
 import type { SearchResult } from './search.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
 import {
   expandChanges,
   expandLines,
@@ -11,7 +11,7 @@ import {
 } from '../../fixes/edits/representatives.ts';
 
 export function expandResult(representatives: Representatives, found: SearchResult): SearchResult {
-  const weakness = <Found extends Weakness>(each: Found): Found => expandWeakness(representatives, each);
+  const finding = <Found extends SearchFinding>(each: Found): Found => expandFinding(representatives, each);
   const remedy = <Remedy extends ClusterRemedy>(each: Remedy): Remedy => ({
     ...each,
     changes: expandChanges(representatives, each.changes),
@@ -19,17 +19,17 @@ export function expandResult(representatives: Representatives, found: SearchResu
   });
   return {
     ...found,
-    findings: found.findings.map(weakness),
+    findings: found.findings.map(finding),
     remedies: found.remedies.map(remedy),
-    best: found.best && { ...remedy(found.best), left: found.best.left.map(weakness) },
+    best: found.best && { ...remedy(found.best), left: found.best.left.map(finding) },
   };
 }
 
-export function expandWeakness<Found extends Weakness>(
+export function expandFinding<Found extends SearchFinding>(
   representatives: Representatives,
   found: Found,
 ): Found {
-  const { impact: problem } = found;
+  const { problem } = found;
   const queues = expandQueues(representatives, problem.queues);
-  return { ...found, impact: addQueues(problem, queues, 'identical queue') };
+  return { ...found, problem: addQueues(problem, queues, 'identical queue') };
 }

@@ -7,7 +7,7 @@ import type { DataMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { describeRole, isOriginator } from '../../scenario/workload-roles.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
 import { type Groups, groupQueues } from '../../fixes/large-clusters/groups.ts';
 import type { FindingFile } from './search.ts';
 import type { Memory } from './memory.ts';
@@ -58,7 +58,10 @@ export interface SearchHooks {
   /** True if the store has results of experiments on the whole cluster, which grouping would not match. */
   readonly resumesUngrouped?: boolean;
   /** Called before each round with functions that return the findings so far, the worst first, and their files. */
-  readonly onFindings?: (ranked: () => readonly Weakness[], draftFiles: () => readonly FindingFile[]) => void;
+  readonly onFindings?: (
+    ranked: () => readonly SearchFinding[],
+    draftFiles: () => readonly FindingFile[],
+  ) => void;
 }
 
 export interface SearchPlan {

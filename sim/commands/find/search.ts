@@ -17,8 +17,8 @@ import {
 import { type Draft, formatDraft, setKeys } from '../../fixes/edits/draft.ts';
 import { buildFaultMap, type FaultMapReport } from './fault-map.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
-import { EXAMINED_MAX, type Weakness, Weaknesses } from './weaknesses.ts';
-import { type WeaknessProblem, ProblemJudge, type JudgeOptions, isContainedIn } from './problem-judge.ts';
+import { EXAMINED_MAX, type SearchFinding, SearchFindings } from './search-findings.ts';
+import { ProblemFilter, type FilterOptions } from './problem-filter.ts';
 import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
 import { createQueueClassifier } from './queue-classes.ts';
@@ -33,8 +33,9 @@ import { guardPlanning, tryInTime } from './time-limit.ts';
 import { Supports } from './supports.ts';
 import { type SearchCoverage, type Effort, type Lab, type SearchPart, toUntried, tryAll } from './try-all.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
+import { type CountedProblem, isContainedIn } from './counted-problem.ts';
 
-export interface SearchOptions extends JudgeOptions, Effort {
+export interface SearchOptions extends FilterOptions, Effort {
   /** Nodes that fail together. If absent or null, the racks are taken from the scenario. */
   readonly racks?: Racks | null;
   /** The rows of `chaos` that were taken out of the scenario, to try first. */
@@ -46,7 +47,7 @@ export interface SearchOptions extends JudgeOptions, Effort {
 }
 
 /** A finding with its file and its fault map. */
-export interface ReproducedWeakness extends Weakness {
+export interface ReproducedFinding extends SearchFinding {
   /** The smallest scenario that shows the weakness; null if none was made. */
   readonly file: ReproductionFile | null;
   /** The map of the worst finding, if its cause is a single fault with a duration; null for all others. */
@@ -55,7 +56,7 @@ export interface ReproducedWeakness extends Weakness {
 
 export interface SearchResult {
   /** The findings, the worst and most likely first. */
-  readonly findings: readonly ReproducedWeakness[];
+  readonly findings: readonly ReproducedFinding[];
   readonly covered: readonly SearchCoverage[];
   /** Number of pairs of faults that were not tried, because they leave each message a majority of its copies. */
   readonly harmless: number;
@@ -78,7 +79,7 @@ const WATCHED_US = 20_000_000;
 /** The weaknesses of a search, before they are minimised and fixes are tested. */
 export interface Exploration {
   readonly stage: Stage;
-  readonly findings: readonly Weakness[];
+  readonly findings: readonly SearchFinding[];
   readonly covered: readonly SearchCoverage[];
   readonly harmless: number;
 }
@@ -129,7 +130,7 @@ const UNKNOWN_SHARE = 0.5;
 
 function* findRemedies(
   scenario: Scenario,
-  findings: readonly Weakness[],
+  findings: readonly SearchFinding[],
   shares: readonly number[],
   options: SearchOptions,
 ): Rounds<Pick<SearchResult, 'remedies' | 'best'>> {
@@ -159,8 +160,8 @@ export function* explore(scenario: Scenario, options: SearchOptions): Rounds<Exp
 function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOptions) {
   const stage = new Stage(scenario, faults);
   const classOf = createQueueClassifier(scenario);
-  const judge = new ProblemJudge(scenario, options, classOf);
-  const findings = new Weaknesses(judge);
+  const filter = new ProblemFilter(scenario, options, classOf);
+  const findings = new SearchFindings(filter);
   const steadyUs = computeSettledUs(scenario);
   const untilUs = steadyUs + WATCHED_US;
   let witnesses: { readonly instants: Instants; readonly supports: Supports } | undefined;
@@ -170,7 +171,7 @@ function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOp
   if (usual === null) return null;
   if (witnesses === undefined) throw new Error('the fault-free run provided no journal');
   findings.add([], findings.see([], usual));
-  judge.setBaseline(usual);
+  filter.setBaseline(usual);
   const { instants, supports } = witnesses;
   const pairs = planPairs(faults, steadyUs, supports);
   const parts: readonly SearchPart[] = [
@@ -186,7 +187,7 @@ function prepare(scenario: Scenario, faults: readonly Fault[], options: SearchOp
     findings,
     options,
     see: (placed, run) => ({
-      ...findings.see(placed, run),
+      problems: findings.see(placed, run),
       reached: listReached(run).filter((each) => !usually.has(each)),
     }),
   };
@@ -217,13 +218,13 @@ function* tryOwnFaults(
 
 function* buildReproduction(
   stage: Stage,
-  { impact: problem, placed, beside }: Weakness,
+  { problem, placed, beside }: SearchFinding,
   name: string,
-  options: JudgeOptions,
+  options: FilterOptions,
 ): Rounds<{ readonly reproduction: Reproduction; readonly file: ReproductionFile }> {
   const { draft: whole, events } = stage.buildDraft(placed);
   const draft = problem.kind === 'expectation' ? whole : setKeys(whole, { expect: undefined });
-  const reproduction = yield* shrink({ draft, impact: problem }, events, { placed, beside }, options);
+  const reproduction = yield* shrink({ draft, problem }, events, { placed, beside }, options);
   return { reproduction, file: yield* buildReproductionFile(name, reproduction, placed, options) };
 }
 
@@ -237,9 +238,9 @@ export type FindingFile = Pick<ReproductionFile, 'name' | 'text'>;
 /** The experiments that showed the worst findings. They take no run, so a search that is cut short still has them. */
 export function draftUnminimisedFiles(
   scenario: Scenario,
-  findings: readonly Weakness[],
+  findings: readonly SearchFinding[],
 ): readonly FindingFile[] {
-  return findings.slice(0, EXAMINED_MAX).map(({ impact: problem, placed }, nth) => {
+  return findings.slice(0, EXAMINED_MAX).map(({ problem, placed }, nth) => {
     const name = nameFile(scenario, nth);
     const { draft } = new Stage(scenario, []).buildDraft(placed);
     const text = formatDraft(
@@ -280,21 +281,20 @@ const SEEDS = 10;
 
 function* buildReproductionFile(
   name: string,
-  { draft, impact: problem }: Reproduction,
+  { draft, problem }: Reproduction,
   placed: readonly TimedFault[],
-  options: JudgeOptions,
+  options: FilterOptions,
 ): Rounds<ReproductionFile> {
   const scenario = loadScenario(draft, options);
   if (scenario === null) throw new Error('the shrunken draft is not a valid scenario');
-  const judge = new ProblemJudge(scenario, options);
+  const filter = new ProblemFilter(scenario, options);
   let shown = 0;
   let seed: number | null = null;
   let keyEvents: ReproductionFile['story'] = [];
   yield {
     scenarios: Array.from({ length: SEEDS }, (_, nth) => ({ ...scenario, seed: scenario.seed + nth })),
     onRun: (nth, run) => {
-      if (run === null || !judge.listProblems(run, placed).some((each) => isContainedIn(each, problem)))
-        return;
+      if (run === null || !filter.select(run, placed).some((each) => isContainedIn(each, problem))) return;
       shown += 1;
       seed ??= scenario.seed + nth;
       if (shown === 1) keyEvents = run.story.map(({ timeUs, sentence }) => ({ timeUs, sentence }));
@@ -321,7 +321,7 @@ function* buildReproductionFile(
 }
 
 /** The expectations that detect the problem. For a failed expectation, the draft already has them. */
-function draftExpectations({ kind, expect }: WeaknessProblem, shown: number): Draft {
+function draftExpectations({ kind, expect }: CountedProblem, shown: number): Draft {
   if (kind === 'expectation') return shown === SEEDS ? {} : { seeds: SEEDS };
   // The scenario demonstrates this weakness, whatever else goes wrong in it.
   const rest = { other_damage: 'any' };

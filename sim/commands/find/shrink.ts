@@ -18,17 +18,13 @@ import {
   removeName,
   type Draft,
 } from '../../fixes/edits/draft.ts';
-import {
-  ProblemJudge,
-  isContainedIn,
-  type WeaknessProblem,
-  type JudgeOptions,
-  losses,
-} from './problem-judge.ts';
+import { ProblemFilter, type FilterOptions } from './problem-filter.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
 import type { Rounds } from '../../runner/rounds.ts';
 import type { TimedFault } from './stage.ts';
-import type { Weakness } from './weaknesses.ts';
+import type { SearchFinding } from './search-findings.ts';
+import { type CountedProblem, isContainedIn, toCauseKey } from './counted-problem.ts';
+import { losesMessages } from '../../analysis/problems/problem-traits.ts';
 
 /** Lists that may be removed, in the order of the trials. A list comes before the lists to which it refers. */
 const lists = [
@@ -51,21 +47,21 @@ const settings = ['config', 'advanced_config', 'disks', 'timings', 'net_ticktime
 
 export interface Reproduction {
   readonly draft: Draft;
-  readonly impact: WeaknessProblem;
+  readonly problem: CountedProblem;
 }
 
 /**
- * Shrinks `draft` while it still reproduces `impact`. Each of `events` is a group of `chaos` rows that can only be
+ * Shrinks `draft` while it still reproduces `problem`. Each of `events` is a group of `chaos` rows that can only be
  * removed together: a kill without its restart would be a different fault.
  */
 export function* shrink(
-  { draft, impact: problem }: Reproduction,
+  { draft, problem }: Reproduction,
   events: readonly (readonly Data[])[],
-  { placed, beside }: Pick<Weakness, 'placed' | 'beside'>,
-  options: JudgeOptions,
+  { placed, beside }: Pick<SearchFinding, 'placed' | 'beside'>,
+  options: FilterOptions,
 ): Rounds<Reproduction> {
   const lab = new Shrinker(problem, beside, placed, options);
-  let best: Reproduction = { draft, impact: problem };
+  let best: Reproduction = { draft, problem };
   for (const key of lists) best = yield* lab.without(best, listRowRemovals(best.draft, key));
   best = yield* lab.without(best, events.length < 2 ? [] : events.map(removeEvent));
   best = yield* lab.without(
@@ -83,13 +79,13 @@ type ShrinkStep = (draft: Draft) => Draft;
 
 class Shrinker {
   /** By the text of the draft; null if it does not reproduce the problem. Many cuts lead to the same draft. */
-  private readonly outcomes = new Map<string, WeaknessProblem | null>();
+  private readonly outcomes = new Map<string, CountedProblem | null>();
 
   constructor(
-    private readonly problem: WeaknessProblem,
-    private readonly beside: readonly WeaknessProblem[],
+    private readonly problem: CountedProblem,
+    private readonly beside: readonly CountedProblem[],
     private readonly placed: readonly TimedFault[],
-    private readonly options: JudgeOptions,
+    private readonly options: FilterOptions,
   ) {}
 
   /** Applies every cut that keeps the problem. */
@@ -127,24 +123,24 @@ class Shrinker {
       };
     return drafts.map((draft, nth) => {
       const problem = outcomes.get(texts[nth]!);
-      return problem ? { draft, impact: problem } : null;
+      return problem ? { draft, problem } : null;
     });
   }
 
-  private shownBy(scenario: Scenario, run: TriedRun): WeaknessProblem | null {
-    const problems = new ProblemJudge(scenario, this.options).listProblems(run, this.placed);
+  private shownBy(scenario: Scenario, run: TriedRun): CountedProblem | null {
+    const problems = new ProblemFilter(scenario, this.options).select(run, this.placed);
     if (problems.some((each) => this.isNewLoss(each))) return null;
     return problems.find((each) => isContainedIn(each, this.problem)) ?? null;
   }
 
   /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the weakness prevents that. */
-  private isNewLoss({ kind, hazard }: WeaknessProblem): boolean {
-    return losses.has(kind) && !this.beside.some((each) => each.kind === kind && each.hazard === hazard);
+  private isNewLoss(problem: CountedProblem): boolean {
+    return losesMessages(problem) && !this.beside.some((each) => toCauseKey(each) === toCauseKey(problem));
   }
 }
 
 /** The scenario of a draft; null if it is not valid. */
-export function loadScenario(draft: Draft, { handlers = {} }: JudgeOptions): Scenario | null {
+export function loadScenario(draft: Draft, { handlers = {} }: FilterOptions): Scenario | null {
   return tryIfValid(
     () => loadText('finding.yaml', formatDraft({ name: 'finding', ...draft }), { handlers })[0]!,
   );

@@ -3,7 +3,7 @@
  * are chosen by the results so far.
  */
 import type { TriedRun } from '../../fixes/trials/trials.ts';
-import type { Weaknesses } from './weaknesses.ts';
+import type { SearchFindings } from './search-findings.ts';
 import { Frontier, toExperimentKey } from './frontier.ts';
 import type { ExperimentResult, FaultTimes, Memory } from './memory.ts';
 import type { Deadline } from '../../runner/deadline.ts';
@@ -36,13 +36,13 @@ export interface Effort {
   /** Abandons work in progress. `isOver` must be true from then on. */
   readonly deadline?: Deadline | undefined;
   /** Called before each round with the planned number of experiments and the weaknesses found so far. */
-  readonly onProgress?: (planned: number, found: Weaknesses) => void;
+  readonly onProgress?: (planned: number, found: SearchFindings) => void;
 }
 
 /** Functions and objects that run and judge experiments. */
 export interface Lab {
   readonly stage: Stage;
-  readonly findings: Weaknesses;
+  readonly findings: SearchFindings;
   readonly options: Effort;
   readonly see: (placed: FaultPlan, run: TriedRun) => ExperimentResult;
 }
@@ -82,7 +82,7 @@ export function* tryAll(
   const { frontier, keys } = prepared;
   const learn = (placed: FaultPlan, seen: ExperimentResult | null): void => {
     if (seen === null) return;
-    lab.findings.add(placed, seen);
+    lab.findings.add(placed, seen.problems);
     frontier.learn(placed, seen.reached);
   };
   const covered: SearchCoverage[] = [];

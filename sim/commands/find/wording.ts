@@ -9,106 +9,24 @@ import {
 } from '../../text/phrases.ts';
 import { type ClusterRemedy, listSmallestRemedies } from './cluster-remedies.ts';
 import type { FollowUp, SearchResult } from './search.ts';
-import type { WeaknessProblem, WeaknessKind } from './problem-judge.ts';
-import { type Severity } from '../../analysis/result/finding.ts';
-import { EXAMINED_MAX, type Weakness } from './weaknesses.ts';
+import { EXAMINED_MAX, type SearchFinding } from './search-findings.ts';
 import { type TimedFault } from './stage.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import { type SearchCoverage, countLeftOut } from './try-all.ts';
-
-export const problemWords: {
-  readonly [kind in WeaknessKind]: {
-    readonly label: string;
-    /** What happens, as a clause that "when ..." can follow. */
-    readonly clause: string;
-    readonly severity: Severity;
-  };
-} = {
-  confirmed_lost: {
-    label: 'Lost',
-    clause: 'Confirmed messages are lost',
-    severity: 'critical',
-  },
-  lost_unnoticed: {
-    label: 'Silently lost',
-    clause: 'Fire-and-forget messages are lost',
-    severity: 'critical',
-  },
-  dead_letter_lost: {
-    label: 'Dead letters lost',
-    clause: 'Dead letters are lost',
-    severity: 'critical',
-  },
-  lost_unprocessed: {
-    label: 'Lost',
-    clause: 'Messages are lost before they are processed',
-    severity: 'critical',
-  },
-  dropped: {
-    label: 'Dropped',
-    clause: 'Messages are dropped unprocessed',
-    severity: 'critical',
-  },
-  unfinished: {
-    label: 'Stuck',
-    clause: 'Messages are never processed',
-    severity: 'critical',
-  },
-  parked: {
-    label: 'Parked',
-    clause: 'Healthy messages are parked unprocessed',
-    severity: 'warning',
-  },
-  queue_down: {
-    label: 'Queue down',
-    clause: 'A queue stays unavailable',
-    severity: 'critical',
-  },
-  cluster_split: {
-    label: 'Not recovered',
-    clause: 'The cluster does not recover',
-    severity: 'critical',
-  },
-  consumer_starved: {
-    label: 'Consumers stalled',
-    clause: 'Consumers stop receiving messages',
-    severity: 'critical',
-  },
-  publisher_stuck: {
-    label: 'Publishers stalled',
-    clause: 'Publishers stop receiving confirms',
-    severity: 'critical',
-  },
-  outage: {
-    label: 'Outage',
-    clause: 'Clients wait longer than allowed',
-    severity: 'warning',
-  },
-  expectation: {
-    label: 'Expectation failed',
-    clause: 'An expectation fails',
-    severity: 'warning',
-  },
-  duplicated: {
-    label: 'Duplicates',
-    clause: 'Messages are processed more than once',
-    severity: 'warning',
-  },
-};
+import type { CountedProblem } from './counted-problem.ts';
+import { getFindingKind, type FindingKind } from '../../output/words/finding-kinds.ts';
 
 /** `Confirmed messages are lost when rabbit1 is killed and restarted after 10 s`, without a full stop. */
-export function formatWeakness({ impact: problem, placed }: Pick<Weakness, 'impact' | 'placed'>): string {
+export function formatFinding({ problem, placed }: Pick<SearchFinding, 'problem' | 'placed'>): string {
   return `${nameProblem(problem).clause} ${describeWhen(placed)}`;
 }
 
 /** One fault can fail several expectations, each of which is a weakness. */
-export function nameProblem({ kind, subjects: [expected] }: WeaknessProblem): {
-  readonly label: string;
-  readonly clause: string;
-} {
-  return kind === 'expectation'
+export function nameProblem(problem: CountedProblem): Pick<FindingKind, 'label' | 'clause'> {
+  const [expected] = problem.subjects;
+  return problem.kind === 'expectation'
     ? { label: `Expectation "${expected}" failed`, clause: `The expectation "${expected}" fails` }
-    : problemWords[kind];
+    : getFindingKind(problem);
 }
 
 export function describeWhen(placed: readonly TimedFault[]): string {

@@ -4,6 +4,7 @@ import { findRule } from './catalog/index.ts';
 import { type Cluster, isInvented } from './cluster/cluster.ts';
 import { findDecidingFacts, hasGuessedType } from './deciding-facts.ts';
 import type { DetectedRisk } from './rule.ts';
+import { readFindingKind } from '../../output/words/finding-kinds.ts';
 
 type RiskOnFacts = Pick<DetectedRisk, 'kind' | 'feature' | 'assumes' | 'queues'>;
 
@@ -22,11 +23,12 @@ function listNeededFacts(
   const hasGuessedQueue = cluster.queues.some(
     (queue) => hasGuessedType(queue) && (isInvented(queue) || queues.includes(queue.name)),
   );
-  const isClientStall = kind === 'consumer_starved' || kind === 'publisher_stuck' || kind === 'outage';
+  const problem = readFindingKind(kind)?.traits.kind;
+  const isWait = problem === 'not_recovered' || problem === 'wait';
   return [
     (isSimulated || needs.includes('nodes') || needs.includes('partitionHandling')) && ('nodes' as const),
     (isSimulated || assumes !== undefined) && hasGuessedQueue && ('queues' as const),
-    isClientStall && ('addresses' as const),
-    isClientStall && ('reconnect' as const),
+    isWait && ('addresses' as const),
+    isWait && ('reconnect' as const),
   ].filter((fact) => fact !== false);
 }

@@ -1,9 +1,9 @@
 /** The order of findings in every output of `audit` and `check`. */
-import type { WeaknessKind } from '../../commands/find/index.ts';
 import { type Finding, SEVERITY_RANK } from '../../analysis/result/finding.ts';
 import { RISK_IMPACTS, type RiskImpact } from './catalog/define.ts';
 import { findRule } from './catalog/index.ts';
 import type { Cost } from './trials/measures.ts';
+import { readFindingKind } from '../../output/words/finding-kinds.ts';
 
 /** What the order reads of a finding or a risk. */
 interface RankedRisk extends Pick<Finding, 'kind' | 'severity'> {
@@ -17,22 +17,6 @@ interface RankedRisk extends Pick<Finding, 'kind' | 'severity'> {
 const OTHER_IMPACTS: Readonly<Record<string, RiskImpact>> = {
   invalid_file: 'malfunction',
   outage_drops: 'discard',
-  ...({
-    confirmed_lost: 'message_loss',
-    lost_unnoticed: 'message_loss',
-    dead_letter_lost: 'message_loss',
-    lost_unprocessed: 'message_loss',
-    dropped: 'discard',
-    queue_down: 'outage',
-    cluster_split: 'outage',
-    consumer_starved: 'outage',
-    unfinished: 'outage',
-    publisher_stuck: 'outage',
-    outage: 'outage',
-    parked: 'disruption',
-    expectation: 'disruption',
-    duplicated: 'disruption',
-  } satisfies Record<WeaknessKind, RiskImpact>),
 };
 
 const COST_ORDER: readonly Cost['unit'][] = [
@@ -79,7 +63,12 @@ function rankImpact(finding: RankedRisk): number {
 }
 
 function findImpact({ kind, feature }: RankedRisk): RiskImpact {
-  return findRule(kind)?.impact ?? OTHER_IMPACTS[kind] ?? (feature === 'capacity' ? 'disruption' : 'upkeep');
+  const stated = findRule(kind)?.impact ?? OTHER_IMPACTS[kind];
+  if (stated !== undefined) return stated;
+  // The general failure tests only report losses, and clients or clusters that stop working.
+  const simulated = readFindingKind(kind)?.traits;
+  if (simulated !== undefined) return simulated.kind === 'lost' ? 'message_loss' : 'outage';
+  return feature === 'capacity' ? 'disruption' : 'upkeep';
 }
 
 function rankCost({ proof }: RankedRisk): number {

@@ -18,12 +18,13 @@ import { computeStatistics } from '../../../sim/analysis/sweep/statistics.ts';
 import { compareWithBaseline } from '../../../sim/commands/test/baseline-verdict.ts';
 import { storeScorecard } from '../../../sim/commands/test/stored-scorecard.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { ProblemJudge, rankWeakness } from '../../../sim/commands/find/problem-judge.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
 import { isWorseRun } from '../../../sim/fixes/search/compare.ts';
 import { measureTotals } from '../../../sim/fixes/search/sizes.ts';
 import { findLeastDamaging } from '../../../sim/tools/upgrade/answer.ts';
 import { hasProblem } from '../../../sim/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../simulation.ts';
+import type { ProblemKind } from '../../../sim/analysis/result/problem-order.ts';
 
 const QUEUES = ['type: classic', 'type: quorum'];
 const PUBLISHERS = ['persistent: false', 'republish_unconfirmed: true'];
@@ -78,14 +79,14 @@ test('the runs go wrong in many ways', () => {
   expect(columns.length).toBeGreaterThanOrEqual(6);
 });
 
-test('the impacts of a run account for its serious columns, and find ranks its weaknesses as they do', () => {
+test('the problems of a run account for its serious columns, and find ranks its findings as they do', () => {
   for (const { scenario, run } of simulated) {
     const columns = run.problems.map(({ kind }) => findProblemColumn(kind));
     for (const column of ['lost', 'dropped', 'unconfirmed', 'refused', 'duplicates', 'ends'] as const)
       expect(columns.includes(column)).toBe(hasProblem(run.result.scorecard, column));
-    const tiers = new ProblemJudge(scenario, { maxOutage: null, duplicates: false })
-      .listProblems(run, [])
-      .map(rankWeakness);
+    const tiers = new ProblemFilter(scenario, { maxOutage: null, duplicates: false })
+      .select(run, [])
+      .map(({ kind }) => findColumnTier(findProblemColumn(kind as ProblemKind)!));
     expect(tiers).toEqual(tiers.toSorted((a, b) => a - b));
     if (tiers.length > 0) expect(tiers[0]).toBe(findColumnTier(columns[0]!));
   }

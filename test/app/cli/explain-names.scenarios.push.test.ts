@@ -1,16 +1,16 @@
 // Promise: `explain` knows every name of a hazard or risk that another command prints.
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { problemWords } from '../../../sim/commands/find/wording.ts';
 import { unavoidableHazardNames } from '../../../sim/scenario/results.ts';
 import { RISK_RULES } from '../../../sim/tools/rules/catalog/index.ts';
 import { OBSTACLE_KINDS } from '../../../sim/tools/rules/upgrade/obstacle.ts';
 import { perform } from './captured.ts';
+import { findingKinds } from '../../../sim/output/words/finding-kinds.ts';
 
 test('each name has an entry, which points to a page of the manual', async () => {
   const names = [
     ...unavoidableHazardNames,
-    ...Object.keys(problemWords),
+    ...findingKinds.map(({ name }) => name),
     ...Object.entries(RISK_RULES).flatMap(([id, { alias = id, allowedAs = id }]) => [id, alias, allowedAs]),
     ...[...OBSTACLE_KINDS, 'mirroring'].map((kind) => `upgrade_${kind}`),
   ];

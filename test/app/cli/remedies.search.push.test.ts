@@ -32,7 +32,7 @@ function losing(): { readonly runner: Simulate; readonly runs: string[] } {
       rule: 'PAR-26',
       fault: null,
       outcome: 'lost',
-      effect: 'confirmed_lost',
+      isConfirmed: true,
       messages: 10,
       queues: [],
       publishers: [],

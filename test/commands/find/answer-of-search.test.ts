@@ -3,15 +3,23 @@ import { expect, test } from 'vitest';
 import type { Advice } from '../../../sim/analysis/result/answer.ts';
 import { buildSearchAnswer } from '../../../sim/commands/find/answer-of-search.ts';
 import type { BestRemedy, ClusterRemedy } from '../../../sim/commands/find/cluster-remedies.ts';
-import type { ReproducedWeakness, SearchResult } from '../../../sim/commands/find/search.ts';
-import { EXAMINED_MAX } from '../../../sim/commands/find/weaknesses.ts';
+import type { ReproducedFinding, SearchResult } from '../../../sim/commands/find/search.ts';
+import { EXAMINED_MAX } from '../../../sim/commands/find/search-findings.ts';
 import { describeRemedy } from '../../../sim/commands/find/wording.ts';
 
-function createLoss(hazard: string, queue = 'orders', words = 'oak is killed'): ReproducedWeakness {
+function createLoss(hazard: string, queue = 'orders', words = 'oak is killed'): ReproducedFinding {
   return {
-    impact: { kind: 'confirmed_lost', subjects: [queue], queues: [queue], hazard, messages: 1, sentence: '' },
+    problem: {
+      kind: 'lost',
+      confirmed: true,
+      subjects: [queue],
+      queues: [queue],
+      hazard,
+      messages: 1,
+      sentence: '',
+    },
     placed: [{ fault: { words, gone: [] }, atUs: 0 }],
-  } as unknown as ReproducedWeakness;
+  } as unknown as ReproducedFinding;
 }
 
 function createRemedy(prevents: readonly number[], ...keys: readonly string[]): ClusterRemedy {
@@ -27,7 +35,7 @@ function createRemedy(prevents: readonly number[], ...keys: readonly string[]): 
   };
 }
 
-function createResult(findings: readonly ReproducedWeakness[], more: Partial<BestRemedy> = {}): SearchResult {
+function createResult(findings: readonly ReproducedFinding[], more: Partial<BestRemedy> = {}): SearchResult {
   const remedy = createRemedy([...findings.keys()], 'quorum');
   const best = { ...remedy, tried: 9, left: [], unseen: 0, ...more };
   return { findings, covered: [], harmless: 0, remedies: [remedy], best, unfinished: [] };

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Simulate } from '../../../sim/runner/engine-types.ts';
 import { getDefaultHost } from '../../../sim/runner/host.ts';
 import { findInShard } from '../../../sim/commands/find/find.ts';
-import type { Weakness } from '../../../sim/commands/find/weaknesses.ts';
+import type { SearchFinding } from '../../../sim/commands/find/search-findings.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';
 import { clusterWith } from './find-in.ts';
@@ -18,7 +18,7 @@ test('a search goes on after a broken experiment, and keeps its scenario file', 
     if (runs === 4) throw error;
     return simulate(scenario, options);
   };
-  let found: (() => readonly Weakness[]) | undefined;
+  let found: (() => readonly SearchFinding[]) | undefined;
   const { brokenRuns } = await findInShard(
     {
       cluster: cluster!,
@@ -27,7 +27,7 @@ test('a search goes on after a broken experiment, and keeps its scenario file', 
     },
     { host: { ...getDefaultHost(), loadEngine: () => Promise.resolve(engine) } },
   );
-  expect(found?.()[0]?.impact).toMatchObject({ kind: 'confirmed_lost', queues: ['orders'] });
+  expect(found?.()[0]?.problem).toMatchObject({ kind: 'lost', confirmed: true, queues: ['orders'] });
   expect(brokenRuns).toMatchObject([{ error }]);
   expect(parse(brokenRuns[0]!.text)[0]).toMatchObject({ name: 'broken' });
 });

@@ -1,9 +1,9 @@
-// Promise: the search finds a change that prevents a weakness, even if the same faults sometimes have another impact.
+// Promise: the search finds a change that prevents a weakness, even if the same faults sometimes have another problem.
 import { expect, test } from 'vitest';
 import { testRemedies } from '../../../sim/commands/find/cluster-remedies.ts';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
-import { Weaknesses } from '../../../sim/commands/find/weaknesses.ts';
-import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
+import { SearchFindings } from '../../../sim/commands/find/search-findings.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
 import { Stage } from '../../../sim/commands/find/stage.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { simulate } from '../../simulation.ts';
@@ -30,10 +30,10 @@ test('the search proposes quorum queues for a queue that a cut makes unavailable
   );
   const placed = [{ fault: fault!, atUs: 5_000_000 }];
   const options = { maxOutage: null, duplicates: false };
-  const findings = new Weaknesses(new ProblemJudge(scenario!, options));
+  const findings = new SearchFindings(new ProblemFilter(scenario!, options));
   findings.add(placed, findings.see(placed, simulate(new Stage(scenario!, [fault!]).with(placed))));
-  const down = findings.ranked().filter(({ impact }) => impact.kind === 'queue_down');
-  expect(down.map(({ impact }) => impact.queues)).toEqual([['invoices']]);
+  const down = findings.ranked().filter(({ problem }) => problem.kind === 'queue_down');
+  expect(down.map(({ problem }) => problem.queues)).toEqual([['invoices']]);
   const single = runAll(testRemedies(scenario!, down, [0.2], options));
   expect(single.map(({ change }) => change).join()).toContain('a quorum queue');
 });

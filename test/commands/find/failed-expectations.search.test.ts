@@ -32,8 +32,8 @@ beforeAll(() => {
 });
 
 test('the minimal scenario of a loss keeps the queue, without which every message would be lost', () => {
-  const { impact, file } = found.findings[0]!;
-  expect(impact.kind).toBe('lost_unnoticed');
+  const { problem, file } = found.findings[0]!;
+  expect(problem).toMatchObject({ kind: 'lost', confirmed: false });
   expect(parse(file!.text)[0]!.topology.queues).toHaveLength(1);
 });
 

@@ -4,15 +4,16 @@ import { describe, expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { groupQueues } from '../../../sim/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../sim/fixes/edits/representatives.ts';
-import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
 import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
 import { changePolicy } from '../../../sim/fixes/edits/policies.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
-import type { Weakness } from '../../../sim/commands/find/weaknesses.ts';
+import type { SearchFinding } from '../../../sim/commands/find/search-findings.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { fileWith, inFolder, perform } from '../../app/cli/captured.ts';
 import { findIn } from './find-in.ts';
+import { getFindingKind } from '../../../sim/output/words/finding-kinds.ts';
 
 type Text = string | ((n: number) => string);
 
@@ -62,15 +63,15 @@ test('grouping finds the same weaknesses in the same queues as a search on the w
     publish: only(16, 'confirms: false', 'confirms: true'),
   });
   const { scenario, representatives } = groupQueues(load(text))!;
-  const summary = ({ impact, shownBy }: Weakness, queues = impact.queues) => ({
-    kind: impact.kind,
-    hazard: impact.hazard,
+  const summary = ({ problem, shownBy }: SearchFinding, queues = problem.queues) => ({
+    kind: getFindingKind(problem).name,
+    hazard: problem.hazard,
     queues: queues.toSorted(),
     shownBy,
   });
   const whole = findIn(text, 16).findings.map((found) => summary(found));
   const grouped = findIn(scenario.source.text, 16).findings.map((found) =>
-    summary(found, expandQueues(representatives, found.impact.queues)),
+    summary(found, expandQueues(representatives, found.problem.queues)),
   );
   expect(representatives.testedCount).toBe(4);
   expect(whole.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['confirmed_lost', 'lost_unnoticed']));
@@ -91,9 +92,11 @@ queues: [${rows((n) => `{ name: q.${n} }`)}]
 workloads: [${rows((n) => `{ name: p${n}, publish: { routing_key: q.${n}, messages: 2, persistent: false, confirms: ${n % 2 === 1} } }`)}]
 chaos: [{ at: 4s, kill: rabbit1 }, { at: 6s, start: rabbit1 }]
 `);
-  const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: false });
-  const impacts = judge.listProblems(simulate(scenario), []);
-  expect(Object.fromEntries(impacts.map(({ kind, queues }) => [kind, queues.toSorted()]))).toEqual(expected);
+  const filter = new ProblemFilter(scenario, { maxOutage: null, duplicates: false });
+  const problems = filter.select(simulate(scenario), []);
+  expect(
+    Object.fromEntries(problems.map((one) => [getFindingKind(one).name, one.queues.toSorted()])),
+  ).toEqual(expected);
 });
 
 describe('a queue is tested in its own right', () => {

@@ -1,7 +1,8 @@
 /** Promise: `find` and `upgrade` judge a run by its jobs. */
 import { describe, expect, test } from 'vitest';
-import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
 import { run } from './sample-jobs.ts';
+import { getFindingKind } from '../../../sim/output/words/finding-kinds.ts';
 
 const DEAD_LETTERS = "x-dead-letter-exchange: '', x-dead-letter-routing-key: parked";
 
@@ -9,7 +10,7 @@ const RETRY = `policies: [{ name: retry, pattern: ^parked, definition: { message
 
 const CRASH = 'chaos: [{ at: 2s, kill_client: packer }]\nsettle: 20s';
 
-describe('the weaknesses of a run', () => {
+describe('the findings of a run', () => {
   test.each([
     ['a TTL', 'x-message-ttl: 100', 'start: 2s', '', ['dropped']],
     ['an intended TTL', 'x-message-ttl: 100', 'start: 2s', 'intended_loss: { orders: [expired] }', []],
@@ -26,29 +27,25 @@ describe('the weaknesses of a run', () => {
     ['redeliveries with one success', '', 'fail: 30%, requeue: true', '', []],
   ])('with %s', (_, queueArguments, consumer, more, kinds) => {
     const { scenario, ...tried } = run(queueArguments, consumer, more);
-    const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: true });
-    expect(judge.listProblems(tried, []).map(({ kind }) => kind)).toEqual(kinds);
+    const filter = new ProblemFilter(scenario, { maxOutage: null, duplicates: true });
+    expect(filter.select(tried, []).map((each) => getFindingKind(each).name)).toEqual(kinds);
   });
 
   test.each([
-    ['gone', 'lost', 'lost_unprocessed'],
-    ['waiting', 'growing', 'unfinished'],
-  ] as const)('include %s jobs (%s) that no cause or stall reports', (state, reason, kind) => {
-    const { scenario, result, ...tried } = run('x-message-ttl: 100', 'start: 2s');
-    const groups = [{ ...result.work.groups[0]!, state, reason }];
-    const judge = new ProblemJudge(scenario, { maxOutage: null, duplicates: false });
-    const impacts = judge.listProblems(
-      {
-        ...tried,
-
-        result: {
-          ...result,
-          scorecard: { ...result.scorecard, lost: 1, stuck: 1 },
-          work: { ...result.work, groups },
-        },
-      },
-      [],
-    );
-    expect(impacts).toMatchObject([{ kind, queues: ['orders'], messages: groups[0]!.jobs }]);
+    ['gone', 'lost', 'lost'],
+    ['waiting', 'growing', 'stuck'],
+  ] as const)('include %s jobs (%s) that no cause or wait reports', (state, reason, kind) => {
+    const { scenario, result, problems, ...tried } = run('x-message-ttl: 100', 'start: 2s');
+    const [dropped] = problems;
+    const groups = [{ ...dropped!.evidence.groups[0]!, state, reason }];
+    const filter = new ProblemFilter(scenario, { maxOutage: null, duplicates: false });
+    const changed = {
+      ...tried,
+      problems: [{ ...dropped!, kind, evidence: { ...dropped!.evidence, groups } }],
+      result: { ...result, scorecard: { ...result.scorecard, lost: 1, stuck: 1 } },
+    };
+    expect(filter.select(changed, [])).toMatchObject([
+      { kind, queues: ['orders'], messages: groups[0]!.jobs },
+    ]);
   });
 });

@@ -1,7 +1,7 @@
 // Promise: nodes in one rack fail together. The user names the racks, or the scenario shows them.
 import { expect, test } from 'vitest';
 import { selectSearchFaults } from '../../../sim/faults/selections/search.ts';
-import { ProblemJudge } from '../../../sim/commands/find/problem-judge.ts';
+import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
 import type { Racks } from '../../../sim/faults/racks.ts';
 import { computeSettledUs, Stage } from '../../../sim/commands/find/stage.ts';
 import { parse } from '../../../sim/inputs/load.ts';
@@ -11,15 +11,15 @@ import { clusterWith, quorumQueue } from './find-in.ts';
 const plain = clusterWith({ queues: quorumQueue });
 const placed = plain.replaceAll(/rabbit([12])/g, 'west-$1').replaceAll('rabbit3', 'east-1');
 
-/** The groups of nodes whose joint failure has an impact. */
+/** The groups of nodes whose joint failure has an problem. */
 function findRiskyRacks(text: string, racks: Racks | null): readonly (readonly string[])[] {
   const [scenario] = parse(text);
   const faults = selectSearchFaults(scenario!, racks).filter(({ words }) => words.startsWith('the rack'));
   const stage = new Stage(scenario!, faults);
-  const judge = new ProblemJudge(scenario!, { maxOutage: null, duplicates: false });
+  const filter = new ProblemFilter(scenario!, { maxOutage: null, duplicates: false });
   return faults
     .map((fault) => [{ fault, atUs: computeSettledUs(scenario!) }])
-    .filter((each) => judge.listProblems(simulate(stage.with(each)), each).length > 0)
+    .filter((each) => filter.select(simulate(stage.with(each)), each).length > 0)
     .map(([each]) => each!.fault.gone);
 }
 

@@ -9,7 +9,7 @@ const ONCE = 60;
 
 test('the search finds no weakness in a cluster of quorum queues with confirms', () => {
   const { findings, covered } = findIn(clusterWith({ queues: quorumQueue }), ONCE);
-  expect(findings.map(({ impact }) => impact.sentence)).toEqual([]);
+  expect(findings.map(({ problem }) => problem.sentence)).toEqual([]);
   expect(covered[0]).toMatchObject({ tried: covered[0]!.of });
 });
 
@@ -19,7 +19,7 @@ test('the search finds the one queue without mirrors by a fault of its node', ()
     more: 'policies: [{ name: ha, pattern: "^ha", definition: { ha-mode: all, ha-sync-mode: automatic } }]',
   });
   const [worst] = findIn(text, 12).findings;
-  expect(worst?.impact).toMatchObject({ kind: 'confirmed_lost', queues: ['orders'] });
+  expect(worst?.problem).toMatchObject({ kind: 'lost', confirmed: true, queues: ['orders'] });
   expect(worst?.placed[0]?.fault.words).toContain('rabbit2');
 });
 
@@ -29,8 +29,10 @@ test('the search finds the one publisher without confirms, which does not notice
     'workloads:\n  - { name: unconfirmed, publish: { routing_key: orders, via: [rabbit2, rabbit1], rate: 5/s } }',
   );
   const { findings } = findIn(text, 20);
-  expect(new Set(findings.map(({ impact }) => impact.kind))).toEqual(new Set(['lost_unnoticed']));
-  expect(new Set(findings.flatMap(({ impact }) => impact.publishers))).toEqual(new Set(['unconfirmed']));
+  expect(new Set(findings.map(({ problem }) => `${problem.kind} ${problem.confirmed}`))).toEqual(
+    new Set(['lost false']),
+  );
+  expect(new Set(findings.flatMap(({ problem }) => problem.publishers))).toEqual(new Set(['unconfirmed']));
 });
 
 test.each(['3.10', '4.3'])(
@@ -42,7 +44,7 @@ test.each(['3.10', '4.3'])(
       more: `rabbitmq: "${version}"`,
     }).replace('consume: {', 'consume: { fail: 20%,');
     const [worst] = findIn(text, 12).findings;
-    expect(worst?.impact).toMatchObject({ kind: 'dead_letter_lost', queues: ['dead'] });
+    expect(worst?.problem).toMatchObject({ kind: 'lost', isOfDeadLetters: true });
   },
 );
 
@@ -55,7 +57,7 @@ test('the search finds a shovel with ack-mode no-ack by the messages that it los
   // The first experiments have the same moment for all faults. They are left to other processes here.
   const memory = { isMine: (nth: number) => nth >= ONCE, recall: () => undefined, keep: () => undefined };
   const { findings } = findIn(text, 3 * ONCE, { memory });
-  expect(findings.map(({ impact }) => impact.hazard)).toContain('HAZ-67');
+  expect(findings.map(({ problem }) => problem.hazard)).toContain('HAZ-67');
 });
 
 test('the search finds the same weaknesses for the same cluster, seed and number of experiments', () => {
@@ -67,8 +69,8 @@ const expecting = `expect: { messages: { confirmed_lost: 0 }, availability: { lo
 
 test('the search reports no failed expectation if the cluster loses messages', () => {
   const lossy = clusterWith({ queues: '{ name: orders, declare_on: rabbit2 }', more: expecting });
-  const kinds = findIn(lossy, 12).findings.map(({ impact }) => impact.kind);
-  expect(kinds).toContain('confirmed_lost');
+  const kinds = findIn(lossy, 12).findings.map(({ problem }) => problem.kind);
+  expect(kinds).toContain('lost');
   expect(kinds).not.toContain('expectation');
 });
 

@@ -9,6 +9,7 @@ import { simulate } from '../../simulation.ts';
 import { fileWith } from '../../app/cli/captured.ts';
 import { hostWithWorkers } from '../../runs/in-process-workers.ts';
 import { clusterWith, quorumQueue } from './find-in.ts';
+import { getFindingKind } from '../../../sim/output/words/finding-kinds.ts';
 
 /** The clocks of these tests are not real, so no real timer may abandon their work. */
 const runFor: TimedCall = (_, work) => ({ result: work() });
@@ -143,7 +144,7 @@ workloads:
   - { name: desk, consume: { queue: orders } }
   - { name: clerk, consume: { queue: audit, start: 8s } }
 chaos: [{ at: 3s, kill: mq, for: 1s }]`);
-  expect(internal.found.findings[0]!.impact.kind).toBe('lost_unprocessed');
+  expect(getFindingKind(internal.found.findings[0]!.problem).name).toBe('lost_unprocessed');
   expect(internal.found.unfinished).toContain('files');
   expect(answer.do_this?.sentence).toContain('persistent');
 });

@@ -1,6 +1,6 @@
 /** Lists the causes of a run: each cause that affects messages, and each reason of a wait. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { listWaitingWorkloads } from '../../result/wait-cause.ts';
+import { listWaitingWorkloads, waitCauseKinds } from '../../result/wait-cause.ts';
 import type { CauseShare } from '../messages/cause-index.ts';
 import { compareCauseGroups, type CauseGroup } from '../messages/cause-tally.ts';
 import type { Shortage } from '../../facts/cluster/fact.ts';
@@ -8,8 +8,7 @@ import type { Explanation, Reason } from '../evidence/explanation.ts';
 import { addRemark } from '../evidence/wait-reason.ts';
 import type { FoundWaitCause } from '../waits/wait-causes.ts';
 import type { Cause, CauseDecision } from '../messages/cause.ts';
-import { compareKinds } from '../../result/headlines.ts';
-import type { HeadlineKind, MessageOutcome, WaitCauseKind } from '../../result/result.ts';
+import type { MessageOutcome, WaitCauseKind } from '../../result/result.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import { QUEUES_NAMED_MAX } from '../../result/substantial.ts';
@@ -38,8 +37,8 @@ export interface RecordedCause {
   readonly outcome: MessageOutcome | typeof WAIT_CAUSE_OUTCOME;
   /** The kind of the wait cause; absent for a cause that affects messages. */
   readonly disruption?: WaitCauseKind;
-  /** The kind of headline that this cause explains. */
-  readonly effect: HeadlineKind;
+  /** True if the broker had confirmed any of its messages. False for the reason of a wait. */
+  readonly isConfirmed: boolean;
   readonly messages: number;
   readonly queues: readonly string[];
   /** The clients that published the first messages of the cause, or the clients that had to wait. */
@@ -88,9 +87,25 @@ export function traceCauses(
   }
   // Unconfirmed messages rank as a loss only if their publishers were not notified. Otherwise they were refused.
   const areRefused = jobs?.some(({ state, confirmed }) => state === 'gone' && !confirmed) === false;
-  const rankAs = ({ effect }: RecordedCause): HeadlineKind =>
-    effect === 'unconfirmed_lost' && areRefused ? 'refused' : effect;
-  return causes.toSorted((a, b) => compareKinds(rankAs(a), rankAs(b)));
+  return causes.toSorted((a, b) => rankCause(a, areRefused) - rankCause(b, areRefused));
+}
+
+/** Lower is worse. The reasons of waits lie between the messages that are missing and those that were refused. */
+function rankCause({ outcome, isConfirmed, disruption }: RecordedCause, areRefused: boolean): number {
+  switch (outcome) {
+    case 'lost':
+    case 'stuck':
+      if (isConfirmed) return outcome === 'lost' ? 0 : 3;
+      return areRefused ? 5 : 1;
+    case 'missed':
+      return 2;
+    case WAIT_CAUSE_OUTCOME:
+      return 4 + waitCauseKinds.indexOf(disruption!) / waitCauseKinds.length;
+    case 'duplicated':
+      return 6;
+    case 'reordered':
+      return 7;
+  }
 }
 
 export function toRecordedCause({
@@ -132,7 +147,7 @@ function traceGroup(group: CauseAcrossQueues): TracedCause {
     decision,
     ...(group.cause.shortage && { shortage: group.cause.shortage }),
     outcome,
-    effect: toHeadlineKind(group),
+    isConfirmed: group.confirmed > 0,
     messages: group.messages,
     queues: group.queues,
     publishers: [...new Set(group.ranges.map(({ publisher }) => publisher.name))],
@@ -152,27 +167,11 @@ export function traceWaitCause(waitCause: FoundWaitCause, reason: Reason): Trace
     ...(reason.shortage && { shortage: reason.shortage }),
     outcome: WAIT_CAUSE_OUTCOME,
     disruption: kind,
-    effect: kind,
+    isConfirmed: false,
     messages,
     queues,
     publishers: listWaitingWorkloads(waitCause),
   };
-}
-
-/** The kind of headline that matches the problem of a group. Causes are ordered by it. */
-function toHeadlineKind({ cause, confirmed }: CauseGroup): HeadlineKind {
-  switch (cause.outcome) {
-    case 'lost':
-      return confirmed > 0 ? 'confirmed_lost' : 'unconfirmed_lost';
-    case 'stuck':
-      return confirmed > 0 ? 'confirmed_unreachable' : 'unconfirmed_lost';
-    case 'missed':
-      return 'missed';
-    case 'duplicated':
-      return 'duplicated';
-    case 'reordered':
-      return 'out_of_order';
-  }
 }
 
 // --- many queues with the same cause ------------------------------------------------------------------------

@@ -77,7 +77,9 @@ export function traceProblem(facts: TracingFacts, subject: ProblemSubject): Trac
   if (waitCause !== undefined) return traceWait(facts, waitCause);
   if (laggingQueue !== undefined) return { cause: undefined, chain: traceLag(facts, laggingQueue) };
   if (groups.length > 0) return traceGroups(facts, groups);
-  const cause = facts.causes.find(({ effect }) => kind === 'undecided' || effect === kind);
+  const cause = facts.causes.find(
+    ({ outcome }) => kind === 'undecided' || outcome === (kind === 'out_of_order' ? 'reordered' : kind),
+  );
   if (cause !== undefined) return { cause, chain: explainer?.explainCause(cause) };
   return { cause, chain: kind === 'duplicated' ? explainer?.explainRepublishing() : undefined };
 }
@@ -352,7 +354,7 @@ export function findHoldingCause(
   const queueCauses = causes.filter(({ queues }) => queues.includes(queue));
   return (
     queueCauses.find(({ outcome }) => outcome === 'stuck') ??
-    queueCauses.find(({ effect }) => effect === 'not_consumed')
+    queueCauses.find(({ disruption }) => disruption === 'not_consumed')
   );
 }
 

@@ -1,9 +1,9 @@
 /** `watership explain NAME`, for the names of hazards, weaknesses and risks that other commands print. */
 import { type Blocks, field, section } from '../../../output/document/blocks.ts';
 import { unavoidableHazardNames } from '../../../scenario/results.ts';
-import { problemWords } from '../../../commands/find/wording.ts';
 import { loadRiskExplainer } from '../../shared/rules-hook.ts';
 import { describeWayOut, unavoidableHazardWords } from '../../../output/words/unavoidable-hazards.ts';
+import { findingKinds } from '../../../output/words/finding-kinds.ts';
 
 interface NameEntry {
   readonly name: string;
@@ -27,9 +27,9 @@ export async function findNameEntries(name: string): Promise<readonly NameEntry[
         fix: describeWayOut(each, undefined),
         page: 'reference/scenario-expectations.md#accept-a-hazard',
       })),
-    ...Object.entries(problemWords)
-      .filter(([kind]) => kind === name)
-      .map(([, { clause }]) => ({
+    ...findingKinds
+      .filter((each) => each.name === name)
+      .map(({ clause }) => ({
         name,
         summary: clause,
         kind: 'damage that find or audit saw in a simulated failure',

@@ -15,6 +15,8 @@ import type { SearchPlan } from '../../../commands/find/search-plan.ts';
 import { loadText } from '../../../scenario/load.ts';
 import { redactSource } from '../../../scenario/redaction/scenario-text.ts';
 import { maskSetting } from '../../../scenario/redaction/passwords.ts';
+import { readFindingKind } from '../../../output/words/finding-kinds.ts';
+import type { CountedProblem } from '../../../commands/find/counted-problem.ts';
 
 /** Largest file that is read, in bytes. A line has some hundred bytes. */
 const BYTES_MAX = 500_000_000;
@@ -43,6 +45,16 @@ interface KeptExperiment {
   readonly nth: number;
   readonly seen: ExperimentResult | null;
   readonly chosen?: FaultTimes;
+}
+
+/** Up to 3.0, a problem was stored under its name in JSON, such as `lost_unnoticed`. */
+interface FormerExperiment extends Omit<KeptExperiment, 'seen'> {
+  readonly seen: Pick<ExperimentResult, 'reached'> & {
+    readonly harms: readonly (Omit<CountedProblem, 'kind'> & {
+      readonly kind: string;
+      readonly isStranded?: true;
+    })[];
+  };
 }
 
 export function buildHead({
@@ -104,9 +116,9 @@ function readKept(file: string): {
     throw new UsageError(`${file} is not a saved search`, 'create one with watership find --keep FILE');
   const known = new Map<number, KeptExperiment>();
   for (const line of lines) {
-    const entry = tryParseJson(line) as KeptExperiment | null;
+    const entry = tryParseJson(line) as KeptExperiment | FormerExperiment | null;
     if (entry === null) throw new UsageError(`${file} is damaged: one of its lines is not an experiment`);
-    known.set(entry.nth, entry);
+    known.set(entry.nth, migrateExperiment(entry, file));
   }
   return { head: migrateHead(head), known, bytes: Buffer.byteLength(whole) };
 }
@@ -114,6 +126,19 @@ function readKept(file: string): {
 /** Earlier releases stored the scenario with its passwords. */
 function migrateHead(head: KeptHead): KeptHead {
   return { ...head, source: redactSource(head.source) };
+}
+
+function migrateExperiment(
+  { seen, ...rest }: KeptExperiment | FormerExperiment,
+  file: string,
+): KeptExperiment {
+  if (seen === null || 'problems' in seen) return { ...rest, seen };
+  const problems = seen.harms.map(({ kind, isStranded, ...problem }): CountedProblem => {
+    const traits = readFindingKind(kind)?.traits;
+    if (traits === undefined) throw new UsageError(`${file} is damaged: "${kind}" is not a kind of finding`);
+    return { ...problem, ...traits, ...(isStranded && { kind: 'stuck' }) };
+  });
+  return { ...rest, seen: { problems, reached: seen.reached } };
 }
 
 export function keepsSearch(file: string): boolean {

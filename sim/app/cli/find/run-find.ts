@@ -4,7 +4,7 @@ import type { BrokenRun, FeatureOptions } from '../../../runner/runner.ts';
 import { describeInterruptedSearch, describeSearch } from '../../../commands/find/document.ts';
 import { find, findInShard, type InternalFindResult, runSearch } from '../../../commands/find/find.ts';
 import type { FindingFile } from '../../../commands/find/search.ts';
-import type { Weakness } from '../../../commands/find/weaknesses.ts';
+import type { SearchFinding } from '../../../commands/find/search-findings.ts';
 import type { SearchHooks, SearchRequest } from '../../../commands/find/search-plan.ts';
 import { toPrintable } from '../../../text/printable.ts';
 import { reportBrokenExperiments } from '../broken-runs.ts';
@@ -104,7 +104,7 @@ async function callSearch<Result extends { readonly brokenRuns: readonly BrokenR
   context: CommandContext,
 ): Promise<Result & Drafts> {
   const { terminal } = context;
-  let known: (() => readonly Weakness[]) | undefined;
+  let known: (() => readonly SearchFinding[]) | undefined;
   let draftFiles: Drafts['draftFiles'];
   const hooks: SearchHooks = { memoryOf, onFindings: (...latest) => void ([known, draftFiles] = latest) };
   try {

@@ -1,4 +1,4 @@
-/** Puts the columns in which a cell failed under the names that `audit` reports. */
+/** Selects the problems behind the columns in which a cell failed, one for each recorded cause. */
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 import {
   type WaitCause,
@@ -17,6 +17,7 @@ import type { UnavoidableHazardName } from '../../../scenario/results.ts';
 import { getWorkloadClients } from '../../../scenario/workload-clients.ts';
 import { isOriginator } from '../../../scenario/workload-roles.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import type { ProblemTraits } from '../../../analysis/problems/problem-traits.ts';
 
 export interface AuditedRun {
   /** Why the run shows nothing; null if it does. */
@@ -27,15 +28,7 @@ export interface AuditedRun {
   readonly damage: readonly CellDamage[];
 }
 
-export interface CellDamage {
-  readonly kind:
-    | 'confirmed_lost'
-    | 'lost_unnoticed'
-    | 'queue_down'
-    | 'cluster_split'
-    | 'consumer_starved'
-    | 'publisher_stuck'
-    | 'outage';
+export interface CellDamage extends ProblemTraits {
   readonly column: ScorecardColumn;
   readonly hazard: CitedHazard;
   /** Empty if the setup may be at fault. */
@@ -46,7 +39,7 @@ export interface CellDamage {
   readonly cause: string;
 }
 
-type NamedDamage = Omit<CellDamage, 'unavoidable' | 'workloads'> & { readonly clients: readonly string[] };
+type ClientDamage = Omit<CellDamage, 'unavoidable' | 'workloads'> & { readonly clients: readonly string[] };
 
 export function describeCellRun(
   { workloads }: Scenario,
@@ -65,13 +58,13 @@ export function describeCellRun(
   const columns = [...new Set(failures.flatMap(({ column }) => column ?? []))].filter(
     (each) => !isExcused(each),
   );
-  const named = [
-    ...nameLosses(run, 'lost'),
-    ...nameLosses(run, 'stuck'),
-    ...listWaitCauses(run.result).flatMap((waitCause) => nameStall(waitCause, isPublishing)),
-    ...nameMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
+  const selected = [
+    ...selectLosses(run, 'lost'),
+    ...selectLosses(run, 'stuck'),
+    ...listWaitCauses(run.result).flatMap((waitCause) => selectEndlessWait(waitCause, isPublishing)),
+    ...selectMissingFailover(run, failures.find(({ lacksFailover }) => lacksFailover)?.cause),
   ];
-  const damage = named
+  const damage = selected
     .filter(({ column }) => columns.includes(column))
     .map(({ clients, ...each }) => ({
       ...each,
@@ -87,14 +80,13 @@ export function describeCellRun(
 }
 
 /** Messages in a queue that stays unavailable count as lost. */
-function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readonly NamedDamage[] {
+function selectLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readonly ClientDamage[] {
   return listCauses(selectColumn(problems, column))
     .flatMap((cause) => cause.parts ?? cause)
-    .filter(
-      ({ outcome, effect }) => outcome === column && (column === 'lost' || effect !== 'unconfirmed_lost'),
-    )
-    .map(({ effect, hazard, queues, publishers, text }) => ({
-      kind: effect === 'unconfirmed_lost' ? 'lost_unnoticed' : 'confirmed_lost',
+    .filter(({ outcome, isConfirmed }) => outcome === column && (column === 'lost' || isConfirmed))
+    .map(({ isConfirmed, hazard, queues, publishers, text }) => ({
+      kind: 'lost',
+      confirmed: isConfirmed,
       column,
       hazard,
       queues,
@@ -103,28 +95,38 @@ function nameLosses({ problems }: ScenarioRun, column: 'lost' | 'stuck'): readon
     }));
 }
 
-function nameStall(waitCause: WaitCause, isPublishing: (client: string) => boolean): readonly NamedDamage[] {
+function selectEndlessWait(
+  waitCause: WaitCause,
+  isPublishing: (client: string) => boolean,
+): readonly ClientDamage[] {
   if (!lastsToEnd(waitCause)) return [];
   const { hazard, queues, cause } = waitCause;
   const clients = listWaitingWorkloads(waitCause);
   const found = { hazard, queues, clients, cause };
   const ending = findEnding(waitCause);
-  if (ending !== undefined)
-    return [{ ...found, kind: ending === 'queue_down' ? ending : 'cluster_split', column: 'ends' }];
+  if (ending !== undefined) return [{ ...found, kind: ending, column: 'ends' }];
   if (isOutlived(waitCause)) return [];
   const isOfPublishers =
     waitCause.kind === 'not_published' || (waitCause.kind === 'long_wait' && clients.every(isPublishing));
-  if (isOfPublishers) return [{ ...found, kind: 'publisher_stuck', column: 'not_recovered' }];
-  return [{ ...found, kind: 'consumer_starved', column: waitCause.messages > 0 ? 'stuck' : 'not_recovered' }];
+  if (isOfPublishers)
+    return [{ ...found, kind: 'not_recovered', waiter: 'publisher', column: 'not_recovered' }];
+  return [
+    {
+      ...found,
+      kind: 'not_recovered',
+      waiter: 'consumer',
+      column: waitCause.messages > 0 ? 'stuck' : 'not_recovered',
+    },
+  ];
 }
 
-/** A wait that never ends is named by its stall. */
-function nameMissingFailover({ result }: ScenarioRun, cause = ''): readonly NamedDamage[] {
+/** A wait that never ends is reported with its cause. */
+function selectMissingFailover({ result }: ScenarioRun, cause = ''): readonly ClientDamage[] {
   if (result.scorecard.outage.end === 'never') return [];
   const longest = pickLongest(listLongestWaits(result));
   return [
     {
-      kind: 'outage',
+      kind: 'wait',
       column: 'outage',
       hazard: '',
       queues: [],

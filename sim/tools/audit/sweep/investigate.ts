@@ -16,11 +16,12 @@ import type { ClusterAudit } from '../cluster-audit.ts';
 import { isDescribed } from './setup.ts';
 import type { Unforeseen } from './unexplained.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import { toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
 
-const MEASURES: Partial<Record<CellDamage['kind'], TrialMeasure>> = {
-  confirmed_lost: 'confirmed_lost',
-  lost_unnoticed: 'lost',
-};
+function chooseMeasure({ kind, confirmed }: CellDamage): TrialMeasure {
+  if (kind !== 'lost') return 'outage';
+  return confirmed ? 'confirmed_lost' : 'lost';
+}
 
 interface RepeatedCell {
   readonly grid: AuditGrid;
@@ -45,7 +46,7 @@ function* reproduce(
   );
   if (cell === undefined) return null;
   const run = yield* runOnce(grid.stage(cell), allowance);
-  return grid.judge(cell, run).damage.some(({ kind }) => kind === found.damage.kind)
+  return grid.judge(cell, run).damage.some((each) => toTraitsKey(each) === toTraitsKey(found.damage))
     ? { grid, cell, run }
     : null;
 }
@@ -84,7 +85,7 @@ export function* investigate(
 ): Rounds<void, unknown> {
   const { cluster } = audit;
   const { cell, damage, queues } = found;
-  const measure = MEASURES[damage.kind] ?? 'outage';
+  const measure = chooseMeasure(damage);
   const queue = queues[0] ?? grid.setup.topology.queues[0];
   const narrow = (queue && grid.narrow(formatDisplayName(queue.vhost, queue.name))) ?? grid;
   const alone = yield* reproduce(narrow, found, allowance);

@@ -110,7 +110,7 @@ function addRow(
   // An invented client says nothing about the real ones, and a lost node takes its own clients with it.
   const countsClients = knows(cluster, 'clients') && fault.gone.length === 0;
   const isHarmful =
-    damage.some(({ kind }) => kind === 'confirmed_lost') ||
+    damage.some(({ confirmed }) => confirmed) ||
     columns.some((column) => {
       if (column === 'stuck' || column === 'not_recovered') return countsClients;
       return column === 'dropped'

@@ -26,7 +26,7 @@ export interface Unforeseen {
 const nameQueue = ({ vhost, name }: ClusterQueue): string => formatDisplayName(vhost, name);
 
 function isClientStall({ kind }: CellDamage): boolean {
-  return kind === 'consumer_starved' || kind === 'publisher_stuck';
+  return kind === 'not_recovered';
 }
 
 export function restsOnAssumedClients(cluster: Cluster, damage: CellDamage): boolean {

@@ -19,6 +19,8 @@ import {
 import type { ClusterAudit } from '../cluster-audit.ts';
 import { investigate } from './investigate.ts';
 import { restsOnAssumedClients, type Unforeseen } from './unexplained.ts';
+import { isOfCluster, toTraitsKey } from '../../../analysis/problems/problem-traits.ts';
+import { getFindingKind } from '../../../output/words/finding-kinds.ts';
 
 /** A search for a fix takes up to twenty runs. */
 const SEARCHES_MAX = 3;
@@ -26,15 +28,19 @@ const SEARCHES_MAX = 3;
 /** The rule set that added the run without a fault. */
 const FAULT_FREE_RULE_SET = 3;
 
-const EFFECTS: Readonly<Record<CellDamage['kind'], (where: string) => string>> = {
-  confirmed_lost: (where) => `Confirmed messages are lost in ${where}`,
-  lost_unnoticed: (where) => `Messages for ${where} are lost without an error`,
-  queue_down: (where) => `Service is down for ${where}`,
-  cluster_split: () => 'The cluster stays partitioned or down',
-  consumer_starved: (where) => `Consumers of ${where} get no messages`,
-  publisher_stuck: (where) => `Publishers to ${where} stay stuck`,
-  outage: (where) => `Clients of ${where} have no failover`,
-};
+function describeProblem(problem: CellDamage, where: string): string {
+  if (isOfCluster(problem)) return 'The cluster stays partitioned or down';
+  const { kind, confirmed, waiter } = problem;
+  if (kind === 'lost')
+    return confirmed
+      ? `Confirmed messages are lost in ${where}`
+      : `Messages for ${where} are lost without an error`;
+  if (kind === 'not_recovered')
+    return waiter === 'consumer'
+      ? `Consumers of ${where} get no messages`
+      : `Publishers to ${where} stay stuck`;
+  return kind === 'queue_down' ? `Service is down for ${where}` : `Clients of ${where} have no failover`;
+}
 
 /** Damage of one kind on queues of one type counts as one finding, whichever failures cause it. */
 export function* reportUnforeseen(
@@ -49,7 +55,7 @@ export function* reportUnforeseen(
     all.filter(({ damage }) => !damage.unavoidable.includes('too_few_nodes')),
     ({ damage, queues }) =>
       adviseOnUnavoidable(cluster, damage) ||
-      JSON.stringify([damage.kind, queues[0]?.type, restsOnAssumedClients(cluster, damage)]),
+      JSON.stringify([toTraitsKey(damage), queues[0]?.type, restsOnAssumedClients(cluster, damage)]),
   );
   let searches = 0;
   for (const same of groups.values()) {
@@ -70,6 +76,7 @@ export function* reportUnforeseen(
       yield* report(
         audit,
         risk,
+        found.damage,
         searches++ < SEARCHES_MAX ? investigate(audit, grid, found, risk, allowance) : null,
         allowance,
       );
@@ -86,6 +93,7 @@ function adviseOnUnavoidable({ version }: Cluster, { column, unavoidable }: Cell
 function* report(
   audit: ClusterAudit,
   risk: Risk,
+  { confirmed }: CellDamage,
   search: Rounds<void, unknown> | null,
   allowance: Allowance,
 ): Rounds<void, unknown> {
@@ -96,7 +104,7 @@ function* report(
     audit.skip('failed_run', `The search for a fix failed: ${formatError(error)}.`, { essential: true });
   }
   if (audit.findings.length > before) return;
-  audit.observe({ ...risk, ...(risk.kind !== 'confirmed_lost' && { severity: 'warning' }) });
+  audit.observe({ ...risk, ...(!confirmed && { severity: 'warning' }) });
   if (allowance.isSpent())
     audit.skip(
       'proofs',
@@ -106,15 +114,15 @@ function* report(
 }
 
 function toRisk(cluster: Cluster, { damage, cell, queues: all }: Unforeseen): Risk {
-  const { kind, hazard, cause } = damage;
+  const { kind, confirmed, hazard, cause } = damage;
   const { words } = cell.fault;
   const queues = all.filter(({ vhost }) => vhost === all[0]!.vhost);
   const concerned = queues.length > 0 ? concernQueues(cluster, queues) : concernCluster(cluster);
   const where = concerned.queues.length > 0 ? formatNounWithNames('queue', concerned.queues) : 'the cluster';
   const risk: Risk = {
-    kind,
-    severity: kind === 'lost_unnoticed' || kind === 'outage' ? 'warning' : 'critical',
-    title: `${EFFECTS[kind](where)} ${cell.purpose === 'control' ? 'even without' : 'after'} a failure`,
+    kind: getFindingKind(damage).name,
+    severity: confirmed === false || kind === 'wait' ? 'warning' : 'critical',
+    title: `${describeProblem(damage, where)} ${cell.purpose === 'control' ? 'even without' : 'after'} a failure`,
     // Without a proof beside it, the cause in a run would read like a real incident.
     message: cause === '' ? `A simulation showed this when ${words}.` : `In a simulation: ${cause}`,
     hazard: isHazardId(hazard) ? hazard : null,

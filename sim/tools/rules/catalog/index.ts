@@ -1,5 +1,4 @@
 /** Every static risk is one rule here. docs/reference/audit-checks.md describes them. */
-import type { WeaknessKind } from '../../../commands/find/index.ts';
 import type { Fix, Severity } from '../../../analysis/result/finding.ts';
 import type { DetectedRisk } from '../rule.ts';
 import type { RiskRule } from './define.ts';
@@ -8,6 +7,7 @@ import { messagingRules } from './messaging.ts';
 import { routingRules } from './routing.ts';
 import { nodeStateRules, trafficRules } from './running.ts';
 import { failoverRules } from './failover.ts';
+import type { FindingName } from '../../../output/words/finding-kinds.ts';
 
 /** Findings that rank alike are reported in this order. */
 const rulesById = {
@@ -30,7 +30,7 @@ export const RULE_SET = 6;
 
 export interface Risk extends DetectedRisk {
   /** Only `audit` has risks without a rule: what blocks the next upgrade, and what its simulations find. */
-  readonly kind: RiskRuleId | `upgrade_${string}` | WeaknessKind;
+  readonly kind: RiskRuleId | `upgrade_${string}` | FindingName;
   readonly severity: Severity;
   readonly fix: Omit<Fix, 'tested'> | null;
 }

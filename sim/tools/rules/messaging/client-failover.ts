@@ -17,8 +17,7 @@ import { createTarget, killed } from '../trials/failures.ts';
 import { createFlow, rotateNodes, setClientKeys } from '../trials/flow.ts';
 import { LONG_DOWNTIME_S } from './replicas.ts';
 
-const explains: DetectedRisk['explains'] = ({ kind }) =>
-  kind === 'consumer_starved' || kind === 'publisher_stuck' || kind === 'outage';
+const explains: DetectedRisk['explains'] = ({ kind }) => kind === 'not_recovered' || kind === 'wait';
 
 export const checkSingleAddress: RuleCheck = (cluster) => {
   const { addresses, services } = findFailover(cluster);

@@ -27,7 +27,7 @@ export const checkSingleNode: RuleCheck = (cluster) =>
           exposes: () => true,
           location: locate(cluster.origins.nodes),
           trials: [],
-          explains: ({ kind }) => kind === 'confirmed_lost' || kind === 'lost_unnoticed',
+          explains: ({ kind }) => kind === 'lost',
         },
       ];
 

@@ -49,6 +49,6 @@ export const checkNoConfirms: RuleCheck = (cluster) =>
           flows: [{ ...flow, publishers: setClientKeys(flow.publishers, { confirms: true }) }],
         }),
       ),
-      explains: ({ kind }) => kind === 'lost_unnoticed',
+      explains: ({ kind, confirmed }) => kind === 'lost' && !confirmed,
     };
   });

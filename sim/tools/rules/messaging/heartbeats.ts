@@ -58,7 +58,7 @@ export const checkNoHeartbeat: RuleCheck = (cluster) =>
       },
       ...rewordFix(clients, 'heartbeat'),
       trials: TRIALS[role](seconds === 0 ? cluster : proposeHeartbeat(cluster, seconds), clients[0]),
-      explains: ({ kind }) => kind === 'consumer_starved' || kind === 'publisher_stuck',
+      explains: ({ kind }) => kind === 'not_recovered',
     };
   });
 

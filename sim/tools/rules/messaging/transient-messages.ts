@@ -57,7 +57,7 @@ const checkKnownQueues: RuleCheck = (cluster) =>
         });
         return createTrial('confirmed_lost', { ...cut, flows: [transient] }, { flows: [fixed] });
       }),
-      explains: ({ kind }) => kind === 'confirmed_lost' || kind === 'lost_unnoticed',
+      explains: ({ kind }) => kind === 'lost',
     };
   });
 
@@ -81,7 +81,7 @@ const toUnknownQueues: RuleCheck = ({ clients, queues }) => {
     ...concernClients(senders, listPublishedQueues, 'persistent'),
     fix: makePersistent(senders),
     trials: [],
-    explains: ({ kind }) => kind === 'confirmed_lost' || kind === 'lost_unnoticed',
+    explains: ({ kind }) => kind === 'lost',
   }));
 };
 

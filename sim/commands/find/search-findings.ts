@@ -1,24 +1,20 @@
-/** Groups the problems of all experiments into weaknesses, each with the simplest experiment that reproduces it. */
+/** Groups the problems of all experiments into findings, each with the simplest experiment that reproduces it. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { TriedRun } from '../../fixes/trials/trials.ts';
-import {
-  compareWeaknesses,
-  toWeaknessKey,
-  type WeaknessProblem,
-  type ProblemJudge,
-} from './problem-judge.ts';
-import type { RememberedProblem } from './memory.ts';
+import type { ProblemFilter } from './problem-filter.ts';
 import type { TimedFault } from './stage.ts';
+import { type CountedProblem, toFindingKey } from './counted-problem.ts';
+import { compareTraits } from '../../analysis/problems/problem-traits.ts';
 
-/** So many of the worst weaknesses get a file and a tested fix. Nobody reads more at once. */
+/** So many of the worst findings get a file and a tested fix. Nobody reads more at once. */
 export const EXAMINED_MAX = 10;
 
-export interface Weakness {
-  readonly impact: WeaknessProblem;
+export interface SearchFinding {
+  readonly problem: CountedProblem;
   /** The faults of the simplest experiment that reproduces it; empty if it needs no fault. */
   readonly placed: readonly TimedFault[];
   /** All problems of that experiment. */
-  readonly beside: readonly WeaknessProblem[];
+  readonly beside: readonly CountedProblem[];
   /** The number of experiments that reproduced it. */
   readonly shown: number;
   /** The faults of these experiments, in words. */
@@ -27,42 +23,42 @@ export interface Weakness {
   readonly likelihood: number;
 }
 
-type Occurrence = Pick<Weakness, 'impact' | 'placed' | 'beside'>;
+type Occurrence = Pick<SearchFinding, 'problem' | 'placed' | 'beside'>;
 
-export class Weaknesses {
+export class SearchFindings {
   private readonly occurrences = new Map<string, Occurrence[]>();
   /** Number of experiments with each set of faults, at any instants. */
   private readonly tries = new Map<string, number>();
 
-  constructor(private readonly judge: ProblemJudge) {}
+  constructor(private readonly filter: ProblemFilter) {}
 
   get count(): number {
     return this.occurrences.size;
   }
 
-  see(placed: readonly TimedFault[], run: TriedRun): RememberedProblem {
-    return { harms: this.judge.listProblems(run, placed) };
+  see(placed: readonly TimedFault[], run: TriedRun): readonly CountedProblem[] {
+    return this.filter.select(run, placed);
   }
 
-  add(placed: readonly TimedFault[], { harms: problems }: RememberedProblem): void {
+  add(placed: readonly TimedFault[], problems: readonly CountedProblem[]): void {
     const faults = describeFaults(placed);
     this.tries.set(faults, (this.tries.get(faults) ?? 0) + 1);
     for (const problem of problems)
-      getOrInsert(this.occurrences, toWeaknessKey(problem), () => []).push({
-        impact: problem,
+      getOrInsert(this.occurrences, toFindingKey(problem), () => []).push({
+        problem,
         placed,
         beside: problems,
       });
   }
 
   /** The worst kind first, then the most likely. */
-  ranked(): readonly Weakness[] {
+  ranked(): readonly SearchFinding[] {
     return [...this.occurrences.values()]
-      .map((all) => this.summariseWeakness(all))
-      .toSorted((a, b) => compareWeaknesses(a.impact, b.impact) || b.likelihood - a.likelihood);
+      .map((all) => this.summariseFinding(all))
+      .toSorted((a, b) => compareTraits(a.problem, b.problem) || b.likelihood - a.likelihood);
   }
 
-  private summariseWeakness(all: readonly Occurrence[]): Weakness {
+  private summariseFinding(all: readonly Occurrence[]): SearchFinding {
     const [simplest] = all.toSorted(
       (a, b) => a.placed.length - b.placed.length || estimateOdds(b) - estimateOdds(a),
     );
