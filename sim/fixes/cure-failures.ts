@@ -1,9 +1,8 @@
 /** Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure. */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
-import { measures } from '../analysis/result/problem-order.ts';
+import { summedKinds } from '../analysis/result/problem-order.ts';
 import type { RunResult } from '../analysis/result/result.ts';
-import { toScorecardColumn } from '../analysis/result/scorecard-columns.ts';
 import type { RunTotals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
 import type { Rounds } from '../runner/rounds.ts';
@@ -15,7 +14,7 @@ import { adviseOnCure } from './advice/advise.ts';
 import { StepChooser } from './search/choose-steps.ts';
 import type { FoundCure } from './search/cure.ts';
 import { type FixCase, createCase } from './search/fix-case.ts';
-import { goalMeasures } from './search/goals.ts';
+import { goalKinds } from './search/goals.ts';
 import { listChoices } from './search/offers.ts';
 import { FixSearcher } from './search/searcher.ts';
 import { measureTotals, NO_PROBLEMS } from './search/sizes.ts';
@@ -32,6 +31,7 @@ import {
   toRounds,
 } from './trials/trials.ts';
 import type { ScenarioRun } from '../output/scenario-run.ts';
+import { findProblemColumn } from '../analysis/result/problem-column.ts';
 
 export interface JudgedFailure {
   /** A noun phrase. */
@@ -90,8 +90,8 @@ export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | n
     meetsFailovers: true,
     proposed: listUndoMoves(worst, undo),
   });
-  const limits = goalMeasures.map((measure) => ({
-    measure,
+  const limits = goalKinds.map((kind) => ({
+    kind,
     isTolerated: (size: number) => size === 0,
     isPresent: true,
     isExpected: true,
@@ -155,12 +155,12 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
 
 function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<RunTotals> {
   const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
-  const failed = measures.filter(
-    (measure) => sizes[measure] > 0 && columns.some((column) => column === toScorecardColumn(measure)),
+  const failed = summedKinds.filter(
+    (kind) => sizes[kind] > 0 && columns.some((column) => column === findProblemColumn(kind)),
   );
   return {
     ...NO_PROBLEMS,
-    ...Object.fromEntries(failed.map((measure) => [measure, sizes[measure]])),
+    ...Object.fromEntries(failed.map((kind) => [kind, sizes[kind]])),
     expectations: Number(columns.length > 0 && failed.length === 0),
   };
 }

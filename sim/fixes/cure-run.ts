@@ -1,5 +1,5 @@
 /** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
-import { measures, failureMeasures } from '../analysis/result/problem-order.ts';
+import { summedKinds, failureKinds } from '../analysis/result/problem-order.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
@@ -46,9 +46,8 @@ export function* cureRun(
   if (run.result.verdict === 'unknown') return {};
   const runner = tools.createRunner(scenario);
   const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
-  const present = measures.filter(
-    (each) =>
-      each !== 'expectations' && limits.some(({ measure, isPresent }) => isPresent && measure === each),
+  const present = summedKinds.filter(
+    (each) => each !== 'expectations' && limits.some(({ kind, isPresent }) => isPresent && kind === each),
   );
   const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, present, tools);
   const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
@@ -147,10 +146,13 @@ function* searchReduced(
     : { ...written, cure, reduced: { ...reduced, confirmed } };
 }
 
-/** True if a failure measure is worse. Waits, refusals and a lost race are ignored: a good fix can have them. */
+/** True if the total of a failure is worse. Waits, refusals and a lost race are ignored: a good fix can have them. */
 function isWorse(before: TriedRun, after: TriedRun): boolean {
-  const sizes = { ...measureTotals(after.result, before.result), ...(hasLostRace(after) && { split: 0 }) };
-  return isWorseRun(measureTotals(before.result), sizes, failureMeasures);
+  const sizes = {
+    ...measureTotals(after.result, before.result),
+    ...(hasLostRace(after) && { partitioned: 0 }),
+  };
+  return isWorseRun(measureTotals(before.result), sizes, failureKinds);
 }
 
 function* writeOutcome(context: CureContext): Steps<SearchOutcome> {

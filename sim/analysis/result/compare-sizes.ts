@@ -3,7 +3,7 @@
  * Every comparison of runs uses this. Printed figures are exact, and allow for no noise.
  */
 import { sqrt } from '../../kernel/arithmetic.ts';
-import type { Measure } from './problem-order.ts';
+import type { SummedKind } from './problem-order.ts';
 
 /** Two runs that differ only in timing differ by up to `slack`, or by this share of the larger size. */
 export interface Noise {
@@ -20,15 +20,15 @@ export const TIMING_SLACK_MESSAGES = 2;
 export const TIMING_SLACK_SECONDS = 1;
 
 /**
- * Returns the noise between two seeds. The measures that every reconnect raises get a slack, and so does a problem
- * without a measure. Losses get none.
+ * Returns the noise between two seeds. The kinds that every reconnect raises get a slack, and so does a problem
+ * without a total. Losses get none.
  */
-export function getTimingNoise(measure: Measure | undefined): Noise {
-  switch (measure) {
+export function getTimingNoise(kind: SummedKind | undefined): Noise {
+  switch (kind) {
     case 'expectations':
       return NO_NOISE;
-    case 'outage':
-    case 'latency':
+    case 'wait':
+    case 'late':
       return { slack: TIMING_SLACK_SECONDS, share: NOISE_SHARE };
     case 'refused':
     case 'duplicates':

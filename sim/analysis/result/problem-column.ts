@@ -2,13 +2,14 @@
 import { type ProblemMetrics, isBadEnding } from './problems.ts';
 import { type ScorecardColumn, getColumn } from './scorecard-columns.ts';
 import { jobOutcomes } from './job-outcomes.ts';
-import type { ProblemKind } from './problem-order.ts';
+import type { ProblemKind, SummedKind } from './problem-order.ts';
 
 /** Returns the column of the scorecard that sums up a kind of problem. Some kinds, such as lateness, have none. */
-export function findProblemColumn(kind: ProblemKind): ScorecardColumn | undefined {
+export function findProblemColumn(kind: ProblemKind | SummedKind): ScorecardColumn | undefined {
+  if (kind === 'expectations') return undefined;
+  if (kind === 'not_recovered' || kind === 'unroutable' || kind === 'refused') return kind;
   if (isBadEnding(kind)) return 'ends';
   if (kind === 'wait') return 'outage';
-  if (kind === 'not_recovered' || kind === 'unroutable') return kind;
   const outcome = jobOutcomes.find((each) => each === kind);
   return outcome && getColumn(outcome);
 }

@@ -2,48 +2,46 @@
 
 /**
  * The tiers, worst first. The entries of a tier often show the same trouble, such as an outage and the messages that it
- * refuses. `measure` is the total of a run that sums up these kinds of problem.
+ * refuses. Runs are compared by a total for each entry that has `sumAs`: 3 stuck and 2 circling messages are 5 `stuck`.
  */
 const TIERS = [
   [{ kinds: ['incomplete'] }],
   [
-    { measure: 'lost', kinds: ['lost'] },
-    { measure: 'dropped', kinds: ['dropped'] },
+    { sumAs: 'lost', kinds: ['lost'] },
+    { sumAs: 'dropped', kinds: ['dropped'] },
   ],
   [
-    { measure: 'down', kinds: ['cluster_down', 'queue_down'] },
-    { measure: 'split', kinds: ['partitioned', 'node_down'] },
-    { measure: 'stuck', kinds: ['stuck', 'circling'] },
-    { measure: 'not_recovered', kinds: ['not_recovered'] },
+    { sumAs: 'cluster_down', kinds: ['cluster_down', 'queue_down'] },
+    { sumAs: 'partitioned', kinds: ['partitioned', 'node_down'] },
+    { sumAs: 'stuck', kinds: ['stuck', 'circling'] },
+    { sumAs: 'not_recovered', kinds: ['not_recovered'] },
   ],
   [
-    { measure: 'unconfirmed', kinds: ['unconfirmed'] },
-    { measure: 'parked', kinds: ['parked', 'diverted'] },
-    { measure: 'shortages', kinds: ['shortage'] },
+    { sumAs: 'unconfirmed', kinds: ['unconfirmed'] },
+    { sumAs: 'parked', kinds: ['parked', 'diverted'] },
+    { sumAs: 'shortage', kinds: ['shortage'] },
   ],
   [
     // A failed expectation ranks here if no problem explains it.
-    { measure: 'expectations', kinds: [] },
-    { measure: 'outage', kinds: ['wait'] },
-    {
-      measure: 'refused',
-      kinds: ['timed out', 'failed calls', 'nacked', 'returned', 'blocked', 'never sent'],
-    },
+    { sumAs: 'expectations', kinds: [] },
+    { sumAs: 'wait', kinds: ['wait'] },
+    { sumAs: 'refused', kinds: ['timed out', 'failed calls', 'nacked', 'returned', 'blocked', 'never sent'] },
     { kinds: ['confirm_timeouts'] },
-    { measure: 'latency', kinds: ['late'] },
+    { sumAs: 'late', kinds: ['late'] },
   ],
   // Unroutable messages rank low: many are meant for nobody, and fewer refusals mean more of them.
-  [{ measure: 'unroutable', kinds: ['unroutable'] }],
-  [{ measure: 'duplicates', kinds: ['duplicates'] }, { kinds: ['queued_twice'] }],
-  [{ kinds: ['interrupted'] }, { measure: 'redelivered', kinds: ['redelivered'] }],
+  [{ sumAs: 'unroutable', kinds: ['unroutable'] }],
+  [{ sumAs: 'duplicates', kinds: ['duplicates'] }, { kinds: ['queued_twice'] }],
+  [{ kinds: ['interrupted'] }, { sumAs: 'redelivered', kinds: ['redelivered'] }],
 ] as const;
 
 type TierEntry = (typeof TIERS)[number][number];
 export type ProblemKind = TierEntry['kinds'][number];
-export type Measure = Extract<TierEntry, { measure: string }>['measure'];
+/** A kind of problem that has a total. `refused` is the outcome that all refusals share. */
+export type SummedKind = Extract<TierEntry, { sumAs: ProblemKind | 'refused' | 'expectations' }>['sumAs'];
 
 const ENTRIES = TIERS.flatMap(
-  (entries: readonly { measure?: Measure; kinds: readonly ProblemKind[] }[], tier) =>
+  (entries: readonly { sumAs?: SummedKind; kinds: readonly ProblemKind[] }[], tier) =>
     entries.map((entry) => ({ ...entry, tier })),
 );
 
@@ -51,7 +49,7 @@ const ENTRIES = TIERS.flatMap(
 export const problemKinds: readonly ProblemKind[] = ENTRIES.flatMap(({ kinds }) => kinds);
 
 /** Worst first. */
-export const measures: readonly Measure[] = ENTRIES.flatMap(({ measure }) => measure ?? []);
+export const summedKinds: readonly SummedKind[] = ENTRIES.flatMap(({ sumAs }) => sumAs ?? []);
 
 /** Ranks a kind of problem, with 0 for the worst. Null, which means no problem, ranks last. */
 export function rankKind(kind: ProblemKind | null): number {
@@ -68,19 +66,19 @@ export function sortByProblem<Name extends string>(
   return [...names].sort((a, b) => rankKind(findKind(a)) - rankKind(findKind(b)));
 }
 
-/** Returns the total that counts this kind of problem. Undefined if none does, as for an interrupted handler. */
-export function findProblemMeasure(kind: ProblemKind): Measure | undefined {
-  return ENTRIES.find(({ kinds }) => kinds.includes(kind))!.measure;
+/** Returns the kind whose total includes this one. Undefined if there is none, as for an interrupted handler. */
+export function findSummedKind(kind: ProblemKind): SummedKind | undefined {
+  return ENTRIES.find(({ kinds }) => kinds.includes(kind))!.sumAs;
 }
 
-export function listGraver(measure: Measure): readonly Measure[] {
-  return measures.slice(0, measures.indexOf(measure));
+export function listGraver(kind: SummedKind): readonly SummedKind[] {
+  return summedKinds.slice(0, summedKinds.indexOf(kind));
 }
 
 /** Messages are not processed, or something stays broken. */
-export const failureMeasures = listGraver('expectations');
+export const failureKinds = listGraver('expectations');
 
 /** A lower tier is worse. */
-export function findMeasureTier(measure: Measure): number {
-  return ENTRIES.find((entry) => entry.measure === measure)!.tier;
+export function findTier(kind: ProblemKind): number {
+  return ENTRIES.find(({ kinds }) => kinds.includes(kind))!.tier;
 }

@@ -1,12 +1,18 @@
 /** The names of the columns of a scorecard. */
 import type { JobOutcome } from './job-outcomes.ts';
-import { findMeasureTier, type Measure, measures, sortByProblem } from './problem-order.ts';
+import { findTier, type ProblemKind, sortByProblem } from './problem-order.ts';
 
 /** The columns that count messages, worst first. No outcome counts in two of them. */
-export const countColumns = sortByProblem(
-  ['lost', 'dropped', 'stuck', 'unconfirmed', 'parked', 'refused', 'unroutable', 'duplicates'],
-  (column) => (column === 'refused' ? 'nacked' : column),
-);
+export const countColumns = [
+  'lost',
+  'dropped',
+  'stuck',
+  'unconfirmed',
+  'parked',
+  'refused',
+  'unroutable',
+  'duplicates',
+] as const;
 export type CountColumn = (typeof countColumns)[number];
 
 /** In the order in which tables show them. */
@@ -33,19 +39,17 @@ export function getColumn(outcome: JobOutcome): CountColumn {
   return COLUMNS[outcome];
 }
 
-/** The column that shows a measure. Undefined for what the scorecard leaves out. */
-export function toScorecardColumn(measure: Measure): ScorecardColumn | undefined {
-  return measure === 'down' || measure === 'split'
-    ? 'ends'
-    : scorecardColumns.find((column) => column === measure);
-}
-
 /** All columns, worst first. */
-export const rankedColumns: readonly ScorecardColumn[] = [
-  ...new Set(measures.flatMap((measure) => toScorecardColumn(measure) ?? [])),
-];
+export const rankedColumns: readonly ScorecardColumn[] = sortByProblem(scorecardColumns, findWorstKind);
 
 /** A lower tier is worse. */
 export function findColumnTier(column: ScorecardColumn): number {
-  return findMeasureTier(column === 'ends' ? 'down' : column);
+  return findTier(findWorstKind(column));
+}
+
+/** The worst kind of problem that a column counts. */
+function findWorstKind(column: ScorecardColumn): ProblemKind {
+  if (column === 'ends') return 'cluster_down';
+  if (column === 'refused') return 'timed out';
+  return column === 'outage' ? 'wait' : column;
 }

@@ -1,12 +1,12 @@
-/** The totals of a run for each measure, and the comparison of two sets of runs by them. */
+/** The totals of a run for each kind of problem, and the comparison of two sets of runs by them. */
 import { compareSizes, type Noise } from './compare-sizes.ts';
 import type { BadEnding, Scorecard } from './measured-run.ts';
-import { type Measure, measures } from './problem-order.ts';
+import { type SummedKind, summedKinds } from './problem-order.ts';
 
-/** Counts, or seconds for `outage` and `latency`. A measure is absent if the run was not measured for it. */
-export type RunTotals = Readonly<Partial<Record<Measure, number>>>;
+/** Counts, or seconds for `wait` and `late`. A total is absent if the run was not measured for it. */
+export type RunTotals = Readonly<Partial<Record<SummedKind, number>>>;
 
-/** An outage that never ends is Infinity. Of the two endings in a measure, the worse one has the size 2. */
+/** An outage that never ends is Infinity. Of the two endings in a total, the worse one has the size 2. */
 export function sumScorecard(scorecard: Scorecard) {
   const { lost, dropped, stuck, not_recovered, unconfirmed, parked, refused, unroutable, duplicates } =
     scorecard;
@@ -16,13 +16,13 @@ export function sumScorecard(scorecard: Scorecard) {
   return {
     lost,
     dropped,
-    down: measureEnding('cluster_down', 'queue_down'),
-    split: measureEnding('partitioned', 'node_down'),
+    cluster_down: measureEnding('cluster_down', 'queue_down'),
+    partitioned: measureEnding('partitioned', 'node_down'),
     stuck,
     not_recovered,
     unconfirmed,
     parked,
-    outage: outage.end === 'never' ? Infinity : outage.seconds,
+    wait: outage.end === 'never' ? Infinity : outage.seconds,
     refused,
     unroutable,
     duplicates,
@@ -30,7 +30,7 @@ export function sumScorecard(scorecard: Scorecard) {
 }
 
 export interface TotalChange {
-  readonly measure: Measure;
+  readonly kind: SummedKind;
   readonly isBetter: boolean;
 }
 
@@ -38,11 +38,11 @@ export interface TotalChange {
 export function compareTotals(
   before: readonly RunTotals[],
   after: readonly RunTotals[],
-  getNoise: (measure: Measure) => Noise,
+  getNoise: (kind: SummedKind) => Noise,
 ): readonly TotalChange[] {
-  return measures.flatMap((measure) => {
-    const read = (runs: readonly RunTotals[]): readonly number[] => runs.flatMap((run) => run[measure] ?? []);
-    const sign = compareSizes(read(before), read(after), getNoise(measure));
-    return sign === 0 ? [] : { measure, isBetter: sign < 0 };
+  return summedKinds.flatMap((kind) => {
+    const read = (runs: readonly RunTotals[]): readonly number[] => runs.flatMap((run) => run[kind] ?? []);
+    const sign = compareSizes(read(before), read(after), getNoise(kind));
+    return sign === 0 ? [] : { kind, isBetter: sign < 0 };
   });
 }

@@ -1,6 +1,6 @@
 /** Compares two runs problem by problem, so that one service's figure never hides another's. */
 import { compareSizes, getTimingNoise, NO_NOISE } from '../result/compare-sizes.ts';
-import { findProblemMeasure } from '../result/problem-order.ts';
+import { findSummedKind } from '../result/problem-order.ts';
 import {
   doesDamage,
   measureProblem,
@@ -128,6 +128,6 @@ function findSign({ kind, before, after }: ProblemChange): number {
   // No change is claimed if the shorter wait was cut short, because its length is only a lower bound.
   if ((to < from ? after : before).end === 'cut_short' && Math.max(from, to) !== Infinity) return 0;
   // Only substantial problems are listed, so one that appears or vanishes is not noise, however small.
-  const noise = Math.min(from, to) === 0 ? NO_NOISE : getTimingNoise(findProblemMeasure(kind));
+  const noise = Math.min(from, to) === 0 ? NO_NOISE : getTimingNoise(findSummedKind(kind));
   return compareSizes([from], [to], noise);
 }

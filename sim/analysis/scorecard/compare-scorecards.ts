@@ -1,8 +1,8 @@
 /** Compares two sets of runs by the columns of their scorecards. */
 import { getTimingNoise } from '../result/compare-sizes.ts';
-import { toScorecardColumn } from '../result/scorecard-columns.ts';
 import { compareTotals, sumScorecard } from '../result/totals.ts';
 import { type Scorecard, type ScorecardColumn, scorecardColumns } from './scorecard.ts';
+import { findProblemColumn } from '../result/problem-column.ts';
 
 export interface ScorecardComparison {
   readonly verdict: 'better' | 'worse' | 'trade_off' | 'same';
@@ -22,8 +22,7 @@ export function compareScorecards(
     leading.some(({ isIncomplete }) => isIncomplete)
       ? []
       : scorecardColumns.filter(
-          (column) =>
-            changes.find(({ measure }) => toScorecardColumn(measure) === column)?.isBetter === isBetter,
+          (column) => changes.find(({ kind }) => findProblemColumn(kind) === column)?.isBetter === isBetter,
         );
   const [better, worse] = [select(true, after), select(false, before)];
   return { verdict: chooseVerdict(better.length > 0, worse.length > 0), better, worse };

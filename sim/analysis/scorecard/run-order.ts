@@ -1,5 +1,5 @@
 /** Sorts runs from worst to best by their scorecards, in the order of `../result/problem-order.ts`. */
-import { measures } from '../result/problem-order.ts';
+import { summedKinds } from '../result/problem-order.ts';
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { isSubstantial } from '../result/substantial.ts';
 import { sumScorecard, type RunTotals } from '../result/totals.ts';
@@ -17,11 +17,11 @@ export function isSerious(run: Scorecard): boolean {
 /** A wait that is too short to be substantial only breaks ties. */
 function listSortKeys(run: Scorecard): readonly number[] {
   const totals: RunTotals = sumScorecard(run);
-  const outage = Math.min(totals.outage!, Number.MAX_SAFE_INTEGER);
-  const sizes = { ...totals, outage: isSubstantial('outage', outage) ? outage : 0 };
-  const keys = measures.map((measure) => sizes[measure] ?? 0);
+  const outage = Math.min(totals.wait!, Number.MAX_SAFE_INTEGER);
+  const sizes = { ...totals, wait: isSubstantial('outage', outage) ? outage : 0 };
+  const keys = summedKinds.map((kind) => sizes[kind] ?? 0);
   // A run that a limit has ended may yet lose messages.
-  return [...keys.toSpliced(measures.indexOf('parked'), 0, Number(run.isIncomplete)), run.outage.seconds];
+  return [...keys.toSpliced(summedKinds.indexOf('parked'), 0, Number(run.isIncomplete)), run.outage.seconds];
 }
 
 /** A total order of runs without any tolerance. Positive if `a` is worse. */

@@ -137,7 +137,7 @@ function findLeadInAmounts(own: Contender, rival: Contender): ScorecardColumn | 
   );
   if (verdict === 'same') {
     const isExact = [...own.scorecards, ...rival.scorecards].every(({ isIncomplete }) => !isIncomplete);
-    const isQuicker = isExact && compareRanges(rival.latency, own.latency, getTimingNoise('latency')) < 0;
+    const isQuicker = isExact && compareRanges(rival.latency, own.latency, getTimingNoise('late')) < 0;
     return isQuicker && isWorthIt(rival.latency.mean - own.latency.mean, own, rival, false)
       ? 'latency'
       : null;

@@ -1,9 +1,9 @@
 /** The one order of failures. Every output explains, and reruns, the first of them. */
 import { rankKind } from '../../analysis/result/problem-order.ts';
 import { rankedColumns, findColumnTier } from '../../analysis/result/scorecard-columns.ts';
-import { sumScorecard } from '../../analysis/result/totals.ts';
 import { countColumns, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { CellFailure } from './judge-cell.ts';
+import { readMeasure } from '../../analysis/scorecard/claims.ts';
 
 type RankedFailure = Pick<CellFailure, 'column' | 'hazards' | 'scorecard' | 'service'> & {
   /** Its cell was tried with several seeds, and failed with each. */
@@ -44,5 +44,5 @@ function measureDamage({ column, scorecard, service }: RankedFailure): number {
   if (service) return service.size;
   if (column === null) return 0;
   if (column === 'ends') return -rankKind(scorecard.ends[0] ?? null);
-  return Math.min(sumScorecard(scorecard)[column], Number.MAX_SAFE_INTEGER);
+  return Math.min(readMeasure(scorecard, column), Number.MAX_SAFE_INTEGER);
 }

@@ -1,7 +1,7 @@
 /** Compares runs with their baseline problem by problem, so that the figure of one service never hides another's. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { computeRange, compareSizes, getTimingNoise } from '../../analysis/result/compare-sizes.ts';
-import { type ProblemKind, rankKind, findProblemMeasure } from '../../analysis/result/problem-order.ts';
+import { type ProblemKind, rankKind, findSummedKind } from '../../analysis/result/problem-order.ts';
 import {
   isBadEnding,
   isDuration,
@@ -157,7 +157,7 @@ function judgeSeries(
     const ofPeers = runs[nth]!.before.filter((each) => each.kind === kind && peers.has(each.service ?? ''));
     return findWorst([own, ...ofPeers.map(toSize)]);
   });
-  const timingNoise = getTimingNoise(findProblemMeasure(kind));
+  const timingNoise = getTimingNoise(findSummedKind(kind));
   const compareWith = (sizes: readonly ProblemSize[]): number =>
     compareSizes(sizes.map(measureProblem), series.after.map(measureProblem), timingNoise);
   const exceeds = (sizes: readonly ProblemSize[]): boolean => {

@@ -4,8 +4,7 @@
  */
 import { NOT_TESTED } from '../../output/words/create-answer.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import { failureMeasures } from '../../analysis/result/problem-order.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { failureKinds } from '../../analysis/result/problem-order.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import type { Claim } from '../../analysis/result/claim.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -58,6 +57,7 @@ import { type CureContext, extendEdits, formatEdits, joinSentences, listPatchedM
 import { type CureRow, arrangeRows } from './rows.ts';
 import { describeGain, labelLines, tabulateRows } from './tables.ts';
 import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
 const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
@@ -107,7 +107,7 @@ function* describeFix(
   const main = findMainDamage(cure, run.result);
   const returns = yield* returnsWithFault(context, [userRuns, ...others], main);
   const claims = [
-    ...claimChecked(context, others, (main && toScorecardColumn(main.measure)) ?? 'lost'),
+    ...claimChecked(context, others, (main && findProblemColumn(main.kind)) ?? 'lost'),
     ...(yield* listRemains(
       context,
       isQuotable(asWritten.after.run.result) ? [asWritten, ...others] : others,
@@ -177,24 +177,22 @@ function* describeFix(
 
 /** The damage that the fix is for: the headline's if a step addresses it, or else the first step's. */
 function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): DamageLimit | undefined {
-  const measures = steps.flatMap(({ need }) => need?.measure ?? []);
+  const kinds = steps.flatMap(({ need }) => need?.kind ?? []);
   const explained = answer.lead?.column;
-  const main =
-    measures.find((measure) => explained && toScorecardColumn(measure) === explained) ?? measures[0];
-  return limits.find(({ measure }) => measure === main);
+  const main = kinds.find((kind) => explained && findProblemColumn(kind) === explained) ?? kinds[0];
+  return limits.find(({ kind }) => kind === main);
 }
 
 /** Lists the damage that the user's fault still does. After hardening, it adds the worst from another fault. */
 function* listRemains(context: CureContext, compared: readonly PairedRuns[]): Steps<readonly Claim[]> {
   const { limits, hardening, searcher } = context.cure;
   // A fix for one expectation has no limit for other failures, and its answer still has to name them.
-  const unlimited = failureMeasures
-    .filter((measure) => limits.every((limit) => limit.measure !== measure))
-    .map((measure) => ({ measure, isPresent: false, isTolerated: (size: number) => size === 0 }));
+  const unlimited = failureKinds
+    .filter((kind) => limits.every((limit) => limit.kind !== kind))
+    .map((kind) => ({ kind, isPresent: false, isTolerated: (size: number) => size === 0 }));
   const claims = yield* claimRemains(context, compared, [...limits, ...unlimited]);
   const open = limits.filter(
-    (limit) =>
-      isFailure(limit) && !claims.some(({ measure }) => measure === toScorecardColumn(limit.measure)),
+    (limit) => isFailure(limit) && !claims.some(({ measure }) => measure === findProblemColumn(limit.kind)),
   );
   const failing: FixCase[] = [];
   for (const each of hardening?.faults ?? [])

@@ -58,14 +58,14 @@ function nameIntents(choices: readonly CureStep[]): string {
 /** Describes one decision, with what it gains over `base`. */
 function* describeStep(context: CureContext, base: Plan, choices: readonly CureStep[]) {
   const { searcher } = context.cure;
-  const { each, measure } = choices[0]!.need!;
+  const { each, kind } = choices[0]!.need!;
   const plan = [...base, ...listMoves(choices)];
   const [before, after] = [yield* searcher.run(base, each), yield* searcher.run(plan, each)];
   const baseEditIds = searcher.complete(base).map(identifyEdit);
   const edits = searcher.complete(plan).filter((edit) => !baseEditIds.includes(identifyEdit(edit)));
   if (before === null || after === null || edits.length === 0) return undefined;
   const { worse } = compareScorecards([before.run.result.scorecard], [after.run.result.scorecard]);
-  const contrasts = [...new Set([toStepMeasure(measure, before), ...worse])]
+  const contrasts = [...new Set([toStepMeasure(kind, before), ...worse])]
     .map((one) => contrastRuns({ before, after }, one))
     .filter(Boolean);
   const isOwn = each.check === 'same_fault' && !each.judge;

@@ -3,7 +3,6 @@
  */
 import { remainingCauses } from '../../catalog/rules/instructions.ts';
 import type { Claim, ClaimedMeasure } from '../../analysis/result/claim.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import type { BadEnding, Scorecard, ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
@@ -21,6 +20,7 @@ import { nameStillHit } from './still-hit.ts';
 import { nameAmount } from '../../output/scorecard/scorecard-table.ts';
 import { describeWayOut } from '../../output/words/unavoidable-hazards.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 const ENDINGS: Readonly<Record<BadEnding, string>> = {
   cluster_down: 'the cluster down',
@@ -45,11 +45,11 @@ export function* claimRemains(
   const announcesRepeats = mayRepeat(cure.searcher.complete(plan));
   // If the fix parks failed messages on purpose, they are not reported. A note says how to replay them.
   const advisesParking = cure.searcher.complete(plan).some(onlyContains);
-  for (const limit of limits.filter(({ measure }) => measure !== 'parked' || !advisesParking)) {
+  for (const limit of limits.filter(({ kind }) => kind !== 'parked' || !advisesParking)) {
     const left: { readonly one: PairedRuns; readonly measure: ClaimedMeasure; readonly size: number }[] = [];
     for (const one of compared) {
       const { each, after } = one;
-      const measure = toStepMeasure(limit.measure, after);
+      const measure = toStepMeasure(limit.kind, after);
       if (measure === 'expectations' || measure === 'other_metric') continue;
       const isOwn = each === cure.searcher.own || each === cure.fullSize?.each;
       // Duplicates in other runs are skipped if a step's note warns of them. The table of other runs counts them.
@@ -60,7 +60,7 @@ export function* claimRemains(
       if (size === 0 || follows || (measure === 'outage' && isExpectedWait(one, isOwn))) continue;
       // The run at full size uses its own limits, because `limits` are scaled to the reduced traffic.
       const unscaled =
-        each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.measure === limit.measure);
+        each === cure.fullSize?.each && cure.fullSize.limits.find((own) => own.kind === limit.kind);
       if (yield* cure.searcher.isLeft(plan, unscaled || limit, each)) left.push({ one, measure, size });
     }
     const worst =
@@ -80,7 +80,7 @@ function isOwnRun({ cure }: CureContext, { each }: PairedRuns): boolean {
 /** True for a wait that is not reported: a client's scripted downtime, or a quick failover in another run. */
 function isExpectedWait({ after: { run } }: PairedRuns, isOwn: boolean): boolean {
   return (
-    findCauseKind(run.result, 'outage') === 'wait_process_restart' ||
+    findCauseKind(run.result, 'wait') === 'wait_process_restart' ||
     (!isOwn && readMeasure(run.result.scorecard, 'outage') <= DETECTED_OUTAGE_S)
   );
 }
@@ -195,7 +195,7 @@ export function claimUncured(context: CureContext): readonly Claim[] {
   const { reduced: _, ...whole } = context;
   const userRun = recordRun(whole, whole);
   const column = whole.cure.limits
-    .flatMap(({ measure, isPresent }) => (isPresent ? (toScorecardColumn(measure) ?? []) : []))
+    .flatMap(({ kind, isPresent }) => (isPresent ? (findProblemColumn(kind) ?? []) : []))
     .find((each) => readMeasure(userRun.scorecard, each) > 0);
   if (column === undefined) return [];
   const text = joinSentences(

@@ -1,8 +1,7 @@
 /** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
 import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { capitalise, formatNumber } from '../../text/phrases.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
 import { expandChanges } from '../edits/representatives.ts';
@@ -15,6 +14,7 @@ import type { ScenarioReduction } from '../search/reduction.ts';
 import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
 import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** A change as the arguments of `--set`, and as the command that runs it. */
 interface FormattedEdits {
@@ -92,10 +92,10 @@ export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: 
     : `${had.remark} → ${has.other_metric.text}`;
 }
 
-/** Translates a measure of the search into its name in results. */
-export function toStepMeasure(measure: Measure, { run }: Trial): StepMeasure {
-  if (measure === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
-  return measure === 'expectations' ? measure : (toScorecardColumn(measure) ?? 'other_metric');
+/** The figure of a result that shows a total of the search. */
+export function toStepMeasure(kind: SummedKind, { run }: Trial): StepMeasure {
+  if (kind === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
+  return kind === 'expectations' ? kind : (findProblemColumn(kind) ?? 'other_metric');
 }
 
 export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {

@@ -64,7 +64,8 @@ export function* returnsWithFault(
 ): Steps<boolean> {
   if (main === undefined) return false;
   for (const { each } of compared) {
-    const counts = each.check === 'same_fault' || (each.check === 'longer_fault' && main.measure !== 'split');
+    const counts =
+      each.check === 'same_fault' || (each.check === 'longer_fault' && main.kind !== 'partitioned');
     if (counts && (yield* cure.searcher.isLeft(listPatchedMoves(cure), main, each))) return true;
   }
   return false;

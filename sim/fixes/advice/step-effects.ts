@@ -1,6 +1,6 @@
 /** Measures what each step of a fix gains and costs, by comparing the problems of the runs before and after it. */
 import type { StepEffect } from '../../analysis/result/advice-steps.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { ProblemChange, ProblemMetrics } from '../../analysis/result/problems.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareProblems } from '../../analysis/scorecard/compare-problems.ts';
@@ -13,8 +13,8 @@ import { chooseFullTraffic, hasLightTraffic, type WorseCase } from './worse-run.
 
 type MadeRun = Pick<Trial, 'scenario' | 'run'>;
 
-/** The measures that do not grow with the traffic, so that a run at a lower rate shows their size. */
-const UNSCALED: ReadonlySet<Measure> = new Set(['outage', 'split', 'down', 'not_recovered']);
+/** The totals that do not grow with the traffic, so that a run at a lower rate shows their size. */
+const UNSCALED: ReadonlySet<SummedKind> = new Set(['wait', 'partitioned', 'cluster_down', 'not_recovered']);
 
 /** Measures each row's effect in the user's run, and in another run if it gains something else there. */
 export function* measureSteps(
@@ -86,7 +86,7 @@ function* measureNeed(
     const { reduced: _, ...whole } = context;
     return compareRuns(whole, yield* need.each.run(edits[0]), yield* need.each.run(edits[1]));
   }
-  const full = UNSCALED.has(need.measure) ? need.each : chooseFullTraffic(context, need.each);
+  const full = UNSCALED.has(need.kind) ? need.each : chooseFullTraffic(context, need.each);
   // The run at the lower rate is tried second, because more traffic can change a race and hide the gain.
   for (const each of new Set([full, need.each])) {
     const effect = yield* measureCase(context, each, edits);

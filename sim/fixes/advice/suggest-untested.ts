@@ -2,7 +2,7 @@
 import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
 import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';
 import type { Advice } from '../../analysis/result/answer.ts';
-import { measures } from '../../analysis/result/problem-order.ts';
+import { summedKinds } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
@@ -26,7 +26,7 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
     asWritten: scenario,
     taken: [],
     run,
-    measure: measures.find((each) => sizes[each] > 0) ?? 'outage',
+    kind: summedKinds.find((each) => sizes[each] > 0) ?? 'wait',
     hasChoice: moves.some((move) => findIntent(move) !== undefined),
   };
   const edits = toMildest(

@@ -7,7 +7,6 @@ import type {
   StepTable,
 } from '../../analysis/result/advice-steps.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { list } from '../../text/phrases.ts';
@@ -24,6 +23,7 @@ import type { CureRow } from './rows.ts';
 import { divideStep, instructPart, omitFrameworkKeys } from './step-parts.ts';
 import { buildScorecardTable } from '../../output/scorecard/scorecard-table.ts';
 import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** After a search on a scaled-down scenario, only "as written" and the last step have full-size numbers. */
 export function tabulateRows(
@@ -33,7 +33,7 @@ export function tabulateRows(
 ): StepTable {
   const { reduced, ...whole } = context;
   const last = reduced?.confirmed ?? rows.at(-1)!.trial;
-  const isAboutMetric = rows.some(({ steps: [{ need } = {}] }) => need && !toScorecardColumn(need.measure));
+  const isAboutMetric = rows.some(({ steps: [{ need } = {}] }) => need && !findProblemColumn(need.kind));
   const read = last ? findOtherMetric(whole.run.result, last.run.result, isAboutMetric).read : undefined;
   const record = (trial: Pick<Trial, 'scenario' | 'run'>): StepRun => ({
     ...recordRun(whole, trial),

@@ -36,7 +36,7 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
     read: (run: RunResult) => remarkOnMetric(name, read(run), format),
   });
   const breaksTie = (read: (run: RunResult) => number): boolean =>
-    isTie && compareSizes([read(before)], [read(after)], getTimingNoise('latency')) < 0;
+    isTie && compareSizes([read(before)], [read(after)], getTimingNoise('late')) < 0;
   const { lost, outage } = measureScorecard(before);
   if (before.at_stake !== undefined && lost === 0)
     return state('lost if the other side wins', (run) => measureScorecard(run).atStake ?? 0, formatNumber);

@@ -3,7 +3,7 @@
  * the first that helps. docs/internals/fix-search.md describes the procedure.
  */
 import { practices } from '../../catalog/rules/practices.ts';
-import { type Measure, listGraver, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { type SummedKind, listGraver, failureKinds } from '../../analysis/result/problem-order.ts';
 import { measureProblem } from '../../analysis/result/problems.ts';
 import { listWaitCauses, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -24,11 +24,11 @@ export interface CureStep {
   /** The changes of the step. There are several if they only help together. */
   readonly moves: Plan;
   /** The damage that called for it, and the case that showed it. Absent for a known risk, which needs no run. */
-  readonly need?: { readonly measure: Measure; readonly each: FixCase };
+  readonly need?: { readonly kind: SummedKind; readonly each: FixCase };
 }
 
 /** A change that adds to one of these damages has only moved messages elsewhere, and not saved them. */
-const STRANDED: readonly Measure[] = ['dropped', 'stuck', 'down', 'not_recovered', 'parked'];
+const STRANDED: readonly SummedKind[] = ['dropped', 'stuck', 'cluster_down', 'not_recovered', 'parked'];
 
 export function listMoves(steps: readonly CureStep[]): Plan {
   return steps.flatMap(({ moves }) => moves);
@@ -74,11 +74,11 @@ export class StepChooser {
       const { run } = (yield* this.searcher.run(this.plan, each))!;
       // This key of `exhausted` mostly omits the case: the same cause gets the same offers in any case.
       const question = JSON.stringify([
-        limit.measure,
+        limit.kind,
         each === this.searcher.own || each.judge ? each.subject : null,
-        findCauseKind(run.result, limit.measure),
-        failureMeasures.includes(limit.measure) && this.steps.length,
-        limit.measure === 'outage' && listWaitCauses(run.result).flatMap(listWaitingWorkloads).toSorted(),
+        findCauseKind(run.result, limit.kind),
+        failureKinds.includes(limit.kind) && this.steps.length,
+        limit.kind === 'wait' && listWaitCauses(run.result).flatMap(listWaitingWorkloads).toSorted(),
       ]);
       if (this.exhausted.has(question)) continue;
       const step = yield* this.findStep(limit, each);
@@ -111,12 +111,12 @@ export class StepChooser {
     for (;;) {
       // If the held offers bring a worse or a different damage, the next offer has to address that one.
       const setback =
-        (yield* this.findSetback(extend(held), damage.measure, each)) ??
+        (yield* this.findSetback(extend(held), damage.kind, each)) ??
         ((yield* searcher.isLeft(extend(held), damage, each))
           ? undefined
           : yield* this.findSetback(extend(held), 'expectations', each));
       const wanted = setback
-        ? { measure: setback, isTolerated: (size: number) => size === 0, isPresent: true }
+        ? { kind: setback, isTolerated: (size: number) => size === 0, isPresent: true }
         : damage;
       const trial = yield* searcher.run(extend(held), each);
       if (trial === null) return undefined;
@@ -124,7 +124,7 @@ export class StepChooser {
       const identify = ({ kind, move }: FixOffer): string =>
         [
           kind,
-          kind === 'fallback' && findCauseKind(trial.run.result, damage.measure),
+          kind === 'fallback' && findCauseKind(trial.run.result, damage.kind),
           identifyEdits(move),
         ].join();
       const offer = this.offer(searcher, trial, wanted).find(
@@ -148,70 +148,70 @@ export class StepChooser {
       if (verdict !== 'take') continue;
       const needed = yield* this.omitNeedless(held, offer, damage, each);
       const move = yield* this.chooseSize(extend(needed), offer.move, damage, each);
-      return { moves: [...needed.map((one) => one.move), move], need: { measure: damage.measure, each } };
+      return { moves: [...needed.map((one) => one.move), move], need: { kind: damage.kind, each } };
     }
   }
 
   /** Runs the offer, and takes, holds or drops it. `before` has the steps so far and the held offers. */
   private *judge(
-    { kind, move }: FixOffer,
+    offer: FixOffer,
     before: Plan,
     damage: DamageLimit,
     each: FixCase,
   ): Steps<'take' | 'hold' | 'drop'> {
     const { searcher, plan } = this;
-    const { measure } = damage;
+    const { move } = offer;
+    const { kind } = damage;
     const after = [...before, move];
     if (!(yield* searcher.isSafe(after))) return 'drop';
     const [from, to] = [yield* searcher.run(before, each), yield* searcher.run(after, each)];
     if (to === null || to.run === from!.run) return 'drop';
     const { practice } = move[0]!;
-    if (kind === 'standard' && practices[practice!].needsNoGain) return 'take';
+    if (offer.kind === 'standard' && practices[practice!].needsNoGain) return 'take';
     const [had, has] = [
-      (yield* searcher.measure(before, each, measure))!,
-      (yield* searcher.measure(after, each, measure))!,
+      (yield* searcher.measure(before, each, kind))!,
+      (yield* searcher.measure(after, each, kind))!,
     ];
-    const removesCause = findCauseKind(from!.run.result, measure) !== findCauseKind(to.run.result, measure);
-    const start = (yield* searcher.measure(plan, each, measure))!;
+    const removesCause = findCauseKind(from!.run.result, kind) !== findCauseKind(to.run.result, kind);
+    const start = (yield* searcher.measure(plan, each, kind))!;
     const grown = STRANDED.filter(
-      (other) => other !== measure && compareStep(other, start[other], has[other]) > 0,
+      (other) => other !== kind && compareStep(other, start[other], has[other]) > 0,
     );
     const isDefect = move.every((edit) => isEssential(edit) || edit.entersRange === true);
-    const [wereOpen, areOpen] = [from!, to].map(({ run }) => listOpenProblems(run.result, measure).length);
+    const [wereOpen, areOpen] = [from!, to].map(({ run }) => listOpenProblems(run.result, kind).length);
     // Latency also counts as gone once no service has it as a problem, because a backlog can keep its total large.
-    const isGone =
-      damage.isTolerated(has[measure]) || (measure === 'latency' && wereOpen! > 0 && areOpen === 0);
+    const isGone = damage.isTolerated(has[kind]) || (kind === 'late' && wereOpen! > 0 && areOpen === 0);
     const isEnough =
-      kind === 'own'
+      offer.kind === 'own'
         ? (isGone || removesCause || isDefect) && grown.length === 0
         : findIntent(move) === undefined || !grown.includes('stuck');
     const gains = isEnough && (yield* searcher.gains(plan, after, damage, each));
     // An offer that helps but brings a worse damage is held, because the next offer may remove that damage.
-    if (gains && (yield* this.findSetback(after, measure, each)) !== undefined) return 'hold';
+    if (gains && (yield* this.findSetback(after, kind, each)) !== undefined) return 'hold';
     if (
       gains &&
-      (yield* this.findSetback(after, measure, searcher.own)) === undefined &&
-      (kind !== 'own' || (yield* this.outlasts(after, move, damage))) &&
-      !(yield* searcher.isVetoed(plan, after, measure, each))
+      (yield* this.findSetback(after, kind, searcher.own)) === undefined &&
+      (offer.kind !== 'own' || (yield* this.outlasts(after, move, damage))) &&
+      !(yield* searcher.isVetoed(plan, after, kind, each))
     )
       return 'take';
     // A correction that gains nothing alone is held, because a second mistake can cause the same damage.
-    const uncovers = move.every(isCorrection) && (removesCause || (kind === 'own' && isDefect));
-    const isWorse = compareStep(measure, had[measure], has[measure]) > 0;
-    return (kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
+    const uncovers = move.every(isCorrection) && (removesCause || (offer.kind === 'own' && isDefect));
+    const isWorse = compareStep(kind, had[kind], has[kind]) > 0;
+    return (offer.kind === 'standard' || uncovers) && !isWorse ? 'hold' : 'drop';
   }
 
-  /** The most serious damage above `measure` that is worse with these moves than with the steps so far. */
-  private *findSetback(moves: Plan, measure: Measure, each: FixCase): Steps<Measure | undefined> {
-    const before = yield* this.searcher.measure(this.plan, each, measure);
-    const after = yield* this.searcher.measure(moves, each, measure);
+  /** The most serious damage above `kind` that is worse with these moves than with the steps so far. */
+  private *findSetback(moves: Plan, kind: SummedKind, each: FixCase): Steps<SummedKind | undefined> {
+    const before = yield* this.searcher.measure(this.plan, each, kind);
+    const after = yield* this.searcher.measure(moves, each, kind);
     if (before === null || after === null) return undefined;
-    return listGraver(measure).find(
+    return listGraver(kind).find(
       (other) =>
         compareStep(other, before[other], after[other]) > 0 &&
         // A short outage is ignored, as the cost of a retry. So is latency in other cases: it varies with the seed.
-        (other !== 'outage' || isSubstantial(other, after[other])) &&
-        (other !== 'latency' || each === this.searcher.own),
+        (other !== 'wait' || isSubstantial('outage', after[other])) &&
+        (other !== 'late' || each === this.searcher.own),
     );
   }
 
@@ -242,7 +242,7 @@ export class StepChooser {
         (offer.kind === 'standard' &&
           !this.hardens &&
           (yield* this.helpsSomeone(extend(fewer), extend(held), each))) ||
-        (yield* this.findSetback(extend(fewer), damage.measure, each)) !== undefined;
+        (yield* this.findSetback(extend(fewer), damage.kind, each)) !== undefined;
       if (!isNeeded) kept = fewer;
     }
     return kept;
@@ -292,20 +292,20 @@ export class StepChooser {
   private *matches(
     mild: Plan,
     bold: Plan,
-    { measure, isTolerated }: DamageLimit,
+    { kind, isTolerated }: DamageLimit,
     each: FixCase,
   ): Steps<boolean> {
     for (const one of new Set([each, ...this.searcher.longer])) {
-      const best = yield* this.searcher.measure(bold, one, measure);
+      const best = yield* this.searcher.measure(bold, one, kind);
       if (best === null) continue;
-      const sizes = yield* this.searcher.measure(mild, one, measure);
+      const sizes = yield* this.searcher.measure(mild, one, kind);
       if (sizes === null) return false;
-      const exceeds = (other: Measure): boolean => compareStep(other, best[other], sizes[other]) > 0;
+      const exceeds = (other: SummedKind): boolean => compareStep(other, best[other], sizes[other]) > 0;
       // The milder value fails if it needs redeliveries to save messages that the bolder one saves at once.
       const repeatsWork =
-        one === each && failureMeasures.includes(measure) && best.redelivered === 0 && sizes.redelivered > 0;
-      const fallsShort = !isTolerated(sizes[measure]) && (isTolerated(best[measure]) || exceeds(measure));
-      if (fallsShort || repeatsWork || STRANDED.some((other) => other !== measure && exceeds(other)))
+        one === each && failureKinds.includes(kind) && best.redelivered === 0 && sizes.redelivered > 0;
+      const fallsShort = !isTolerated(sizes[kind]) && (isTolerated(best[kind]) || exceeds(kind));
+      if (fallsShort || repeatsWork || STRANDED.some((other) => other !== kind && exceeds(other)))
         return false;
     }
     return true;

@@ -3,7 +3,7 @@
  * other faults. `choose-steps.ts` finds each step.
  */
 import { practices, standardPractices } from '../../catalog/rules/practices.ts';
-import { type Measure, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { type SummedKind, failureKinds } from '../../analysis/result/problem-order.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Edits } from '../edits/edit.ts';
@@ -68,7 +68,7 @@ export function* findRunCure(trials: Trials, gate: SafetyGate, request: CureRequ
 
   // Choices are not offered against waits, because a shorter wait does not justify changing the application.
   const choosing = new StepChooser(searcher, { base: listMoves(steps), offer: listChoices });
-  yield* choosing.cure(limits.filter(({ measure }) => measure !== 'outage' && measure !== 'latency'));
+  yield* choosing.cure(limits.filter(({ kind }) => kind !== 'wait' && kind !== 'late'));
   if (fullSize)
     yield* choosing.cure(yield* selectForFullSize(searcher, choosing.plan, limits, fullSize), fullSize.each);
 
@@ -94,9 +94,9 @@ function* selectForFullSize(
   limits: readonly DamageLimit[],
   fullSize: FullSize,
 ): Steps<readonly DamageLimit[]> {
-  const skipped = new Set<Measure>(['split', 'outage', 'latency']);
-  for (const limit of limits) if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.measure);
-  return fullSize.limits.filter(({ measure }) => !skipped.has(measure));
+  const skipped = new Set<SummedKind>(['partitioned', 'wait', 'late']);
+  for (const limit of limits) if (yield* searcher.isLeft(plan, limit)) skipped.add(limit.kind);
+  return fullSize.limits.filter(({ kind }) => !skipped.has(kind));
 }
 
 /** Drops steps, the last one first, until the user's run is no worse with them than with `base` alone. */
@@ -110,7 +110,7 @@ function* omitHarmful(
   function* harms(some: readonly CureStep[]): Steps<boolean> {
     const after = yield* searcher.measure([...base, ...listMoves(some)], searcher.own, 'lost');
     if (after === null) return true;
-    return base.length === 0 ? isWorseRun(before, after, failureMeasures) : spoilsFix(written, before, after);
+    return base.length === 0 ? isWorseRun(before, after, failureKinds) : spoilsFix(written, before, after);
   }
   if (steps.length === 0 || !(yield* harms(steps))) return steps;
   for (const step of steps.toReversed()) {
@@ -160,7 +160,7 @@ function* harden(
     if (yield* searcher.isSafe([...base, ...listMoves(ofRisks), move])) ofRisks.push({ moves: [move] });
   const chooser = new StepChooser(searcher, { base: [...base, ...listMoves(ofRisks)], hardens: true });
   const goal = limits.flatMap((limit) => {
-    if (limit.measure === 'outage' && limit.isExpected) return limit;
+    if (limit.kind === 'wait' && limit.isExpected) return limit;
     const isTolerated = limit.isExpected ? limit.isTolerated : (size: number) => size === 0;
     return isFailure(limit) ? { ...limit, isTolerated } : [];
   });

@@ -1,9 +1,8 @@
 /** Decides which kinds of damage a fix has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../time.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { type Measure, failureMeasures, measures } from '../../analysis/result/problem-order.ts';
+import { type SummedKind, failureKinds, summedKinds } from '../../analysis/result/problem-order.ts';
 import { hasBacklog } from '../../analysis/result/problems.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import { isUpperLimit } from '../../analysis/checks/expect-columns.ts';
 import { satisfies } from '../../analysis/checks/expect-metrics.ts';
@@ -17,12 +16,13 @@ import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureTotals } from './sizes.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
 
 export interface DamageGoal {
-  readonly measure: Measure;
+  readonly kind: SummedKind;
   readonly isTolerated: (size: number) => boolean;
   /** True if the damage only counts where the run lists it as a problem of some service, whatever its total. */
   readonly needsProblem?: boolean;
@@ -43,18 +43,18 @@ export type CheckedRun = TriedRun & {
  * Any other problem can make messages late or fail an expectation, so these two only get a step if the steps for the
  * others leave them. More capacity would otherwise hide a cause, such as a handler that blocks heartbeats.
  */
-const SYMPTOMS: readonly Measure[] = ['latency', 'expectations'];
+const SYMPTOMS: readonly SummedKind[] = ['late', 'expectations'];
 
-export const goalMeasures: readonly Measure[] = [
-  ...measures.filter((measure) => !SYMPTOMS.includes(measure)),
+export const goalKinds: readonly SummedKind[] = [
+  ...summedKinds.filter((kind) => !SYMPTOMS.includes(kind)),
   ...SYMPTOMS,
 ];
 
 /**
- * The measures that are judged by each service's problems instead of their totals, because any failover costs each
+ * The kinds that are judged by each service's problems instead of their totals, because any failover costs each
  * service a little of them.
  */
-const BY_SERVICE: readonly Measure[] = ['unconfirmed', 'outage', 'refused', 'duplicates'];
+const BY_SERVICE: readonly SummedKind[] = ['unconfirmed', 'wait', 'refused', 'duplicates'];
 
 /** Refused or unconfirmed messages count above this share of the work, however few they are. */
 const LARGE_SHARE = 0.1;
@@ -75,50 +75,49 @@ export function listDamageLimits(
   // A planned retry delay is not lateness. It is not subtracted from a backlog, which makes first attempts late too.
   const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
   const isLate =
-    sizes.latency > 2 * measureDependencyDowntime(scenario) &&
+    sizes.late > 2 * measureDependencyDowntime(scenario) &&
     // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.
-    (listOpenProblems(result, 'latency').length > 0 ||
+    (listOpenProblems(result, 'late').length > 0 ||
       (sizes.lost === 0 && listOutcomes(result).includes('late')));
   const isGreedy = hasFault && listGreedyConsumers(scenario, result).length > 0;
-  return goalMeasures.flatMap((measure): DamageLimit | [] => {
-    const hasFailed =
-      measure === 'expectations' || failed.some((column) => column === toScorecardColumn(measure));
-    const size = sizes[measure];
-    const expected = findExpectedLimit(scenario, measure);
+  return goalKinds.flatMap((kind): DamageLimit | [] => {
+    const hasFailed = kind === 'expectations' || failed.some((column) => column === findProblemColumn(kind));
+    const size = sizes[kind];
+    const expected = findExpectedLimit(scenario, kind);
     if (expected !== undefined)
-      return { measure, isTolerated: expected, isPresent: !expected(size), isExpected: true };
+      return { kind, isTolerated: expected, isPresent: !expected(size), isExpected: true };
     const isLargeShare =
-      (measure === 'refused' || measure === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
+      (kind === 'refused' || kind === 'unconfirmed') && size > LARGE_SHARE * result.work.total;
     // Even a small count is damage if it fails a check, is a large share or a drop, or has no fault.
-    const countsAny = hasFailed || !hasFault || isLargeShare || (measure === 'dropped' && size > 0);
+    const countsAny = hasFailed || !hasFault || isLargeShare || (kind === 'dropped' && size > 0);
     const isDamage = (each: number): boolean =>
-      isSubstantialSize(measure, measure === 'latency' ? each - plannedS : each, countsAny);
+      isSubstantialSize(kind, kind === 'late' ? each - plannedS : each, countsAny);
     const isUnwanted =
-      (isNarrow && !hasFailed && (size > 0 || !failureMeasures.includes(measure))) ||
-      (measure === 'redelivered' && !isGreedy && (hasFault || sizes.duplicates === 0)) ||
-      (measure === 'unroutable' && !needsFix(result)) ||
-      (measure === 'latency' && (isLargeAndGreen || !isLate));
+      (isNarrow && !hasFailed && (size > 0 || !failureKinds.includes(kind))) ||
+      (kind === 'redelivered' && !isGreedy && (hasFault || sizes.duplicates === 0)) ||
+      (kind === 'unroutable' && !needsFix(result)) ||
+      (kind === 'late' && (isLargeAndGreen || !isLate));
     if (isUnwanted) return [];
-    if (measure === 'redelivered' && isGreedy)
-      return { measure, isPresent: true, isTolerated: (each) => each < MANY_REDELIVERIES };
-    const needsProblem = BY_SERVICE.includes(measure) && !countsAny;
+    if (kind === 'redelivered' && isGreedy)
+      return { kind, isPresent: true, isTolerated: (each) => each < MANY_REDELIVERIES };
+    const needsProblem = BY_SERVICE.includes(kind) && !countsAny;
     // Messages that may be gone count by their total, even if each service has only one.
-    const countsTotal = !needsProblem || failureMeasures.includes(measure);
-    const isPresent = isDamage(size) && (countsTotal || listOpenProblems(result, measure).length > 0);
-    if (measure === 'outage' && (!isPresent || !isQuick(size)))
+    const countsTotal = !needsProblem || failureKinds.includes(kind);
+    const isPresent = isDamage(size) && (countsTotal || listOpenProblems(result, kind).length > 0);
+    if (kind === 'wait' && (!isPresent || !isQuick(size)))
       return {
-        measure,
+        kind,
         isPresent,
         needsProblem,
         isExpected: hasFailed,
         isTolerated: (each) => isQuick(each) || isDetected(each, size),
       };
     return {
-      measure,
+      kind,
       isPresent,
-      needsProblem: needsProblem && !(isPresent && failureMeasures.includes(measure)),
+      needsProblem: needsProblem && !(isPresent && failureKinds.includes(kind)),
       isExpected: hasFailed,
-      isTolerated: isPresent && failureMeasures.includes(measure) ? isNone : (each) => !isDamage(each),
+      isTolerated: isPresent && failureKinds.includes(kind) ? isNone : (each) => !isDamage(each),
     };
   });
 }
@@ -143,29 +142,29 @@ function isDetected(seconds: number, writtenSeconds: number): boolean {
   return seconds <= Math.min(DETECTED_OUTAGE_S, writtenSeconds / 2);
 }
 
-function isSubstantialSize(measure: Measure, size: number, countsAny: boolean): boolean {
-  if (measure === 'outage' || measure === 'latency') return isSubstantial('outage', size);
-  if (measure === 'redelivered') return isSubstantial(measure, size);
-  const column = toScorecardColumn(measure);
+function isSubstantialSize(kind: SummedKind, size: number, countsAny: boolean): boolean {
+  if (kind === 'wait' || kind === 'late') return isSubstantial('outage', size);
+  if (kind === 'redelivered') return isSubstantial(kind, size);
+  const column = findProblemColumn(kind);
   return column === undefined ? size > 0 : isSubstantial(column, size, countsAny);
 }
 
-/** Returns a test for the upper limit that `expect` puts on the measure. Undefined if it has none. */
-function findExpectedLimit({ expect }: Scenario, measure: Measure): DamageLimit['isTolerated'] | undefined {
-  if (expect?.openColumns?.some((column) => column === toScorecardColumn(measure))) return () => true;
-  if (measure === 'latency') {
+/** Returns a test for the upper limit that `expect` puts on the total. Undefined if it has none. */
+function findExpectedLimit({ expect }: Scenario, kind: SummedKind): DamageLimit['isTolerated'] | undefined {
+  if (expect?.openColumns?.some((column) => column === findProblemColumn(kind))) return () => true;
+  if (kind === 'late') {
     const bounds =
       expect?.availability.find((each) => each.figure === 'end_to_end_latency_max')?.bounds ?? [];
     const holds = (size: number): boolean => bounds.every((bound) => satisfies(size, bound));
     return bounds.length > 0 && holds(0) ? holds : undefined;
   }
-  const limit = expect?.scorecard?.find(({ column }) => column === measure);
+  const limit = expect?.scorecard?.find(({ column }) => column === findProblemColumn(kind));
   if (limit === undefined || limit.column === 'ends' || !isUpperLimit(limit)) return undefined;
   return (size) => limit.bounds.every((bound) => satisfies(size, bound));
 }
 
-export function isFailure({ measure }: DamageGoal): boolean {
-  return failureMeasures.includes(measure);
+export function isFailure({ kind }: DamageGoal): boolean {
+  return failureKinds.includes(kind);
 }
 
 /**
@@ -175,15 +174,15 @@ export function isFailure({ measure }: DamageGoal): boolean {
 export function selectForOtherRuns(limits: readonly DamageLimit[]): readonly DamageLimit[] {
   const present = limits.filter(({ isPresent }) => isPresent);
   return limits.flatMap((limit) => {
-    const { measure, isPresent, isExpected, isTolerated } = limit;
+    const { kind, isPresent, isExpected, isTolerated } = limit;
     if (isFailure(limit)) return limit;
-    const isMinor = measure === 'duplicates' && !isExpected && present.some(isFailure);
-    if (!isPresent || isMinor || measure === 'expectations' || measure === 'redelivered') return [];
+    const isMinor = kind === 'duplicates' && !isExpected && present.some(isFailure);
+    if (!isPresent || isMinor || kind === 'expectations' || kind === 'redelivered') return [];
     if (isExpected) return limit;
-    // In another run these measures only count where a service has them as a problem. A few messages can be a large
+    // In another run these kinds only count where a service has them as a problem. A few messages can be a large
     // share of the user's run and negligible there, and a step could show no gain for a few late ones.
-    const isByService = BY_SERVICE.includes(measure) || measure === 'latency';
-    if (measure !== 'outage') return isByService ? { ...limit, needsProblem: true } : limit;
+    const isByService = BY_SERVICE.includes(kind) || kind === 'late';
+    if (kind !== 'wait') return isByService ? { ...limit, needsProblem: true } : limit;
     return { ...limit, isTolerated: (size: number) => isTolerated(size) || size <= DETECTED_OUTAGE_S };
   });
 }

@@ -5,8 +5,7 @@
 import { practices, type StandardPractice, standardPractices } from '../../catalog/rules/practices.ts';
 import { endsInSetting, isDeadline } from '../../catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { type Measure, measures, failureMeasures } from '../../analysis/result/problem-order.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import { type SummedKind, failureKinds, findSummedKind } from '../../analysis/result/problem-order.ts';
 import { divideWaitCauses } from '../../analysis/result/wait-cause.ts';
 import { listCauses, selectColumn } from '../../analysis/problems/problem.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
@@ -58,17 +57,17 @@ const PRACTICES_MAX = 3;
 const CHOICES_MAX = 4;
 
 /** The damages that a consumer which receives nothing can cause. */
-const IDLE_CONSUMER: readonly Measure[] = ['stuck', 'not_recovered', 'outage', 'latency', 'expectations'];
+const IDLE_CONSUMER: readonly SummedKind[] = ['stuck', 'not_recovered', 'wait', 'late', 'expectations'];
 
 /** `trial` is the run that has the damage, with the steps so far. */
 export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
   // What a fault redelivers only depends on the prefetch.
-  if (limit.measure === 'redelivered' && listFaults(trial.scenario).length > 0) {
+  if (limit.kind === 'redelivered' && listFaults(trial.scenario).length > 0) {
     const move = limitPrefetch(trial.scenario, listGreedyConsumers(trial.scenario, trial.run.result));
     return move.length === 0 ? [] : [{ kind: 'fallback', move }];
   }
-  const damage = { ...limit, measure: findBrokenMeasure(limit.measure, trial.run) };
-  const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.measure);
+  const damage = { ...limit, kind: findBrokenKind(limit.kind, trial.run) };
+  const { scenario, called, admit } = listCalledMoves(searcher, trial, damage.kind);
   const changes = called.filter((move) => findIntent(move) === undefined);
   const own = sortOwn(
     limitAlternatives(admit(changes.filter((move) => !isStandard(searcher, move)))),
@@ -80,7 +79,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
     trial,
     readSigns(focusOnLimit(trial, limit), damage),
     changes,
-  ).filter((move) => damage.measure !== 'duplicates' || !mayRepeat(move));
+  ).filter((move) => damage.kind !== 'duplicates' || !mayRepeat(move));
   // Later releases free disk space sooner, while a larger disk may only fill later.
   const fillsDisk = listShortages(trial.run.result).includes('disk');
   const isRedesign = (move: Edits): boolean =>
@@ -93,7 +92,7 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   // Faster consumers do not shorten a wait for a queue that is down. Against failed messages, they may be the smaller
   // fix.
   const waitsForQueue =
-    !failureMeasures.includes(damage.measure) && missing.some((each) => each.keepsQueueAvailable);
+    !failureKinds.includes(damage.kind) && missing.some((each) => each.keepsQueueAvailable);
   const isFallback = (edit: Edit): boolean =>
     edit.isStopgap === true ||
     getPractice(edit).isFallback === true ||
@@ -102,27 +101,27 @@ export function listOffers(searcher: FixSearcher, trial: Trial, limit: DamageLim
   const comesLast = (move: Edits): boolean =>
     isRedesign(move) || move.some((edit) => onlyContains(edit) || isFallback(edit));
   // An upgrade or a new cluster is only advised against loss or a broken cluster. A wait does not justify that work.
-  const allowsRedesign = failureMeasures.includes(damage.measure) && damage.measure !== 'split';
+  const allowsRedesign = failureKinds.includes(damage.kind) && damage.kind !== 'partitioned';
   // A second instance is only advised against a wait in the user's run. Some fault elsewhere hits every consumer.
   const isCalledFor = ([edit]: Edits): boolean =>
-    !getPractice(edit!).addsStandby || (damage.measure === 'outage' && trial.variation.length === 0);
+    !getPractice(edit!).addsStandby || (damage.kind === 'wait' && trial.variation.length === 0);
   const fallbacks = [
     ...own.filter((move) => !isRedesign(move) && !move[0]!.isStopgap && isCalledFor(move)),
-    ...(damage.measure === 'lost'
+    ...(damage.kind === 'lost'
       ? admit(changes.filter(([edit]) => getPractice(edit!).isFallbackAgainstLoss))
       : []),
     ...(allowsRedesign
       ? [...standard, ...own, ...listLaterFeatures(searcher.trials)].filter(isRedesign)
       : []),
     ...(trial.edits.length === 0 ? own.filter(([edit]) => edit!.isStopgap) : []),
-    ...(limit.isExpected && IDLE_CONSUMER.includes(damage.measure)
+    ...(limit.isExpected && IDLE_CONSUMER.includes(damage.kind)
       ? [listConsumerWatchdogs(scenario, trial, damage)]
       : []),
   ];
   const offer = (kind: FixOffer['kind'], moves: Plan): readonly FixOffer[] =>
     moves.filter(({ length }) => length > 0).map((move) => ({ kind, move }));
   // If clients only wait for planned downtime, nothing but a rolling deployment is offered.
-  if (damage.measure === 'outage' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
+  if (damage.kind === 'wait' && !limit.isExpected && hasOnlyPlannedWaits(trial.run.result))
     return offer(
       'own',
       own.filter(([edit]) => getPractice(edit!).shortensPlannedWaits),
@@ -144,7 +143,7 @@ function needsCluster(edit: Edit): boolean {
 
 /** Other values of a delay, a TTL, routing or a limit. They are the user's to choose, so no patch has them. */
 export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLimit): readonly FixOffer[] {
-  const { called, admit } = listCalledMoves(searcher, trial, findBrokenMeasure(limit.measure, trial.run));
+  const { called, admit } = listCalledMoves(searcher, trial, findBrokenKind(limit.kind, trial.run));
   const choices = admit(called.filter((move) => findIntent(move) !== undefined));
   const moves = [...groupBy(choices, ([edit]) => edit!.key || edit).values()].flatMap((alike) =>
     alike.slice(0, CHOICES_MAX),
@@ -153,26 +152,27 @@ export function listChoices(searcher: FixSearcher, trial: Trial, limit: DamageLi
 }
 
 /** For a failed expectation of a workload, returns the damage that made it fail, so that offers address that. */
-function findBrokenMeasure(measure: Measure, { problems }: TriedRun): Measure {
-  if (measure !== 'expectations') return measure;
+function findBrokenKind(kind: SummedKind, { problems }: TriedRun): SummedKind {
+  if (kind !== 'expectations') return kind;
   const broken = problems.find(({ evidence }) => evidence.failsWorkload);
   const column = broken && findProblemColumn(broken.kind);
-  return measures.find((each) => each === column) ?? measure;
+  return broken === undefined || column === undefined || column === 'ends'
+    ? kind
+    : findSummedKind(broken.kind)!;
 }
 
 /** The practices that the recorded causes call for, and the corrections of the settings that they cite. */
-function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, measure: Measure) {
+function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, kind: SummedKind) {
   const scenario = trials.apply(listChanges(taken)) ?? trials.scenario;
-  const own = listCandidates(scenario, focusOnDamage(run, measure));
+  const own = listCandidates(scenario, focusOnDamage(run, kind));
   // Failed messages also get the candidates of all other damages, such as the outage that let them expire.
   const others =
-    failureMeasures.includes(measure) && measure !== 'split'
+    failureKinds.includes(kind) && kind !== 'partitioned'
       ? Object.values({ ...listCandidates(scenario, run) }).flat()
       : [];
   // Lateness gets its steps last, but a mistake that its chain cites may have caused this damage too.
   const ofLateness =
-    measure !== 'latency' &&
-    run.result.answer.problems?.some(({ kind, in_chain: inChain }) => kind === 'late' && inChain)
+    kind !== 'late' && run.result.answer.problems?.some((each) => each.kind === 'late' && each.in_chain)
       ? listCandidates(scenario, run).cited.filter(([edit]) => isCorrection(edit!) && !edit!.isScaled)
       : [];
   const all = [
@@ -189,7 +189,7 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
   const hasChoice = called.some(
     (move) => findIntent(move) !== undefined && !endsInSetting(move[0]!.target, 'delivery-limit'),
   );
-  const context = { scenario, asWritten: trials.scenario, taken, run, measure, hasChoice };
+  const context = { scenario, asWritten: trials.scenario, taken, run, kind, hasChoice };
   const admit = (moves: Plan): Plan =>
     moves.map((move) => admitMove(move, context)).filter(({ length }) => length > 0);
   return { scenario, called, admit };
@@ -207,22 +207,22 @@ export function isAdvisable(edit: Edit): boolean {
 }
 
 /** For failed expectations, keeps only the problems that broke a workload's limit, if there are any. */
-function focusOnLimit(trial: Trial, { measure }: DamageLimit): Trial {
+function focusOnLimit(trial: Trial, { kind }: DamageLimit): Trial {
   const problems = trial.run.problems.filter(({ evidence }) => evidence.failsWorkload);
-  return measure === 'expectations' && problems.length > 0
+  return kind === 'expectations' && problems.length > 0
     ? { ...trial, run: { ...trial.run, problems } }
     : trial;
 }
 
 /** The run with only the causes of this damage. */
-function focusOnDamage(run: TriedRun, measure: Measure): TriedRun {
-  const column = toScorecardColumn(measure);
+function focusOnDamage(run: TriedRun, kind: SummedKind): TriedRun {
+  const column = findProblemColumn(kind);
   if (column === undefined) return run;
   const { result } = run;
   const { chain: _chain, lead: _lead, ...unexplained } = result.answer;
   const problems = selectColumn(run.problems, column);
   const main = findMainCause(result.answer, column);
-  const own = (result.answer.problems ?? []).filter(({ kind }) => findProblemColumn(kind) === column);
+  const own = (result.answer.problems ?? []).filter((each) => findProblemColumn(each.kind) === column);
   const answer = {
     ...(result.answer.lead?.column === column ? result.answer : { ...unexplained, hazard: '' }),
     // A wait that the chain explains has no cause of its own.
@@ -344,7 +344,7 @@ function onlyRecovers(edit: Edit): boolean {
 /** Offers watchdogs for the hit consumers. Only `expect` justifies them, since they also reconnect when idle. */
 function listConsumerWatchdogs(scenario: Scenario, { run }: Trial, damage: DamageLimit): Edits {
   const goal =
-    damage.measure === 'expectations' ? ({ measure: 'outage', isTolerated: () => false } as const) : damage;
+    damage.kind === 'expectations' ? ({ kind: 'wait', isTolerated: () => false } as const) : damage;
   const hit = listHitServices(run.result, goal).flatMap(({ workloads }) => workloads);
   return listSites(scenario, [])
     .filter(({ context, entryName }) => context.key === 'watchdog' && hit.includes(entryName))

@@ -1,6 +1,6 @@
 /** Reads from the service graph at which service some damage began, and how large it is there. */
 import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { type OwnDamage, type ServiceNode, sumDamage } from '../../analysis/result/services.ts';
 import { getColumn } from '../../analysis/scorecard/scorecard.ts';
@@ -10,9 +10,9 @@ import { measureOwnLateness, measureWait } from './sizes.ts';
 /** The services at which more of a damage began than is tolerated, the worst first. */
 export function listHitServices(
   result: RunResult,
-  { measure, isTolerated }: DamageGoal,
+  { kind, isTolerated }: DamageGoal,
 ): readonly ServiceNode[] {
-  const size = (node: ServiceNode): number => measureNode(result, node, measure);
+  const size = (node: ServiceNode): number => measureNode(result, node, kind);
   return (result.services?.nodes ?? [])
     .filter((node) => size(node) > 0 && !isTolerated(size(node)))
     .toSorted((a, b) => size(b) - size(a));
@@ -21,25 +21,24 @@ export function listHitServices(
 /** The sum over those services. Unlike the longest wait of a run, it shrinks with each wait that ends. */
 export function sumOverServices(result: RunResult, damage: DamageGoal): number {
   return listHitServices(result, damage).reduce(
-    (sum, node) => sum + measureNode(result, node, damage.measure),
+    (sum, node) => sum + measureNode(result, node, damage.kind),
     0,
   );
 }
 
-function measureNode(result: RunResult, node: ServiceNode, measure: Measure): number {
-  if (measure === 'outage') return measureWait(node.wait);
-  if (measure === 'latency') return measureOwnLateness(node, result.services!.nodes);
-  if (measure !== 'not_recovered') return sumDamage(listOwnDamage(node, measure));
+function measureNode(result: RunResult, node: ServiceNode, kind: SummedKind): number {
+  if (kind === 'wait') return measureWait(node.wait);
+  if (kind === 'late') return measureOwnLateness(node, result.services!.nodes);
+  if (kind !== 'not_recovered') return sumDamage(listOwnDamage(node, kind));
   return Object.entries(result.clients ?? {}).filter(
     ([client, ending]) => ending === 'not_recovered' && hasClient(node, client),
   ).length;
 }
 
 /** Lists the damage that began at a service, without messages whose consumer the scenario itself stops. */
-function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, measure: Measure): readonly OwnDamage[] {
+function listOwnDamage({ own }: Pick<ServiceNode, 'own'>, kind: SummedKind): readonly OwnDamage[] {
   return own.filter(
-    ({ outcome, reason }) =>
-      isJobOutcome(outcome) && getColumn(outcome) === measure && reason !== 'unattended',
+    ({ outcome, reason }) => isJobOutcome(outcome) && getColumn(outcome) === kind && reason !== 'unattended',
   );
 }
 

@@ -4,7 +4,7 @@
  */
 import { SECOND_US } from '../../time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
-import { type Measure, failureMeasures } from '../../analysis/result/problem-order.ts';
+import { type SummedKind, failureKinds } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
@@ -55,14 +55,14 @@ const FAST_FORWARD_MESSAGES = 50_000;
 /** At a lower rate, it is used for a run of at least this length, most of which is steady. */
 const FAST_FORWARD_SECONDS = 600;
 
-/** `measures` are the damages of the run, the most serious first. Null if it is small, or cannot be reduced. */
+/** `kinds` are the problems of the run, the most serious first. Null if it is small, or cannot be reduced. */
 export function* reduceScenario(
   scenario: Scenario,
   run: TriedRun,
-  measures: readonly Measure[],
+  kinds: readonly SummedKind[],
   tools: ReductionTools,
 ): Pausing<ScenarioReduction | null> {
-  if (!isLargeRun(run) || measures.length === 0) return null;
+  if (!isLargeRun(run) || kinds.length === 0) return null;
   let partial: ScenarioReduction | null = null;
   for (const [nth, form] of listForms(scenario, run, tools).entries()) {
     const { limits } = form.scenario;
@@ -78,10 +78,9 @@ export function* reduceScenario(
       const command: ScenarioRunner['command'] = (reading, own = seed) =>
         form.changes === null ? '' : form.runner.command(reading, own);
       const reduction = { ...form, run: small, runner: { ...form.runner, command } };
-      const shows = (some: readonly Measure[]) => showsSameDamage(run.result, small.result, some);
-      if (run.events > SEARCHABLE_EVENTS_MAX && measures.some((measure) => shows([measure])))
-        partial ??= reduction;
-      if (shows(measures)) {
+      const shows = (some: readonly SummedKind[]) => showsSameDamage(run.result, small.result, some);
+      if (run.events > SEARCHABLE_EVENTS_MAX && kinds.some((kind) => shows([kind]))) partial ??= reduction;
+      if (shows(kinds)) {
         if (!needsRecovery(run.result) || endsAlike(run.result, small.result)) return reduction;
         found ??= reduction;
       }
@@ -149,13 +148,13 @@ function describeRate(scenario: Scenario): string {
 }
 
 /** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
-function showsSameDamage(whole: RunResult, small: RunResult, measures: readonly Measure[]): boolean {
+function showsSameDamage(whole: RunResult, small: RunResult, kinds: readonly SummedKind[]): boolean {
   const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   const share = small.work.total / Math.max(1, whole.work.total);
-  return measures.every((measure, nth) => {
-    const isInFlight = isCount(measure) && all[measure] * share < 1;
-    if (nth > 0 && (isInFlight || !failureMeasures.includes(measure))) return true;
-    return part[measure] > 0 && findCauseKind(whole, measure) === findCauseKind(small, measure);
+  return kinds.every((kind, nth) => {
+    const isInFlight = isCount(kind) && all[kind] * share < 1;
+    if (nth > 0 && (isInFlight || !failureKinds.includes(kind))) return true;
+    return part[kind] > 0 && findCauseKind(whole, kind) === findCauseKind(small, kind);
   });
 }
 
@@ -167,20 +166,20 @@ export function scaleLimits(
 ): readonly DamageLimit[] {
   const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   return limits
-    .filter(({ measure }) => measure !== 'expectations')
+    .filter(({ kind }) => kind !== 'expectations')
     .map((limit) => {
-      const { measure, isPresent, isTolerated } = limit;
-      if (!isPresent || !isCount(measure) || part[measure] === 0) return limit;
+      const { kind, isPresent, isTolerated } = limit;
+      if (!isPresent || !isCount(kind) || part[kind] === 0) return limit;
       return {
         ...limit,
         needsProblem: false,
-        isTolerated: (size) => isTolerated((size * all[measure]) / part[measure]),
+        isTolerated: (size) => isTolerated((size * all[kind]) / part[kind]),
       };
     });
 }
 
-function isCount(measure: Measure): boolean {
-  return countColumns.some((column) => column === measure);
+function isCount(kind: SummedKind): boolean {
+  return countColumns.some((column) => column === kind);
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */

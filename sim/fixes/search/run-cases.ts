@@ -112,7 +112,7 @@ function fails({ result: { scorecard } }: Trial['run']): boolean {
 function* showsDamageWhenLight(trials: Trials, limits: readonly DamageLimit[]): Steps<boolean> {
   const { scenario, baseline } = trials;
   if (isSmallRun(baseline.run) || needsLoad(scenario, baseline.run)) return false;
-  if (limits.find(({ isPresent }) => isPresent)?.measure !== 'duplicates') return true;
+  if (limits.find(({ isPresent }) => isPresent)?.kind !== 'duplicates') return true;
   const light = yield* trials.test([], trials.lighten(trials.own));
   return (light?.run.result.scorecard.duplicates ?? 0) > 0;
 }

@@ -3,7 +3,7 @@
  * `choose-steps.ts`.
  */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { ProblemComparison } from '../../analysis/result/problems.ts';
 import type { RunTotals } from '../../analysis/result/totals.ts';
 import { compareProblems } from '../../analysis/scorecard/compare-problems.ts';
@@ -74,26 +74,26 @@ export class FixSearcher {
     return trial;
   }
 
-  /** Measures the damages of a run. After a lost race, a split is ignored unless it is `measure`, but losses count. */
-  *measure(plan: Plan, each: FixCase, measure: Measure): Steps<Required<RunTotals> | null> {
+  /** Measures the damages of a run. After a lost race, a split is ignored unless it is `kind`, but losses count. */
+  *measure(plan: Plan, each: FixCase, kind: SummedKind): Steps<Required<RunTotals> | null> {
     const trial = yield* this.run(plan, each);
     if (trial === null) return null;
     if (each.judge !== undefined) return each.judge(trial);
     const sizes = measureTotals(trial.run.result, (each.baseline ?? this.trials.baseline).run.result);
-    const isLuck = measure !== 'split' && hasLostRace(trial.run);
-    if (each === this.own) return isLuck ? { ...sizes, split: 0 } : sizes;
+    const isLuck = kind !== 'partitioned' && hasLostRace(trial.run);
+    if (each === this.own) return isLuck ? { ...sizes, partitioned: 0 } : sizes;
     if (isLuck) return { ...NO_PROBLEMS, lost: trial.run.result.scorecard.lost };
     if (trial.variation.length === 0) return sizes;
     // A growing backlog is ignored in variations, or a fix would be blamed for letting more traffic in.
-    const backlog = measure === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
+    const backlog = kind === 'stuck' ? 0 : countJobs(trial.run.result, 'growing');
     // Variations also ignore expectations, because those were written for the original fault.
     return { ...sizes, stuck: Math.max(0, sizes.stuck - backlog), expectations: 0 };
   }
 
-  *isLeft(plan: Plan, { measure, isTolerated, needsProblem }: DamageGoal, each = this.own): Steps<boolean> {
-    const sizes = yield* this.measure(plan, each, measure);
-    if (sizes === null || isTolerated(sizes[measure])) return false;
-    return !needsProblem || listOpenProblems((yield* this.run(plan, each))!.run.result, measure).length > 0;
+  *isLeft(plan: Plan, { kind, isTolerated, needsProblem }: DamageGoal, each = this.own): Steps<boolean> {
+    const sizes = yield* this.measure(plan, each, kind);
+    if (sizes === null || isTolerated(sizes[kind])) return false;
+    return !needsProblem || listOpenProblems((yield* this.run(plan, each))!.run.result, kind).length > 0;
   }
 
   /** What `to` gains and costs for each service. After a lost race, only losses and the ending itself count. */
@@ -111,16 +111,15 @@ export class FixSearcher {
 
   /** True if `to` has clearly less of the damage than `from`, in all or at the services where it began. */
   *gains(from: Plan, to: Plan, damage: DamageGoal, each: FixCase): Steps<boolean> {
-    const { measure, isTolerated } = damage;
-    const before = (yield* this.measure(from, each, measure))?.[measure];
-    const after = (yield* this.measure(to, each, measure))?.[measure];
-    if (before === undefined || after === undefined || compareStep(measure, before, after) > 0) return false;
-    if (isSmaller(measure, before, after) && (isTolerated(after) || isRelief(measure, before, after)))
-      return true;
-    if (measure === 'outage') return yield* this.shortensWait(from, to, damage, each);
+    const { kind, isTolerated } = damage;
+    const before = (yield* this.measure(from, each, kind))?.[kind];
+    const after = (yield* this.measure(to, each, kind))?.[kind];
+    if (before === undefined || after === undefined || compareStep(kind, before, after) > 0) return false;
+    if (isSmaller(kind, before, after) && (isTolerated(after) || isRelief(kind, before, after))) return true;
+    if (kind === 'wait') return yield* this.shortensWait(from, to, damage, each);
     const had = sumOverServices((yield* this.run(from, each))!.run.result, damage);
     const has = sumOverServices((yield* this.run(to, each))!.run.result, damage);
-    return isSmaller(measure, had, has) && isRelief(measure, had, has);
+    return isSmaller(kind, had, has) && isRelief(kind, had, has);
   }
 
   /** True if the wait of some service is clearly shorter, however long others wait, and none is clearly longer. */
@@ -128,7 +127,7 @@ export class FixSearcher {
     const { gains = [], costs = [] } = (yield* this.compare(from, to, each)) ?? {};
     const isClear = (longer: number, shorter: number): boolean =>
       !isTolerated(longer) &&
-      (isRelief('outage', longer, shorter) || (isTolerated(shorter) && isSmaller('outage', longer, shorter)));
+      (isRelief('wait', longer, shorter) || (isTolerated(shorter) && isSmaller('wait', longer, shorter)));
     return (
       gains.some(
         ({ kind, before, after }) => kind === 'wait' && isClear(measureSize(before), measureSize(after)),
@@ -140,7 +139,7 @@ export class FixSearcher {
   }
 
   /** True if a veto refuses what `to` gains over `from`. */
-  *isVetoed(from: Plan, to: Plan, measure: Measure, each: FixCase): Steps<boolean> {
+  *isVetoed(from: Plan, to: Plan, kind: SummedKind, each: FixCase): Steps<boolean> {
     const [before, after] = [(yield* this.run(from, each))!, (yield* this.run(to, each))!];
     const tried = {
       before: before.run.result,
@@ -148,7 +147,7 @@ export class FixSearcher {
       scenario: after.scenario,
       scenarioBefore: before.scenario,
       edits: to.slice(from.length).flat(),
-      measure,
+      kind,
     };
     const veto = vetoes.find(({ ofRuns }) => ofRuns?.(tried));
     if (veto !== undefined) this.refused.push({ edits: after.edits, objection: veto.name, isSafe: true });

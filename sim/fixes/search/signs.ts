@@ -4,8 +4,7 @@
  */
 import { wasNeverPublished } from '../../analysis/result/job-outcomes.ts';
 import type { DamageSign } from '../../catalog/rules/practice-row.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
@@ -20,12 +19,12 @@ import { findCauseKind } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** The damages of a client that cannot work. */
-const WAIT_CAUSES: readonly Measure[] = [
+const WAIT_CAUSES: readonly SummedKind[] = [
   'stuck',
-  'down',
+  'cluster_down',
   'not_recovered',
   'unconfirmed',
-  'outage',
+  'wait',
   'refused',
 ];
 
@@ -37,23 +36,23 @@ export function readSigns(
   damage: DamageGoal,
 ): DamageSigns {
   const { result, problems } = run;
-  const { measure } = damage;
+  const { kind } = damage;
   // `expectations` matches every sign, because a guarantee can fail on any of them.
-  const is = (...measures: readonly Measure[]): boolean => [...measures, 'expectations'].includes(measure);
+  const is = (...kinds: readonly SummedKind[]): boolean => [...kinds, 'expectations'].includes(kind);
   const groups = problems
     .filter(
-      ({ kind }) => measure === 'expectations' || findProblemColumn(kind) === toScorecardColumn(measure),
+      (problem) => kind === 'expectations' || findProblemColumn(problem.kind) === findProblemColumn(kind),
     )
     .flatMap(({ evidence }) => evidence.groups);
   const listPublishers = (test: (group: JobGroup) => boolean): readonly string[] =>
     groups.filter(test).flatMap(({ publishers }) => publishers);
   // A client's scripted downtime is not treated as a failover, because no setup shortens it.
-  const isFailover = isAboutFailover(scenario) && findCauseKind(result, measure) !== 'wait_process_restart';
+  const isFailover = isAboutFailover(scenario) && findCauseKind(result, kind) !== 'wait_process_restart';
   const isSilent = scenario.chaos.some(({ action }) => silencesClients(scenario, action));
   const isWaitCause = (isFailover || isSilent) && is(...WAIT_CAUSES);
   const waiting = listHitServices(result, {
-    measure: 'outage',
-    isTolerated: measure === 'outage' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
+    kind: 'wait',
+    isTolerated: kind === 'wait' ? damage.isTolerated : (size) => !isSubstantial('outage', size),
   }).flatMap(({ workloads }) => workloads);
   const repeating = is('duplicates') ? listRepeating(result, damage) : [];
   return {
@@ -62,12 +61,12 @@ export function readSigns(
       is('lost', ...WAIT_CAUSES) &&
       result.timeline.some(({ event, state }) => event === 'pod_state' && state === 'gone'),
     split_brain:
-      is('lost', 'split') &&
+      is('lost', 'partitioned') &&
       scenario.chaos.some(maySplit) &&
       (result.scorecard.ends.includes('partitioned') || result.at_stake !== undefined),
     queue_failed:
       isFailover &&
-      (is('stuck', 'down', 'not_recovered', 'outage') ||
+      (is('stuck', 'cluster_down', 'not_recovered', 'wait') ||
         (is('lost') && groups.some(({ confirmed }) => confirmed))),
     client_stalled: isWaitCause,
     silent_peer: isWaitCause && isSilent,
@@ -87,10 +86,8 @@ export function readSigns(
 
 /** The services at which duplicates began. If several have a few each, all of them count. */
 function listRepeating(result: Trial['run']['result'], { isTolerated }: DamageGoal) {
-  const many = listHitServices(result, { measure: 'duplicates', isTolerated });
-  return many.length > 0
-    ? many
-    : listHitServices(result, { measure: 'duplicates', isTolerated: () => false });
+  const many = listHitServices(result, { kind: 'duplicates', isTolerated });
+  return many.length > 0 ? many : listHitServices(result, { kind: 'duplicates', isTolerated: () => false });
 }
 
 /** A node that has lost its disk can end apart from its cluster too, but no partition strategy prevents that. */

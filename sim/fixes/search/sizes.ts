@@ -1,14 +1,14 @@
 /** Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out. */
-import { type Measure, measures } from '../../analysis/result/problem-order.ts';
+import { type SummedKind, summedKinds } from '../../analysis/result/problem-order.ts';
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
 import type { Failure, RunResult } from '../../analysis/result/result.ts';
-import { toScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
 import { sumScorecard, type RunTotals } from '../../analysis/result/totals.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { countJobs } from '../measures/run-metrics.ts';
 import { listShortages } from '../trials/affected.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 
 /** Stands for an outage that never ends. Unlike infinity, it can be added up. */
 const ENDLESS_S = 1e9;
@@ -30,15 +30,15 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
     stuck: Math.max(0, stuck - countJobs(result, 'unattended')),
 
     parked: Math.max(0, work.parked_healthy - unread),
-    shortages: listShortages(result).length + Number(crashes),
+    shortage: listShortages(result).length + Number(crashes),
     // A failed expectation counts once for each origin of its damage, because each may need its own change.
     expectations: failures
       .filter(needsOwnSearch)
       .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
-    outage: Math.min(totals.outage, ENDLESS_S),
+    wait: Math.min(totals.wait, ENDLESS_S),
     // The outage is subtracted, so that a message that waits it out does not also count as late.
-    latency: Math.max(0, measureLatency(result) - outage.seconds, measureLateness(result)),
+    late: Math.max(0, measureLatency(result) - outage.seconds, measureLateness(result)),
 
     redelivered: messages.redelivered,
   };
@@ -46,7 +46,7 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
 
 /**
  * False for a gap of the scenario, such as a missing version, which no change of the setup closes. Also false for
- * damage that only fails by default, since its own measure is searched anyway.
+ * damage that only fails by default, since its own total is searched anyway.
  */
 function needsOwnSearch({ gap, by_default: isByDefault, columns }: Failure): boolean {
   return gap === undefined && !(isByDefault && columns !== undefined);
@@ -84,9 +84,9 @@ function measureLateness({ services }: RunResult): number {
 }
 
 /** The kind of the main cause of a damage; undefined if no record shows one. */
-export function findCauseKind({ answer }: RunResult, measure: Measure): string | undefined {
-  const column = toScorecardColumn(measure);
+export function findCauseKind({ answer }: RunResult, kind: SummedKind): string | undefined {
+  const column = findProblemColumn(kind);
   return column && findMainCause(answer, column)?.kind;
 }
 
-export const NO_PROBLEMS = Object.fromEntries(measures.map((measure) => [measure, 0])) as Required<RunTotals>;
+export const NO_PROBLEMS = Object.fromEntries(summedKinds.map((kind) => [kind, 0])) as Required<RunTotals>;

@@ -88,7 +88,7 @@ function* joinCause(
     const trial = yield* searcher.run(listMoves(steps.slice(0, nth + 1)), needy);
     if (endsPartitioned(trial)) return steps.with(nth, { ...step, moves: [...step.moves, move] });
   }
-  return [...steps, { moves: [move], need: { measure: 'split', each: needy } }];
+  return [...steps, { moves: [move], need: { kind: 'partitioned', each: needy } }];
 }
 
 function* ranksAbove(

@@ -1,6 +1,6 @@
 /** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
-import type { Measure } from '../../analysis/result/problem-order.ts';
+import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
@@ -35,7 +35,7 @@ export interface OfferedMove {
   readonly asWritten: Scenario;
   /** The run that has the damage. */
   readonly run: TriedRun;
-  readonly measure: Measure;
+  readonly kind: SummedKind;
   /** True if a value that is the user's to choose is among the candidates. */
   readonly hasChoice: boolean;
 }
@@ -45,7 +45,7 @@ interface TriedMove extends BeforeAndAfter<RunResult> {
   readonly scenario: Scenario;
   /** The scenario without `edits`. */
   readonly scenarioBefore: Scenario;
-  readonly measure: Measure;
+  readonly kind: SummedKind;
 }
 
 interface FixVeto {
@@ -84,14 +84,14 @@ export const vetoes: readonly FixVeto[] = [
   {
     // Deduplication would end a loop of redeliveries by skipping the retry, and leave what interrupts the handler.
     name: 'deduplicates against something other than duplicates',
-    ofOffer: ({ edit, measure }) =>
-      sets(edit, 'dedupe') && !isCorrection(edit) && measure !== 'duplicates' && measure !== 'expectations',
+    ofOffer: ({ edit, kind }) =>
+      sets(edit, 'dedupe') && !isCorrection(edit) && kind !== 'duplicates' && kind !== 'expectations',
   },
   {
     // Once other steps are taken, a backlog mostly just sets up the incident. A first prefetch limit is still allowed.
     name: 'adds capacity only to shorten a backlog',
-    ofOffer: ({ edit, measure, taken, scenario, run }) =>
-      measure === 'latency' &&
+    ofOffer: ({ edit, kind, taken, scenario, run }) =>
+      kind === 'late' &&
       getPractice(edit).addsCapacity === true &&
       !edit.replacesZero &&
       (!edit.isWritten ||
@@ -100,18 +100,18 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'only empties the queue before the fault',
-    ofOffer: ({ edit, measure, scenario }) =>
+    ofOffer: ({ edit, kind, scenario }) =>
       isOfClients(edit) &&
       edit.purpose === 'room' &&
       edit.direction === 'higher' &&
       !edit.replacesZero &&
-      (measure === 'lost' || measure === 'duplicates') &&
+      (kind === 'lost' || kind === 'duplicates') &&
       listFaults(scenario).length > 0,
   },
   {
     name: 'slows a consumer down, only so that a fault redelivers fewer messages',
-    ofOffer: ({ edit, measure, scenario }) =>
-      measure === 'duplicates' &&
+    ofOffer: ({ edit, kind, scenario }) =>
+      kind === 'duplicates' &&
       sets(edit, 'prefetch') &&
       edit.direction === 'lower' &&
       edit.isSound === true &&
@@ -119,14 +119,14 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'adds handlers against the outage of a fault',
-    ofOffer: ({ edit, measure, scenario }) =>
-      measure === 'outage' && sets(edit, 'count', 'concurrency') && listFaults(scenario).length > 0,
+    ofOffer: ({ edit, kind, scenario }) =>
+      kind === 'wait' && sets(edit, 'count', 'concurrency') && listFaults(scenario).length > 0,
   },
   {
     name: 'changes how fast handlers fail while their dependency is down',
-    ofOffer: ({ edit, measure, scenario }) =>
+    ofOffer: ({ edit, kind, scenario }) =>
       (addsHandlers(edit) || (sets(edit, 'prefetch') && !edit.replacesZero)) &&
-      (measure === 'dropped' || measure === 'parked') &&
+      (kind === 'dropped' || kind === 'parked') &&
       losesDependency(scenario, edit.entryName),
   },
   {
@@ -159,42 +159,39 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'reconnects to release the deliveries that a consumer never settles',
-    ofOffer: ({ edit, measure, scenario }) =>
-      measure === 'stuck' &&
+    ofOffer: ({ edit, kind, scenario }) =>
+      kind === 'stuck' &&
       sets(edit, 'watchdog') &&
       scenario.workloads.some((each) => each.name === edit.entryName && 'leavesUnanswered' in each),
   },
   {
     name: 'publishes less, discards messages or acknowledges them early',
-    ofRuns: ({ before, after, measure, edits, scenario, scenarioBefore }) => {
+    ofRuns: ({ before, after, kind, edits, scenario, scenarioBefore }) => {
       // A correction is allowed against loss, because a second mistake may discard the messages that it saves.
       const corrects = edits.every(
         (edit) => isCorrection(edit) && edit.practice !== undefined && edit.purpose === undefined,
       );
-      if (measure === 'lost' && corrects && after.work.total >= before.work.total) return false;
+      if (kind === 'lost' && corrects && after.work.total >= before.work.total) return false;
       const earlyAckersBefore = listAcknowledgingEarly(scenarioBefore);
       const acksEarlier = listAcknowledgingEarly(scenario).some((name) => !earlyAckersBefore.includes(name));
       const evaded = countEvaded(after, before, acksEarlier);
-      return (
-        evaded > 0 && 2 * evaded >= measureTotals(before)[measure] - measureTotals(after, before)[measure]
-      );
+      return evaded > 0 && 2 * evaded >= measureTotals(before)[kind] - measureTotals(after, before)[kind];
     },
   },
   {
     name: 'only turns lost messages into unconfirmed ones',
-    ofRuns: ({ before, after, measure }) => measure === 'lost' && relabelsLoss(before, after),
+    ofRuns: ({ before, after, kind }) => kind === 'lost' && relabelsLoss(before, after),
   },
   {
     name: 'only turns dropped messages into stuck ones',
-    ofRuns: ({ before: { scorecard: before }, after: { scorecard: after }, measure, edits }) =>
-      measure === 'dropped' &&
+    ofRuns: ({ before: { scorecard: before }, after: { scorecard: after }, kind, edits }) =>
+      kind === 'dropped' &&
       after.stuck - before.stuck >= before.dropped - after.dropped &&
       !edits.some((edit) => isCorrection(edit) && edit.cost !== 'high'),
   },
   {
     name: 'only leaves the stuck messages to a consumer that has stopped',
-    ofRuns: ({ before, after, measure }) =>
-      measure === 'stuck' && after.scorecard.stuck >= before.scorecard.stuck,
+    ofRuns: ({ before, after, kind }) => kind === 'stuck' && after.scorecard.stuck >= before.scorecard.stuck,
   },
   {
     name: 'only keeps up because publishing stops',
@@ -218,8 +215,8 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'rebuilds a cluster that fails over quickly',
-    ofOffer: ({ edit, measure, run }) =>
-      measure === 'outage' &&
+    ofOffer: ({ edit, kind, run }) =>
+      kind === 'wait' &&
       edit.cost === 'high' &&
       edit.purpose !== 'room' &&
       run.result.failures.length === 0 &&
@@ -227,9 +224,9 @@ export const vetoes: readonly FixVeto[] = [
   },
   {
     name: 'loses more messages',
-    ofRuns: ({ before, after, measure }) =>
+    ofRuns: ({ before, after, kind }) =>
       // Against refusals, any further loss is vetoed: accepting more messages is not a gain if they are then dropped.
-      measure === 'refused'
+      kind === 'refused'
         ? after.work.gone > before.work.gone
         : compareStep('lost', before.work.gone, after.work.gone) > 0,
   },

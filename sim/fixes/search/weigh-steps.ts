@@ -1,6 +1,6 @@
 /** Weighs what a fix costs each service against what it gains, over the user's run and the other runs. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { listGraver, failureMeasures, findProblemMeasure } from '../../analysis/result/problem-order.ts';
+import { listGraver, failureKinds, findSummedKind } from '../../analysis/result/problem-order.ts';
 import { isDuration, type ProblemChange, rankProblem } from '../../analysis/result/problems.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { type Steps, joinSteps } from '../trials/trials.ts';
@@ -23,7 +23,7 @@ function measureGrowth({ before, after }: ProblemChange): number {
 /** True if a problem has grown by as much as it would have to shrink to justify a step. */
 function isClearCost({ kind, before, after }: ProblemChange): boolean {
   const [from, to] = [measureSize(before), measureSize(after)];
-  return to > from && isRelief(findProblemMeasure(kind) ?? 'refused', to, from);
+  return to > from && isRelief(findSummedKind(kind) ?? 'refused', to, from);
 }
 
 /**
@@ -65,7 +65,7 @@ export function* cureCosts(
   const recurring = costs.filter((cost) => costs.some((other) => other !== cost && other.key === cost.key));
   for (const { kind, each } of recurring) {
     // A bad ending is skipped, because one run cannot judge a race.
-    const limit = limits.find(({ measure }) => measure === findProblemMeasure(kind) && measure !== 'split');
+    const limit = limits.find((one) => one.kind === findSummedKind(kind) && one.kind !== 'partitioned');
     if (limit !== undefined) yield* chooser.cure([limit], each);
   }
 }
@@ -138,11 +138,11 @@ function* findGainingCase(
   cases: readonly FixCase[],
 ): Steps<FixCase | undefined> {
   const [without, whole] = [listMoves(omit(steps, step)), listMoves(steps)];
-  const { measure, each: needy } = step.need!;
-  const limit = limits.find((one) => one.measure === measure);
-  // The step is kept if it is against a partitioned ending, which a race decides, or if its measure shrinks. The
+  const { kind, each: needy } = step.need!;
+  const limit = limits.find((one) => one.kind === kind);
+  // The step is kept if it is against a partitioned ending, which a race decides, or if its total shrinks. The
   // problems compared below do not cover messages at risk or a full node.
-  if (measure === 'split' || limit === undefined || (yield* searcher.gains(without, whole, limit, needy)))
+  if (kind === 'partitioned' || limit === undefined || (yield* searcher.gains(without, whole, limit, needy)))
     return needy;
   for (const each of new Set([needy, ...cases])) {
     const comparison = yield* searcher.compare(without, whole, each);
@@ -160,13 +160,13 @@ function* isTooCostly(
   cost: RunChange,
   limits: readonly DamageLimit[],
 ): Steps<boolean> {
-  const measure = findProblemMeasure(cost.kind);
-  if (step.need === undefined || measure === undefined) return false;
-  const { measure: needed, each: needy } = step.need;
+  const kind = findSummedKind(cost.kind);
+  if (step.need === undefined || kind === undefined) return false;
+  const { kind: needed, each: needy } = step.need;
   // A step is kept without a further run if it is for a more serious damage, or for one of the user's expectations.
-  const isExpected = limits.some((limit) => limit.measure === needed && limit.isExpected);
-  if (isExpected || needed === 'split' || listGraver(measure).includes(needed)) return false;
-  if (needed === measure && failureMeasures.includes(needed)) return false;
+  const isExpected = limits.some((limit) => limit.kind === needed && limit.isExpected);
+  if (isExpected || needed === 'partitioned' || listGraver(kind).includes(needed)) return false;
+  if (needed === kind && failureKinds.includes(needed)) return false;
   // A step against refused messages is not blamed for a longer wait. Nobody waits for a message that was never sent, so
   // saving it adds waiting time.
   if (needed === 'refused' && isDuration(cost.kind)) return false;

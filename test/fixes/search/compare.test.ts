@@ -1,7 +1,7 @@
 // The most serious damage that differs by more than noise decides between two runs.
 import { expect, test } from 'vitest';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
-import type { Measure } from '../../../sim/analysis/result/problem-order.ts';
+import type { SummedKind } from '../../../sim/analysis/result/problem-order.ts';
 import { isWorseRun, isSmaller, spoilsFix } from '../../../sim/fixes/search/compare.ts';
 import { measureTotals } from '../../../sim/fixes/search/sizes.ts';
 import { loadText, simulate } from '../../simulation.ts';
@@ -14,16 +14,16 @@ const measure = (metrics: Metrics) => measureTotals({ ...result, scorecard: crea
 const wait = (seconds: number): Metrics => ({ outage: { seconds, end: 'recovered' } });
 const endless = (seconds: number): Metrics => ({ outage: { seconds, end: 'never' } });
 
-test.each<[Metrics, Metrics, Measure]>([
+test.each<[Metrics, Metrics, SummedKind]>([
   [{ stuck: 1150 }, { refused: 11 }, 'stuck'],
   [{ lost: 9 }, { ends: ['partitioned'] }, 'lost'],
   [{ lost: 40 }, { lost: 30 }, 'lost'],
   [{ lost: 50 }, { lost: 10, stuck: 5000 }, 'lost'],
   [{ atStake: 70 }, wait(30), 'lost'],
   [{ stuck: 1 }, wait(80), 'stuck'],
-  [{ ends: ['partitioned'] }, wait(60), 'split'],
-  [endless(5), wait(600), 'outage'],
-  [wait(22), { refused: 10, ...wait(13) }, 'outage'],
+  [{ ends: ['partitioned'] }, wait(60), 'partitioned'],
+  [endless(5), wait(600), 'wait'],
+  [wait(22), { refused: 10, ...wait(13) }, 'wait'],
   [{ refused: 9, ...wait(20) }, wait(21), 'refused'],
   [{ duplicates: 9 }, {}, 'duplicates'],
 ])('%j is worse than %j in "%s"', (worse, better, name) => {

@@ -6,8 +6,8 @@ test.each([
   ['lost', 100, 80, true],
   ['duplicates', 100, 50, true],
   ['duplicates', 100, 60, false],
-  ['outage', 30, 20, false],
-  ['outage', 120, 90, true],
-] as const)('whether %s from %i to %i is worth a step: %s', (measure, before, after, expected) => {
-  expect(isRelief(measure, before, after)).toBe(expected);
+  ['wait', 30, 20, false],
+  ['wait', 120, 90, true],
+] as const)('whether %s from %i to %i is worth a step: %s', (kind, before, after, expected) => {
+  expect(isRelief(kind, before, after)).toBe(expected);
 });

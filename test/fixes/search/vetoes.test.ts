@@ -66,7 +66,7 @@ const unread = score({}, { groups: [{ ...oversized.work.groups[0]!, reason: 'no_
 const growing = { ...run.result, outbox_waits: [{ growing: true }] } as unknown as RunResult;
 
 function listVetoes(situation: Situation): readonly string[] {
-  const { edit = set('via'), before = run.result, after = before, measure = 'lost' } = situation;
+  const { edit = set('via'), before = run.result, after = before, kind = 'lost' } = situation;
   const usual = {
     scenario: healthy,
     asWritten: situation.scenario ?? healthy,
@@ -81,7 +81,7 @@ function listVetoes(situation: Situation): readonly string[] {
     edits: [edit],
     before,
     after,
-    measure,
+    kind,
     run: { ...run, result: before },
   };
   return vetoes
@@ -107,18 +107,18 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'deduplicates against something other than duplicates',
-    { edit: set('dedupe'), measure: 'outage' },
-    { measure: 'duplicates' },
+    { edit: set('dedupe'), kind: 'wait' },
+    { kind: 'duplicates' },
   ],
   [
     'adds capacity only to shorten a backlog',
-    { edit: set('count', { practice: 'keep_up' }), measure: 'latency', taken: [set('via')] },
+    { edit: set('count', { practice: 'keep_up' }), kind: 'late', taken: [set('via')] },
     { taken: [] },
   ],
   [
     'only empties the queue before the fault',
     { edit: set('concurrency', { purpose: 'room', direction: 'higher' }), scenario: failing },
-    { measure: 'latency' },
+    { kind: 'late' },
   ],
   [
     'publishes less, discards messages or acknowledges them early',
@@ -132,33 +132,33 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'only turns dropped messages into stuck ones',
-    { measure: 'dropped', before: score({ dropped: 5 }), after: score({ stuck: 5 }) },
+    { kind: 'dropped', before: score({ dropped: 5 }), after: score({ stuck: 5 }) },
     { after: score({ stuck: 1 }) },
   ],
   [
     'only leaves the stuck messages to a consumer that has stopped',
-    { measure: 'stuck', before: score({ stuck: 2 }) },
+    { kind: 'stuck', before: score({ stuck: 2 }) },
     { after: score({ stuck: 1 }) },
   ],
   [
     'slows a consumer down, only so that a fault redelivers fewer messages',
     {
       edit: set('prefetch', { direction: 'lower', isSound: true }),
-      measure: 'duplicates',
+      kind: 'duplicates',
       scenario: failing,
     },
     { scenario: healthy },
   ],
   [
     'adds handlers against the outage of a fault',
-    { edit: set('count'), measure: 'outage', scenario: failing },
+    { edit: set('count'), kind: 'wait', scenario: failing },
     { scenario: healthy },
   ],
   [
     'reconnects to release the deliveries that a consumer never settles',
     {
       edit: set('watchdog', { entryName: 'depot' }),
-      measure: 'stuck',
+      kind: 'stuck',
       before: score({ stuck: 9 }),
       after: score({}),
       scenario: load('workloads: [{ name: depot, consume: { queue: q, fail: 5%, refuse_with: nothing } }]'),
@@ -167,17 +167,17 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     EXCESS,
-    { edit: runHandlers('count', 13), measure: 'latency', scenario: crew(3) },
+    { edit: runHandlers('count', 13), kind: 'late', scenario: crew(3) },
     { edit: runHandlers('count', 12) },
   ],
   [
     'changes how fast handlers fail while their dependency is down',
     {
       edit: runHandlers('concurrency', 2),
-      measure: 'parked',
+      kind: 'parked',
       scenario: crew(3, undefined, 'chaos: [{ at: 1s, dependency_down: depot, for: 9s }]'),
     },
-    { measure: 'latency' },
+    { kind: 'late' },
   ],
   [
     'requeues in a tight loop while a dependency is down',
@@ -208,7 +208,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'rebuilds a cluster that fails over quickly',
-    { edit: set('type', { cost: 'high' }), measure: 'outage', before: wait(19) },
+    { edit: set('type', { cost: 'high' }), kind: 'wait', before: wait(19) },
     { before: wait(20) },
   ],
   [
@@ -218,7 +218,7 @@ const EXAMPLES: readonly (readonly [name: string, refused: Situation, difference
   ],
   [
     'loses more messages',
-    { measure: 'stuck', before: score({ stuck: 90 }), after: score({}, { gone: 1 }) },
+    { kind: 'stuck', before: score({ stuck: 90 }), after: score({}, { gone: 1 }) },
     { after: score({}) },
   ],
 ];
@@ -238,9 +238,7 @@ test.each([
   ['what steady traffic keeps busy', 'count', 120, crew(3), crew(3, 'rate: 30/s, stop: 9s'), []],
   ['far more than that', 'count', 300, crew(3), crew(3, 'rate: 30/s, stop: 9s'), [EXCESS]],
 ])('the number of handlers: %s', (_, key, value, scenario, asWritten, names) => {
-  expect(listVetoes({ edit: runHandlers(key, value), measure: 'latency', scenario, asWritten })).toEqual(
-    names,
-  );
+  expect(listVetoes({ edit: runHandlers(key, value), kind: 'late', scenario, asWritten })).toEqual(names);
 });
 
 test("another service's traffic justifies no handlers", () => {
@@ -250,9 +248,7 @@ test("another service's traffic justifies no handlers", () => {
   - { name: plotter, consume: { queue: readings, declare: { durable: true } } }
   - { name: depot, consume: { queue: q, processing_time: 1s } }`);
   const before = simulate(scenario).result;
-  expect(listVetoes({ edit: runHandlers('count', 40), measure: 'latency', scenario, before })).toEqual([
-    EXCESS,
-  ]);
+  expect(listVetoes({ edit: runHandlers('count', 40), kind: 'late', scenario, before })).toEqual([EXCESS]);
 });
 
 test('early acknowledgements only count against a change that introduces them', () => {
@@ -260,7 +256,7 @@ test('early acknowledgements only count against a change that introduces them', 
   const runs = {
     before: score({ stuck: 60 }, { total: 100, acknowledged_early: 10 }),
     after: score({}, { total: 100, acknowledged_early: 70 }),
-    measure: 'stuck',
+    kind: 'stuck',
     scenario: early,
   } as const;
   expect(listVetoes(runs)).toEqual(['publishes less, discards messages or acknowledges them early']);
@@ -271,6 +267,6 @@ test('a refused value gives way to the boldest that passes', () => {
   const scenario = crew(3);
   const offer = { scenario, asWritten: scenario, taken: [], run, hasChoice: false };
   const milder = [6, 12, 30].map((value) => runHandlers('count', value));
-  const admitted = admitMove([{ ...runHandlers('count', 300), milder }], { ...offer, measure: 'latency' });
+  const admitted = admitMove([{ ...runHandlers('count', 300), milder }], { ...offer, kind: 'late' });
   expect(admitted).toEqual([{ ...milder[1], milder: [milder[0]] }]);
 });

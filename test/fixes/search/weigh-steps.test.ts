@@ -8,8 +8,8 @@ import type { Steps } from '../../../sim/fixes/trials/trials.ts';
 import { createChange } from '../../output/document/create-steps.ts';
 
 const [own, shorter, longer] = ['own', 'shorter', 'longer'].map((subject) => ({ subject }) as FixCase);
-const step: CureStep = { moves: [], need: { measure: 'duplicates', each: own! } };
-const limit = { measure: 'duplicates', isPresent: true, isTolerated: () => false } as const;
+const step: CureStep = { moves: [], need: { kind: 'duplicates', each: own! } };
+const limit = { kind: 'duplicates', isPresent: true, isTolerated: () => false } as const;
 
 function* answer<Result>(result: Result): Steps<Result> {
   yield* [];
