@@ -6,6 +6,7 @@ import { countJobs } from './check-work.ts';
 import type { RunRecording } from './recording.ts';
 import { type UncertainSpan, spansOf } from './spans.ts';
 import type { Violation } from './violation.ts';
+import { nameHeadline } from '../../sim/output/words/headline-kinds.ts';
 
 /** A client that waits this long has an outage, which rules out a green answer. */
 const OUTAGE_US = 10_000_000;
@@ -97,7 +98,7 @@ function listProblems(recording: RunRecording): readonly ProvenImpact[] {
 function listStatedDamage({ problems = [] }: Answer, { run }: RunRecording): readonly StatedDamage[] {
   return run.problems.flatMap(({ key, evidence: { groups, waitCauses } }) => {
     const { headline } = problems.find((each) => each.key === key) ?? {};
-    const kinds = [headline?.kind ?? '', ...waitCauses.map(({ kind }) => kind)];
+    const kinds = [headline ? nameHeadline(headline) : '', ...waitCauses.map(({ kind }) => kind)];
     return headline ? { key, kinds, groups, hasStall: waitCauses.length > 0 } : [];
   });
 }

@@ -1,9 +1,9 @@
 /** What each label of a run means. The types require an entry for every kind and label that the analysis has. */
-import { headlineKinds } from '../../sim/analysis/result/headlines.ts';
-import type { HeadlineKind } from '../../sim/analysis/result/result.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../../sim/output/words/headline-labels.ts';
+import { SPECIFIC_LABELS } from '../../sim/output/words/headline-labels.ts';
+import { headlineKinds } from '../../sim/output/words/headline-kinds.ts';
+import type { HeadlineName } from '../../sim/analysis/result/json-result.ts';
 
-const KIND_MEANINGS: Readonly<Record<HeadlineKind, string>> = {
+const KIND_MEANINGS: Readonly<Record<HeadlineName, string>> = {
   confirmed_lost: 'A failure destroyed confirmed messages before they were processed.',
   lost_from_queue: 'The messages were routed to several queues, and a failure destroyed them in one.',
   unconfirmed_lost: 'A failure destroyed messages that had not been confirmed.',
@@ -62,7 +62,7 @@ const SPECIFIC_MEANINGS: Readonly<Record<SpecificLabel, string>> = {
 
 export function formatOutcomes(): readonly string[] {
   const rows = headlineKinds.map(
-    (kind) => `| \`${getHeadlineLabel(kind).toUpperCase()}\` | \`${kind}\` | ${KIND_MEANINGS[kind]} |`,
+    ({ name, label }) => `| \`${label.toUpperCase()}\` | \`${name}\` | ${KIND_MEANINGS[name]} |`,
   );
   return ['| Label | `headline.kind` | Meaning |', '|---|---|---|', ...rows];
 }

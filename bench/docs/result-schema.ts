@@ -1,11 +1,11 @@
 /** The JSON Schema of the public result. A test keeps docs/reference/result.schema.json equal to it. */
 import * as z from 'zod';
-import { headlineKinds } from '../../sim/analysis/result/headlines.ts';
 import { problemKinds } from '../../sim/analysis/result/problem-order.ts';
 import { countColumns } from '../../sim/analysis/result/scorecard-columns.ts';
 import { badEndings } from '../../sim/analysis/scorecard/scorecard.ts';
 import { availabilityMetrics, messageMetrics } from '../../sim/scenario/results.ts';
 import { RESULT_FORMAT } from '../../sim/output/document/json/write-result.ts';
+import { headlineNames } from '../../sim/output/words/headline-kinds.ts';
 
 const count = z.int().min(0);
 const seconds = z.number();
@@ -180,7 +180,7 @@ const result = z.strictObject({
   headline: z.strictObject({
     label: z.string(),
     sentence: z.string(),
-    kind: z.enum(headlineKinds),
+    kind: z.enum(headlineNames),
     gravity: z.enum(['good', 'unsure', 'bad']),
   }),
   scorecard,

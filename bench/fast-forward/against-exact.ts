@@ -1,6 +1,7 @@
 /** Compares fast-forwarded runs with exact ones, for the tests and for `npm run bench -- fast-forward`. */
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import type { Scenario, Workload } from '../../sim/scenario/model.ts';
+import { nameHeadline } from '../../sim/output/words/headline-kinds.ts';
 
 const TOTALS = ['published', 'confirmed', 'delivered_unique', 'acked', 'drained'] as const;
 const EFFECTS = [
@@ -59,7 +60,7 @@ export function deviations(fast: RunResult, exact: readonly RunResult[], slack =
     if (read(fast) < low * (1 - share) - slack || read(fast) > high * (1 + share) + slack)
       found.push(`${what}: ${read(fast)}, exact ${low} to ${high}`);
   };
-  among('verdict', ({ verdict, headline }) => `${verdict} ${headline.kind}`);
+  among('verdict', ({ verdict, headline }) => `${verdict} ${nameHeadline(headline)}`);
   among('causes', ({ causes }) =>
     [...new Set(causes.map(({ outcome, rule }) => `${outcome} ${rule}`))].toSorted().join(', '),
   );

@@ -11,6 +11,7 @@ import type { Journal } from '../../sim/kernel/journal.ts';
 import type { NetCase } from './cases.ts';
 import type { RunRecord } from './compare.ts';
 import type { ScenarioRun } from '../../sim/output/scenario-run.ts';
+import { nameHeadline } from '../../sim/output/words/headline-kinds.ts';
 
 /** A run that throws is recorded too, so that it does not cost the rest of the record. */
 export async function recordCase({ file, seed, mode }: NetCase): Promise<RunRecord> {
@@ -53,7 +54,7 @@ function readRun({ result, judgement }: ScenarioRun): RunRecord {
       across_seeds: { anyOf, sometimes, otherSometimes, hazard },
     },
     totals: { scorecard, messages: result.messages, availability: result.availability },
-    headline: { kind: result.headline.kind, gravity: result.headline.gravity },
+    headline: { kind: nameHeadline(result.headline), gravity: result.headline.gravity },
     problems: byKey(({ kind, size, of, end, substantial, planned, follows, heirs, fails }) => ({
       kind,
       size,

@@ -15,6 +15,7 @@ import { buildProxies } from './proxies.ts';
 import { traceRoles } from './roles.ts';
 import { covers, joinSpans, findPeriods } from './periods.ts';
 import { cutBursts, isInstant } from '../../sim/analysis/result/bursts.ts';
+import { findWaitKind } from '../../sim/analysis/result/problem-summary.ts';
 
 /** The picture adds up the messages of at most this many queues: the affected ones, and then the longest. */
 const QUEUES_MAX = 60;
@@ -100,7 +101,7 @@ function selectShownLanes(
   const of = (outcome: Affected['outcome']): ReadonlySet<string> =>
     new Set(affected.filter((each) => each.outcome === outcome).map(({ queue }) => queue));
   const stuck = new Set(
-    waitCauses.filter(({ kind }) => kind === headline.kind).flatMap(({ queues }) => queues),
+    waitCauses.filter(({ kind }) => kind === findWaitKind(headline.problem)).flatMap(({ queues }) => queues),
   );
   const refused = new Set(
     result.work.groups.filter(({ state }) => state === 'refused').map(({ queue }) => queue),

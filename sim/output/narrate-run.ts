@@ -120,7 +120,7 @@ function collectAnswerFacts(
     noteSummaries: notes,
     caveats:
       scenario.stopsAt === undefined
-        ? listCaveatsOfRun(facts, verdict.knownGaps, result.headline.kind, result.rules)
+        ? listCaveatsOfRun(facts, verdict.knownGaps, result.headline.problem, result.rules)
         : [],
     publishingUs: Math.min(durationUs, Math.max(0, ...stopsUs) || Infinity),
     outage: result.scorecard.outage,

@@ -52,7 +52,7 @@ const skipped = browser === null ? ` (skipped: ${NO_CHROMIUM})` : '';
 afterAll(async () => opener?.close());
 
 const queue = {
-  kind: 'queue_down',
+  problem: { kind: 'queue_down', waitCause: 'queue_down' },
   sentence: 'Nobody can use queue orders.',
   fromS: 60,
   queues: [],

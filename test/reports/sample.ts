@@ -146,7 +146,7 @@ export function sampleReport(): RunReport {
         { line: 23, expected: 'confirmed_lost = 0', observed: 37 },
         { line: 26, expected: 'at end: partitions {}', observed: 'rabbit2: [rabbit1]' },
       ],
-      headline: { kind: 'confirmed_lost', gravity: 'bad', level: 'gone' },
+      headline: { problem: { kind: 'lost', confirmed: true }, gravity: 'bad' },
       answer: ANSWER,
       lanes: {
         until: 46,

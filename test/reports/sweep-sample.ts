@@ -131,7 +131,7 @@ function cell(
     refused: 0,
     defects: 0,
     verdict: losing > 0 ? 'failed' : 'passed',
-    worst: losing > 0 ? 'confirmed_lost' : 'nothing_lost',
+    worst: losing > 0 ? { kind: 'lost', confirmed: true } : { kind: 'none' },
     setFailures:
       losing > 4 ? [{ line: 9, expected: `${text}sometimes`, observed: `${text}0 of 8 seeds` }] : [],
     outcomes: [share('failed', losing), share('lost', losing), share('duplicates', 0)],
@@ -185,7 +185,7 @@ export function sampleSweep(text = ''): SweepReport {
   ];
   const recommendations = recommend(cells);
   return {
-    answer: buildSweepAnswer({ cells, recommendations, outcomes: new Map(), worst: null }),
+    answer: buildSweepAnswer({ cells, recommendations, problems: [], worst: null }),
     version: '0.1.0',
     names: [`${text}strategies`],
     descriptions: [`${text}A partition under each strategy. HAZ-8 shows under \`autoheal\`.`],
@@ -196,7 +196,7 @@ export function sampleSweep(text = ''): SweepReport {
       {
         cell: 2,
         seed: 7,
-        outcome: 'confirmed_lost',
+        problem: { kind: 'lost', confirmed: true },
         expectations: { held: 3, failed: 1, undecided: 0 },
         jobs: {
           ...(Object.fromEntries(jobOutcomes.map((outcome) => [outcome, 0])) as JobOutcomeCounts),

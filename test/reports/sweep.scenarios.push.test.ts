@@ -11,6 +11,7 @@ import { formatCellLabel, formatPercent, seconds } from '../../reports/sweep/lab
 import { chartSpreads } from '../../reports/sweep/spreads.ts';
 import { renderSweep } from './pages.ts';
 import { sampleSweep } from './sweep-sample.ts';
+import { readHeadlineName } from '../../sim/output/words/headline-kinds.ts';
 
 const report = sampleSweep();
 
@@ -58,15 +59,15 @@ describe('the page of a sweep', () => {
 
   test('the page of a single configuration recommends nothing', async () => {
     const { cells } = report;
-    const outcomes = new Map([
-      ['confirmed_lost', 3],
-      ['nothing_lost', 5],
-    ] as const);
+    const problems = [
+      ...Array.from({ length: 3 }, () => readHeadlineName('confirmed_lost')),
+      ...Array.from({ length: 5 }, () => readHeadlineName('nothing_lost')),
+    ];
     const [cell] = cells;
     const answer = buildSweepAnswer({
       cells: [cell!],
       recommendations: [],
-      outcomes,
+      problems,
       worst: null,
     });
     const page = await renderSweep({ ...report, answer, recommendations: [], cells: [cell!], worst: [] });

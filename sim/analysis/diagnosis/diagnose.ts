@@ -13,7 +13,6 @@ import type { ChainSubject, RunDiagnosis } from '../result/diagnosis.ts';
 import type { FoundDivision } from '../result/wait-parts.ts';
 import type { FurtherWait } from '../causes/chain/divided-waits.ts';
 import type { Headline } from '../result/result.ts';
-import type { HeadlineKind } from '../result/headline-kind.ts';
 import type { JobGroup } from '../result/work.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { Note } from '../notes/note.ts';
@@ -26,7 +25,6 @@ import { citeTimers } from '../causes/chain/timers.ts';
 import { countUnbound } from '../problems/evidence.ts';
 import { createHeadline } from './create-headline.ts';
 import { explainProblemsOfRun } from './explain-problems.ts';
-import { isLoss } from '../result/headlines.ts';
 import { isSameWorkDoubt } from '../checks/doubts.ts';
 import { listDoubts } from '../result/services.ts';
 import { listProblems } from '../problems/list-problems.ts';
@@ -34,6 +32,7 @@ import { listWaitingWorkloads } from '../result/wait-cause.ts';
 import { narrowToRow } from './explained-row.ts';
 import { traceDamage } from './trace-damage.ts';
 import { traceDelays } from './trace-delays.ts';
+import { findWaitKind, isLoss, type ProblemSummary } from '../result/problem-summary.ts';
 
 export interface DiagnosedFacts
   extends Omit<LeadFacts, 'symptoms' | 'reasonNotes' | 'faults' | 'shortage'>, Pick<LedgerMetrics, 'groups'> {
@@ -67,7 +66,7 @@ export function diagnoseRun(given: DiagnosedFacts): TracedDiagnosis {
   const problems = listProblems(known);
   const { symptoms, byProblem } = listSymptoms(problems, known);
   const headline = createHeadline(symptoms, given.messages);
-  const effect = toHeadlineEffect(headline.kind, given, symptoms[0]?.groups ?? []);
+  const effect = toHeadlineEffect(headline.problem, given, symptoms[0]?.groups ?? []);
   const facts = { ...known, symptoms, reasonNotes: given.notes.filter((note) => isReason(note, effect)) };
   const opening = explainLead(problems, facts);
   const { chain, explanations } = traceCausesOfProblems(problems, opening, facts);
@@ -84,7 +83,7 @@ export function diagnoseRun(given: DiagnosedFacts): TracedDiagnosis {
     return {
       ...problem,
       ...(recurrence && { recurrence }),
-      ...(main && { headline: { kind: main.kind, sentence: texts.get(main)! } }),
+      ...(main && { headline: { problem: main.summary, sentence: texts.get(main)! } }),
       ...(explanations.get(found) ?? { causes: [] }),
     };
   });
@@ -135,12 +134,12 @@ function traceCausesOfProblems(
 }
 
 function toChainSubject(
-  { problem, kind, column, waitCause, groups, count, of, failsWorkload }: ProblemSymptom,
+  { problem, summary, column, waitCause, groups, count, of, failsWorkload }: ProblemSymptom,
   { waitCauses }: LeadFacts,
 ): ChainSubject {
   return {
     problem: problem.key,
-    kind,
+    summary,
     ...(column && { column }),
     ...(waitCause && { waitCause: waitCauses.indexOf(waitCause) }),
     ...(groups && { groups }),
@@ -151,16 +150,16 @@ function toChainSubject(
 }
 
 function toHeadlineEffect(
-  kind: HeadlineKind,
+  problem: ProblemSummary,
   { waitCauses, groups }: Pick<LedgerMetrics, 'waitCauses' | 'groups'>,
   jobs: readonly JobGroup[],
 ): HeadlineEffect {
   const ofJobs = { jobReason: jobs[0]?.reason, publishers: jobs.flatMap(({ publishers }) => publishers) };
-  const waitCause = waitCauses.find((each) => each.kind === kind);
+  const waitCause = waitCauses.find((each) => each.kind === findWaitKind(problem));
   if (waitCause !== undefined) {
     const { queues, hazard, reason } = waitCause;
     return {
-      kind,
+      problem,
       queues,
       clients: listWaitingWorkloads(waitCause),
       hazard,
@@ -170,7 +169,7 @@ function toHeadlineEffect(
   }
   // The queue of jobs that were set aside is not used, because it is not the one that gave them up.
   const home = ofJobs.jobReason === 'set_aside' ? undefined : jobs[0]?.queue;
-  const worst = home ?? (isLoss(kind) ? groups[0]?.queue : undefined);
+  const worst = home ?? (isLoss(problem) ? groups[0]?.queue : undefined);
   const queues = worst === undefined || worst === '' ? [] : [worst];
-  return { kind, queues, clients: [], reason: null, ...ofJobs };
+  return { problem, queues, clients: [], reason: null, ...ofJobs };
 }

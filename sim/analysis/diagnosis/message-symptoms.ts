@@ -3,18 +3,18 @@
  * messages that had a confirm are compared with all confirmed ones, and failed calls with all calls.
  */
 import type { JobGroup, JobReason } from '../result/work.ts';
-import { MINOR_SHARE, rateGroup } from '../result/ordering.ts';
-import { isLost, wasNeverPublished } from '../result/job-outcomes.ts';
+import { isLost, wasNeverPublished, classifyGroup } from '../result/job-outcomes.ts';
 import { listAffectedRows, listSharingRows } from './affected-rows.ts';
 import type { CheckedDamage } from '../problems/checked-damage.ts';
 import { Explainer } from '../causes/chain/explainer.ts';
-import type { HeadlineKind } from '../result/headline-kind.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { ServiceMetrics } from '../facts/services/close-graph.ts';
 import type { Symptom } from './symptoms.ts';
 import type { WordedResult } from '../result/dialects.ts';
 import { findGroupColumn } from '../scorecard/scorecard.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
+import { endedBadly, isContained } from '../result/ordering.ts';
+import { findWaitKind, type ProblemSummary } from '../result/problem-summary.ts';
 
 export interface JobFacts
   extends Pick<LedgerMetrics, 'work' | 'messages' | 'countMessages'>, Partial<ServiceMetrics>, WordedResult {
@@ -33,28 +33,15 @@ export interface JobFacts
 
 export type AdverseReason = Exclude<JobReason, 'lost_in_buffer' | 'draining' | 'not_due' | 'stored'>;
 
-/** The kind of a problem is that of its reason, or else that of its state. */
-const KINDS: Readonly<Partial<Record<JobReason | JobGroup['state'], HeadlineKind>>> = {
-  lost: 'confirmed_lost',
-  unroutable: 'unroutable',
-  skipped: 'missed',
-  unreachable: 'confirmed_unreachable',
-  gone: 'dropped',
-  waiting: 'not_consumed',
-  parked: 'parked',
-  refused: 'refused',
-  processed_repeatedly: 'duplicated',
-};
-
 const CALL_REASONS: ReadonlySet<JobReason> = new Set(['timed_out', 'call_failed', 'no_reply']);
 
 /** One symptom for each way in which jobs ended badly. */
 export function listMessageSymptoms(groups: readonly JobGroup[], facts: JobFacts): readonly Symptom[] {
-  const adverse = groups.filter((group) => rateGroup(group) !== 'none');
+  const adverse = groups.filter(endedBadly);
   const byEnding = groupBy(adverse, (group) =>
     [
       findAdverseReason(group, facts),
-      rateGroup(group),
+      isContained(group),
       isBrokenPromise(group, facts),
       facts.checkedDamage?.groups.has(group),
     ].join(),
@@ -94,8 +81,7 @@ function measureEnding(groups: readonly JobGroup[], facts: JobFacts): Symptom {
   const sharingRows = areCalls ? [] : listSharingRows(rows, count);
   return {
     topic: 'messages',
-    kind: chooseKind(KINDS[reason] ?? KINDS[first.state]!, first, facts),
-    level: reason === 'unsent' && count < total * MINOR_SHARE ? 'delayed' : rateGroup(first),
+    summary: summariseGroup(first, facts),
     column: findGroupColumn(first, facts.messages),
     count,
     of: rows.length === 1 && row?.count === count ? row.of : of,
@@ -106,21 +92,20 @@ function measureEnding(groups: readonly JobGroup[], facts: JobFacts): Symptom {
   };
 }
 
-/** `headline.kind` follows the broker's counters where these tell losses apart. */
-function chooseKind(
-  kind: HeadlineKind,
-  { confirmed, reason }: JobGroup,
-  { messages }: JobFacts,
-): HeadlineKind {
+/** Only the broker's counters tell whether another queue kept a lost message, or a running queue holds one back. */
+function summariseGroup(group: JobGroup, facts: JobFacts): ProblemSummary {
+  const { messages } = facts;
+  const { confirmed } = group;
+  const summary = {
+    kind: classifyGroup(group, messages)!,
+    reason: findAdverseReason(group, facts),
+    confirmed,
+  };
   const lost = confirmed ? messages.confirmed_lost : messages.unconfirmed_lost;
-  if (kind === 'confirmed_lost' || (reason.startsWith('dead_letter') && lost > 0)) {
-    if (lost === 0 && messages.lost_from_queue > 0) return 'lost_from_queue';
-    return confirmed ? kind : 'unconfirmed_lost';
-  }
-  if (kind === 'confirmed_unreachable' && !confirmed) return 'unconfirmed_lost';
-  if (kind === 'not_consumed' && messages.held_back > 0) return 'held_back';
-  const wasSent = reason !== 'unsent' && reason !== 'returned';
-  return kind === 'refused' && wasSent && messages.unconfirmed_lost > 0 ? 'unconfirmed_lost' : kind;
+  if (summary.kind === 'lost' && lost === 0 && messages.lost_from_queue > 0)
+    return { ...summary, isInOneQueue: true };
+  const isHeldBack = findWaitKind(summary) === 'not_consumed' && messages.held_back > 0;
+  return isHeldBack ? { ...summary, isHeldBack } : summary;
 }
 
 function countConfirmed(groups: readonly JobGroup[], facts: JobFacts): number {

@@ -2,7 +2,6 @@
  * Finds what a headline can be about. A problem belongs to one service, but a symptom is a wait, or all messages of the
  * run that ended alike. If "billing" and "search" each lose 40 confirmed messages, two problems share one symptom.
  */
-import { type DamageLevel, compareLevels } from '../result/damage-levels.ts';
 import type { FoundProblem, ProblemFacts } from '../problems/problem.ts';
 import { type JobFacts, listMessageSymptoms } from './message-symptoms.ts';
 import {
@@ -15,19 +14,24 @@ import {
 import { getPeriod, lastsToEnd } from '../result/wait-cause.ts';
 import type { AffectedRow } from './affected-rows.ts';
 import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
-import type { HeadlineKind } from '../result/headline-kind.ts';
 import type { JobGroup } from '../result/work.ts';
 import type { ScorecardColumn } from '../result/scorecard-columns.ts';
-import { compareKinds } from '../result/headlines.ts';
 import { findEnding } from '../scorecard/scorecard.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
-import { rateWaitCause } from '../result/ordering.ts';
+import { isContained, leavesWorkUnfinished } from '../result/ordering.ts';
+import {
+  compareSummaries,
+  findWaitKind,
+  INCOMPLETE,
+  isDuplicated,
+  isRefused,
+  type ProblemSummary,
+} from '../result/problem-summary.ts';
 
 export interface Symptom {
   readonly topic: 'messages' | 'wait' | 'backlog' | 'unbound' | 'queued_twice' | 'early_end';
-  readonly kind: HeadlineKind;
-  readonly level: DamageLevel;
+  readonly summary: ProblemSummary;
   /** The column that measures it. Absent for what the scorecard leaves out, such as a backlog that drains late. */
   readonly column?: ScorecardColumn | undefined;
   /** The number of its messages, and the number that they are compared with. */
@@ -93,7 +97,7 @@ function createSymptomLookup(facts: SymptomFacts): (problem: FoundProblem) => re
   return ({ kind, size, evidence }) => {
     if (evidence.weight === 'slight') return [];
     if (kind === 'incomplete') return [measureEarlyEnd(ofMessages.toSorted(compareSymptoms))];
-    if (kind === 'queued_twice') return [{ topic: kind, kind: 'duplicated', level: 'repeated', count: size }];
+    if (kind === 'queued_twice') return [{ topic: kind, summary: { kind }, count: size }];
     if (kind === 'unroutable') return [measureUnbound(facts)];
     if (kind === 'late') return [(backlog ??= measureBacklog(evidence, facts))];
     const own = [
@@ -107,18 +111,33 @@ function createSymptomLookup(facts: SymptomFacts): (problem: FoundProblem) => re
 /** Orders the symptoms of one problem. */
 function compareSymptoms(a: Symptom, b: Symptom): number {
   return (
-    compareLevels(a.level, b.level) ||
+    Number(isOnlyContained(a)) - Number(isOnlyContained(b)) ||
+    Number(neverFinishes(b)) - Number(neverFinishes(a)) ||
     Number(isSecondary(a)) - Number(isSecondary(b)) ||
-    compareKinds(a.kind, b.kind) ||
+    compareSummaries(a.summary, b.summary) ||
     (b.count ?? 0) - (a.count ?? 0) ||
     measureWaitS(b.waitCause) - measureWaitS(a.waitCause)
   );
 }
 
 /** A wait says more than the messages that it leaves waiting, or than those that got no confirm in it. */
-function isSecondary({ kind, level, waitCause }: Symptom): boolean {
-  if (kind === 'unconfirmed_lost') return level !== 'gone';
-  return kind === 'refused' || (kind === 'not_consumed' && waitCause === undefined);
+function isSecondary({ topic, summary }: Symptom): boolean {
+  return topic === 'messages' && (isRefused(summary) || findWaitKind(summary) !== undefined);
+}
+
+/** True for parked poison messages, and for those in a queue that has no consumer by design. */
+export function isOnlyContained({ topic, groups }: Symptom): boolean {
+  return topic === 'messages' && isContained(groups![0]!);
+}
+
+/** True if its messages were lost, dropped or unroutable. */
+export function isGone({ summary: { kind } }: Symptom): boolean {
+  return kind === 'lost' || kind === 'dropped' || kind === 'unroutable';
+}
+
+/** True if a longer run would leave its messages waiting too. */
+export function neverFinishes({ waitCause, column }: Symptom): boolean {
+  return waitCause ? leavesWorkUnfinished(waitCause) : column === 'stuck';
 }
 
 /** 0 for a wait without an end, whose size is in its messages. */
@@ -131,8 +150,7 @@ function measureWaitS(waitCause: FoundWaitCause | undefined): number {
 function measureWaitSymptom(waitCause: FoundWaitCause): Symptom {
   return {
     topic: 'wait',
-    kind: waitCause.kind,
-    level: rateWaitCause(waitCause),
+    summary: { kind: findEnding(waitCause) ?? 'wait', waitCause: waitCause.kind },
     column: findWaitCauseColumn(waitCause),
     ...(waitCause.messages > 0 && { count: waitCause.messages }),
     waitCause,
@@ -146,9 +164,8 @@ function findWaitCauseColumn(waitCause: FoundWaitCause): ScorecardColumn {
 }
 
 function measureEarlyEnd(known: readonly Symptom[]): Symptom {
-  const soFar =
-    known.find(({ level }) => level === 'gone') ?? known.find(({ level }) => level === 'repeated');
-  return { topic: 'early_end', kind: 'undecided', level: 'delayed', soFar };
+  const soFar = known.find(isGone) ?? known.find(({ summary }) => isDuplicated(summary));
+  return { topic: 'early_end', summary: INCOMPLETE, soFar };
 }
 
 function measureUnbound(facts: SymptomFacts): Symptom {
@@ -161,11 +178,11 @@ function measureUnbound(facts: SymptomFacts): Symptom {
     work.end_to_end !== undefined || clients.some((name) => Object.hasOwn(work.by_consumer, name));
   const of = hasService ? Math.max(count, ofClients) : messages.published;
   const kind = 'unroutable';
-  return { topic: 'unbound', kind, level: 'gone', column: kind, count, of, share: count / of };
+  return { topic: 'unbound', summary: { kind }, column: kind, count, of, share: count / of };
 }
 
 function measureBacklog({ groups, laggingQueue }: FoundProblem['evidence'], facts: SymptomFacts): Symptom {
-  const backlog = { topic: 'backlog', kind: 'long_wait', level: 'delayed' } as const;
+  const backlog = { topic: 'backlog', summary: { kind: 'late' } } as const;
   return laggingQueue === undefined
     ? { ...backlog, count: facts.countMessages(groups), groups }
     : { ...backlog, laggingQueue };

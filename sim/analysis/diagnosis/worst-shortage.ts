@@ -3,7 +3,7 @@
  * ends with a memory alarm must not look clear, even if no client has noticed it.
  */
 import { type ShortageFacts, findAlarm } from '../causes/chain/explain-shortage.ts';
-import type { Rating } from '../result/headline-kind.ts';
+import type { Rating } from '../result/wait-cause-kind.ts';
 import type { RecordedCause } from '../causes/chain/cause-list.ts';
 import type { Shortage } from '../facts/cluster/fact.ts';
 

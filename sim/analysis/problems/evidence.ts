@@ -2,7 +2,7 @@
 import type { HazardId } from '../../catalog/rules/hazard-id.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { classifyGroup } from '../result/job-outcomes.ts';
-import { rateGroup, rateWaitCause } from '../result/ordering.ts';
+import { isAdverse, isContained, leavesWorkUnfinished } from '../result/ordering.ts';
 import type { ProblemKind } from '../result/problem-order.ts';
 import type { UnroutableSummary } from '../result/result.ts';
 import { listWaitingWorkloads, lastsToEnd } from '../result/wait-cause.ts';
@@ -84,14 +84,13 @@ function weigh(
 ): Evidence['weight'] {
   if (kind === 'unroutable') return countUnbound(facts) > 0 ? 'adverse' : 'slight';
   if (kind === 'late') return groups.length > 0 || laggingQueue !== undefined ? 'adverse' : 'slight';
-  const levels = groups.map(rateGroup).filter((level) => level !== 'none');
-  const isAdverse =
+  const counts =
     kind === 'incomplete' ||
     kind === 'queued_twice' ||
-    levels.some((level) => level !== 'contained') ||
+    groups.some(isAdverse) ||
     waitCauses.some((waitCause) => !isCountedInMessages(waitCause, facts.work.groups));
-  if (isAdverse) return 'adverse';
-  return levels.length > 0 ? 'contained' : 'slight';
+  if (counts) return 'adverse';
+  return groups.some(isContained) ? 'contained' : 'slight';
 }
 
 export function failsWorkload(
@@ -137,7 +136,7 @@ export function covers(waitCause: FoundWaitCause, group: JobGroup): boolean {
     state !== 'waiting' ||
     (reason === 'unreachable' && confirmed) ||
     kind === 'not_published' ||
-    rateWaitCause(waitCause) !== 'unfinished'
+    !leavesWorkUnfinished(waitCause)
   )
     return false;
   return kind === 'cluster_down' || queues.includes(queue);

@@ -7,7 +7,7 @@ import type { Claim } from './claim.ts';
 import type { RecoveryPlan } from './recovery.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
 import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
-import type { Rating } from './headline-kind.ts';
+import type { Rating } from './wait-cause-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
 import type { AdviceStep, StepTable } from './advice-steps.ts';

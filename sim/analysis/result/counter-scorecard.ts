@@ -1,6 +1,7 @@
 /** Judges a stored run of which only the broker's counters are known. */
 import type { JsonResult, JsonScorecard } from './json-result.ts';
-import type { HeadlineKind, AnalysedResult } from './result.ts';
+import type { AnalysedResult } from './result.ts';
+import { INCOMPLETE, type ProblemSummary } from './problem-summary.ts';
 
 /** The counters only know what was delivered, and not what was processed, parked or refused. */
 export function scoreCounters({
@@ -31,19 +32,16 @@ export function scoreCounters({
   };
 }
 
-/** The headline of a result that has none, by the worst of its counts. */
-export function classifyCounts(
+/** The worst problem of a result that names none, by its counts. */
+export function summariseCounts(
   { verdict }: Pick<AnalysedResult, 'verdict'>,
   counts: JsonScorecard,
-): HeadlineKind {
-  const kinds = [
-    ['undecided', Number(verdict === 'unknown')],
-    ['confirmed_lost', counts.lost],
-    ['confirmed_unreachable', counts.stuck],
-    ['unconfirmed_lost', counts.unconfirmed],
-    ['dropped', counts.dropped],
-    ['duplicated', counts.duplicates],
-    ['nothing_lost', counts.total],
-  ] as const;
-  return kinds.find(([, count]) => count > 0)?.[0] ?? 'nothing_published';
+): ProblemSummary {
+  if (verdict === 'unknown') return INCOMPLETE;
+  if (counts.lost > 0) return { kind: 'lost', confirmed: true };
+  if (counts.stuck > 0) return { kind: 'stuck', reason: 'unreachable', confirmed: true };
+  if (counts.unconfirmed > 0) return { kind: 'lost', confirmed: false };
+  if (counts.dropped > 0) return { kind: 'dropped' };
+  if (counts.duplicates > 0) return { kind: 'duplicates' };
+  return counts.total > 0 ? { kind: 'none' } : { kind: 'none', isEmpty: true };
 }

@@ -4,11 +4,12 @@
  */
 import type { Chain, ChainLink } from './chain.ts';
 import type { DamageFault } from './damage-shares.ts';
-import type { HeadlineKind, Rating } from './headline-kind.ts';
+import type { Rating } from './wait-cause-kind.ts';
 import type { RunProblem } from './problems.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { Unworded } from './unworded.ts';
 import type { JobGroup } from './work.ts';
+import type { ProblemSummary } from './problem-summary.ts';
 
 /** The problems of a run with their causes. `Text` is a sentence in an answer, and only its place in a diagnosis. */
 export interface ExplainedProblems<Text> {
@@ -38,7 +39,7 @@ export type FoundChain = Chain<FoundLink, Unworded>;
 export interface ChainSubject {
   /** The key of its problem. */
   readonly problem: string;
-  readonly kind: HeadlineKind;
+  readonly summary: ProblemSummary;
   /** The column of the scorecard that counts it. Absent if there is none, as for a backlog that drains late. */
   readonly column?: ScorecardColumn;
   /** For a wait cause: its index in `listWaitCauses`. */

@@ -12,7 +12,7 @@ import type { BadEnding, LongestOutage } from './measured-run.ts';
 import type { ProblemChange, RunProblem } from './problems.ts';
 import type { ProofGap } from './proof.ts';
 import type { RecoveryPlan } from './recovery.ts';
-import type { HeadlineKind, Rating, RunResult, Verdict } from './result.ts';
+import type { Rating, RunResult, Verdict } from './result.ts';
 import type { CountColumn } from './scorecard-columns.ts';
 import type { SeriesPoint } from './series.ts';
 
@@ -59,7 +59,7 @@ export interface JsonResult extends Pick<RunResult, KeptField>, Partial<Pick<Run
   readonly format: 2;
   /** `unchecked`: the scenario expects nothing. */
   readonly verdict: Verdict | 'unchecked';
-  readonly headline: JsonHeadline & { readonly kind: HeadlineKind };
+  readonly headline: JsonHeadline & { readonly kind: HeadlineName };
   readonly scorecard: JsonScorecard;
   /** The outcomes and the broker's counters of each queue. The empty name has the messages that reached none. */
   readonly by_queue: Readonly<Record<string, OutcomeCounts & Readonly<Record<string, number>>>>;
@@ -208,3 +208,30 @@ export interface JsonChange extends ProblemChange {
   /** True if that run has less traffic, so that only shares carry over. */
   readonly is_light?: true;
 }
+
+/** The values of `headline.kind`. Only writers and readers of files use them. */
+export type HeadlineName =
+  | 'confirmed_lost'
+  | 'lost_from_queue'
+  | 'unconfirmed_lost'
+  | 'dropped'
+  | 'missed'
+  | 'confirmed_unreachable'
+  | 'cluster_down'
+  | 'queue_down'
+  | 'cluster_split'
+  | 'held_back'
+  | 'not_consumed'
+  | 'left_behind'
+  | 'not_published'
+  | 'node_down'
+  | 'partitioned'
+  | 'undecided'
+  | 'parked'
+  | 'long_wait'
+  | 'refused'
+  | 'unroutable'
+  | 'duplicated'
+  | 'out_of_order'
+  | 'nothing_lost'
+  | 'nothing_published';

@@ -1,5 +1,7 @@
-/** Rates how severe the outcomes of messages and the causes of waits are, so that they can be sorted. */
-import { compareLevels, type DamageLevel } from './damage-levels.ts';
+/**
+ * Sorts messages by what became of them. Ten lost messages come before 500 stuck ones, and those before any that were
+ * refused. A poison message in a dead-letter queue comes last, because that is the best that can happen to it.
+ */
 import type { WaitCauseKind } from './result.ts';
 import { type MeasuredWaitCause, lastsToEnd } from './wait-cause.ts';
 import type { JobGroup } from './work.ts';
@@ -17,42 +19,44 @@ export function isContained(group: JobGroup): boolean {
   return group.state === 'parked' && group.reason !== 'stored' && !isUnprocessed(group);
 }
 
-/** The severity of these jobs' outcome. */
-export function rateGroup(group: JobGroup): DamageLevel {
-  const { state, reason } = group;
-  if (state === 'gone') return 'gone';
-  if (isUnfinished(group)) return 'unfinished';
-  if (isUnprocessed(group)) return 'unprocessed';
-  if (state === 'processed_repeatedly') return 'repeated';
-  return state === 'parked' && reason !== 'stored' ? 'contained' : 'none';
+/** Worst first. */
+const BAD_ENDINGS: readonly ((group: JobGroup) => boolean)[] = [
+  ({ state }) => state === 'gone',
+  isUnfinished,
+  isUnprocessed,
+  ({ state }) => state === 'processed_repeatedly',
+  isContained,
+];
+
+/** False for messages that were processed once, or that only wait their turn. */
+export function endedBadly(group: JobGroup): boolean {
+  return BAD_ENDINGS.some((test) => test(group));
 }
 
-/** Negative if `a` is worse. Within a level, confirmed messages come first, and then the larger group. */
+/** True if the messages ended badly, and a better ending was possible. */
+export function isAdverse(group: JobGroup): boolean {
+  return endedBadly(group) && !isContained(group);
+}
+
+function rankGroup(group: JobGroup): number {
+  return endedBadly(group) ? BAD_ENDINGS.findIndex((test) => test(group)) : BAD_ENDINGS.length;
+}
+
+/** Negative if `a` is worse. If they ended alike, confirmed messages come first, and then the larger group. */
 export function compareGroups(a: JobGroup, b: JobGroup): number {
   return (
-    compareLevels(rateGroup(a), rateGroup(b)) ||
+    rankGroup(a) - rankGroup(b) ||
     Number(b.confirmed) - Number(a.confirmed) ||
     b.jobs - a.jobs ||
     a.from - b.from
   );
 }
 
-const WAIT_CAUSE_LEVELS: Readonly<Record<WaitCauseKind, DamageLevel>> = {
-  cluster_down: 'unfinished',
-  queue_down: 'unfinished',
-  cluster_split: 'unfinished',
-  not_consumed: 'unfinished',
-  left_behind: 'unfinished',
-  not_published: 'unprocessed',
-  node_down: 'delayed',
-  partitioned: 'delayed',
-  long_wait: 'delayed',
-};
+const MERE_DELAYS: ReadonlySet<WaitCauseKind> = new Set(['node_down', 'partitioned', 'long_wait']);
 
-export function rateWaitCause(waitCause: MeasuredWaitCause): DamageLevel {
-  return waitCause.kind === 'not_published' && lastsToEnd(waitCause)
-    ? 'unfinished'
-    : WAIT_CAUSE_LEVELS[waitCause.kind];
+/** True if some messages would never be sent or processed because of it. */
+export function leavesWorkUnfinished(waitCause: MeasuredWaitCause): boolean {
+  return waitCause.kind === 'not_published' ? lastsToEnd(waitCause) : !MERE_DELAYS.has(waitCause.kind);
 }
 
 /** Below this share of the jobs, unsent messages are part of a short delay: even a quick reconnect skips a turn. */

@@ -1,11 +1,11 @@
 /** The problems of a run, as `answer.problems` has them: each kind of damage at the service where it begins. */
 import type { ChainLink } from './chain.ts';
 import type { DamageFault } from './damage-shares.ts';
-import type { HeadlineKind } from './headline-kind.ts';
 import type { BadEnding } from './measured-run.ts';
 import { type ProblemKind, rankKind } from './problem-order.ts';
 import type { WaitPart, WaitRecurrence } from './wait-parts.ts';
 import type { Unworded } from './unworded.ts';
+import type { ProblemSummary } from './problem-summary.ts';
 
 export interface ProblemSize {
   /** Messages, or seconds for `wait` and `late`. `not_recovered` counts clients, and a bad ending is 1. */
@@ -57,7 +57,7 @@ export interface RunProblem<Text = string> extends MeasuredProblem<Text> {
   /** For a wait: how often the service waited for the same reason, if it did more than once. */
   readonly recurrence?: WaitRecurrence;
   /** The headline if it is about this problem. Absent if it is too small for one. */
-  readonly headline?: { readonly kind: HeadlineKind; readonly sentence: Text };
+  readonly headline?: { readonly problem: ProblemSummary; readonly sentence: Text };
   /** True if the chain of "Why" explains it, or a part of it. */
   readonly in_chain?: true;
   /** The largest first. Empty if none was traced, as for most waits, whose `parts` explain them. */

@@ -16,7 +16,6 @@ import type {
   MessageOutcome,
   ProofGapKind,
 } from '../../scenario/results.ts';
-import type { DamageLevel } from './damage-levels.ts';
 import type { MessagesAtStake, Scorecard } from './measured-run.ts';
 import type { RunLanes } from './lanes.ts';
 import type { RunProof, ProofGap } from './proof.ts';
@@ -26,7 +25,7 @@ import type { ServiceGraph } from './services.ts';
 import type { RunWaitCauses, Disruption, SharedCause } from './wait-cause.ts';
 import type { Work } from './work.ts';
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
-import type { Rating, HeadlineKind, WaitCauseKind } from './headline-kind.ts';
+import type { Rating, WaitCauseKind } from './wait-cause-kind.ts';
 import type { RunSeries } from './series.ts';
 
 /** The verdict on the expectations. `unknown` means that the run reached a limit before the answer was known. */
@@ -71,10 +70,9 @@ export interface UnconfirmedCounts {
 
 /** The first thing to read about a run: the worst that happened to its jobs (`work`), or its worst wait. */
 export interface Headline {
-  readonly kind: HeadlineKind;
+  readonly problem: ProblemSummary;
+  /** The worst rating of any problem. */
   readonly gravity: Rating;
-  /** Its place in the ordering of runs. */
-  readonly level: DamageLevel;
 }
 
 /** The results of the expectations. `undecided`: a limit ended the run first, or only several seeds can answer. */
@@ -267,7 +265,7 @@ export interface HandlerLogLine {
   readonly text: string;
 }
 
-export type { FastForwardSummary, Rating, HeadlineKind, RunSeries, WaitCauseKind };
+export type { FastForwardSummary, Rating, RunSeries, WaitCauseKind };
 export type { SeriesKind, SeriesPoint } from './series.ts';
 export type { NodeResources, ResourceSeries, UsageSeries } from '../../world/records/resource-metrics.ts';
 import type { ProtocolName } from '../../world/records/protocols.ts';
@@ -276,3 +274,4 @@ import type { ClientWait } from './wait.ts';
 import type { StepOutcome } from './step-outcome.ts';
 import type { OutcomeBreakdown } from './outcome-breakdown.ts';
 import type { RunDiagnosis } from './diagnosis.ts';
+import type { ProblemSummary } from './problem-summary.ts';

@@ -4,7 +4,7 @@
  */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
 import { SECOND_US } from '../../time.ts';
-import type { WaitCauseKind } from './headline-kind.ts';
+import type { WaitCauseKind } from './wait-cause-kind.ts';
 import type { ClientWait } from './wait.ts';
 
 /** Worst first. A node that is down or a partition comes late, because it holds up no message by itself. */

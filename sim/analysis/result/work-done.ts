@@ -1,5 +1,5 @@
 /** Measures how much work a run did, so that a comparison does not reward a run for simply handling fewer messages. */
-import { isUnfinished, rateWaitCause } from './ordering.ts';
+import { isUnfinished, leavesWorkUnfinished } from './ordering.ts';
 import type { AnalysedResult } from './result.ts';
 import { type RunWaitCauses, listWaitCauses } from './wait-cause.ts';
 import type { JobGroup } from './work.ts';
@@ -25,9 +25,7 @@ export function measureWork(result: Pick<AnalysedResult, 'work' | 'services'> & 
   return {
     jobs: countDistinctJobs(result),
     gone: work.gone,
-    unfinished:
-      countStuck(result) +
-      listWaitCauses(result).filter((waitCause) => rateWaitCause(waitCause) === 'unfinished').length,
+    unfinished: countStuck(result) + listWaitCauses(result).filter(leavesWorkUnfinished).length,
     acknowledgedEarly: work.acknowledged_early,
     discarded: work.gone - sumJobs(work.groups.filter(hasVanished)),
   };

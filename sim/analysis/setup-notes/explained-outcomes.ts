@@ -2,50 +2,70 @@
  * Matches notes to the outcomes that they explain. A matching note is shown before the recorded cause, because it names
  * what somebody has to fix.
  */
-import type { HeadlineKind } from '../result/result.ts';
 import type { JobReason } from '../result/work.ts';
 import type { Note } from '../notes/note.ts';
+import { findWaitKind, isRefused, type ProblemSummary } from '../result/problem-summary.ts';
+import type { WaitCauseKind } from '../result/result.ts';
 
-/** Outcomes after which users ask why a setting or a client did not do what they expected. */
-const HARMLESS: readonly HeadlineKind[] = ['nothing_lost', 'out_of_order', 'nothing_published'];
+type NotedKind = ProblemSummary['kind'] | WaitCauseKind | 'refused';
 
-const explained: { readonly [Kind in Note['kind']]?: readonly HeadlineKind[] } = {
-  key_leads_nowhere: [...HARMLESS, 'confirmed_lost', 'unconfirmed_lost', 'unroutable', 'refused'],
-  never_starts: [...HARMLESS, 'dropped', 'parked'],
-  disk_alarm_from_start: ['not_published', 'nothing_published'],
-  memory_alarm_from_start: ['not_published', 'nothing_published'],
-  priority_without_effect: HARMLESS,
+/**
+ * The waits and the problems that each note can explain. After a run with `none`, users ask why a setting or a client
+ * did not do what they expected.
+ */
+const explained: { readonly [Kind in Note['kind']]?: readonly NotedKind[] } = {
+  key_leads_nowhere: ['none', 'lost', 'unroutable', 'dropped', 'refused'],
+  never_starts: ['none', 'dropped', 'parked'],
+  disk_alarm_from_start: ['not_published'],
+  memory_alarm_from_start: ['not_published'],
+  priority_without_effect: ['none'],
   moved_too_early: ['left_behind'],
   work_exceeds_timeout: ['not_consumed'],
   channel_limit_refused: ['not_consumed'],
-  timeout_not_enforced: HARMLESS,
-  over_limit: [...HARMLESS, 'parked'],
-  retained_not_sent: [...HARMLESS, 'unroutable'],
-  older_than_time_to_live: [...HARMLESS, 'dropped', 'parked'],
-  expired_late: [...HARMLESS, 'dropped', 'parked', 'long_wait'],
-  expired_behind_urgent: [...HARMLESS, 'dropped', 'parked', 'long_wait'],
-  stream_keeps_messages: HARMLESS,
-  message_kills_consumers: [...HARMLESS, 'dropped', 'parked', 'not_consumed', 'duplicated', 'long_wait'],
-  publishes_come_back: [...HARMLESS, 'dropped', 'parked', 'not_consumed', 'duplicated', 'long_wait'],
-  link_passes_alarm: [...HARMLESS, 'not_published', 'confirmed_unreachable', 'cluster_down', 'node_down'],
-  calls_time_out: [...HARMLESS, 'refused', 'duplicated', 'long_wait'],
-  declaration_is_no_use: ['confirmed_lost', 'unconfirmed_lost'],
-  urgent_waits: [...HARMLESS, 'long_wait'],
-  waits_for_slow_work: HARMLESS,
-  never_acknowledged: HARMLESS,
-  acknowledged_in_vain: HARMLESS,
-  began_at_end: [...HARMLESS, 'not_consumed', 'missed'],
-  dead_letters_lead_nowhere: [...HARMLESS, 'dropped', 'confirmed_lost', 'unconfirmed_lost'],
-  idle_consumers: HARMLESS,
-  slow_consumers: [...HARMLESS, 'dropped', 'parked'],
-  consumer_away: [...HARMLESS, 'not_consumed'],
+  timeout_not_enforced: ['none'],
+  over_limit: ['none', 'parked'],
+  retained_not_sent: ['none', 'unroutable', 'dropped'],
+  older_than_time_to_live: ['none', 'dropped', 'parked'],
+  expired_late: ['none', 'dropped', 'parked', 'long_wait'],
+  expired_behind_urgent: ['none', 'dropped', 'parked', 'long_wait'],
+  stream_keeps_messages: ['none'],
+  message_kills_consumers: [
+    'none',
+    'dropped',
+    'parked',
+    'not_consumed',
+    'duplicates',
+    'queued_twice',
+    'long_wait',
+  ],
+  publishes_come_back: [
+    'none',
+    'dropped',
+    'parked',
+    'not_consumed',
+    'duplicates',
+    'queued_twice',
+    'long_wait',
+  ],
+  link_passes_alarm: ['none', 'not_published', 'stuck', 'cluster_down', 'node_down'],
+  calls_time_out: ['none', 'refused', 'duplicates', 'queued_twice', 'long_wait'],
+  declaration_is_no_use: ['lost'],
+  urgent_waits: ['none', 'long_wait'],
+  waits_for_slow_work: ['none'],
+  never_acknowledged: ['none'],
+  acknowledged_in_vain: ['none'],
+  began_at_end: ['none', 'not_consumed', 'dropped'],
+  dead_letters_lead_nowhere: ['none', 'dropped', 'lost'],
+  idle_consumers: ['none'],
+  slow_consumers: ['none', 'dropped', 'parked'],
+  consumer_away: ['none', 'not_consumed'],
   silence_unnoticed: ['not_consumed', 'long_wait'],
-  policy_matches_nothing: HARMLESS,
-  policy_refused: [...HARMLESS, 'not_consumed', 'duplicated'],
-  policy_overridden: [...HARMLESS, 'not_consumed', 'duplicated'],
+  policy_matches_nothing: ['none'],
+  policy_refused: ['none', 'not_consumed', 'duplicates', 'queued_twice'],
+  policy_overridden: ['none', 'not_consumed', 'duplicates', 'queued_twice'],
   policy_overruled: ['dropped'],
-  death_header_kept: ['confirmed_lost', 'unconfirmed_lost', 'not_consumed', 'dropped'],
-  dead_letters_in_circles: ['confirmed_lost', 'unconfirmed_lost'],
+  death_header_kept: ['lost', 'not_consumed', 'dropped'],
+  dead_letters_in_circles: ['dropped'],
 };
 
 const QUEUED: readonly JobReason[] = ['draining', 'growing', 'stalled', 'unattended'];
@@ -118,7 +138,7 @@ const OF_PACE: ReadonlySet<Note['kind']> = new Set(['slow_consumers', 'never_ack
 
 /** The effect in the headline, with its queues and clients, and the kind of its reason, as far as they are known. */
 export interface HeadlineEffect {
-  readonly kind: HeadlineKind;
+  readonly problem: ProblemSummary;
   readonly queues: readonly string[];
   readonly clients: readonly string[];
   readonly reason: string | null;
@@ -131,9 +151,12 @@ export interface HeadlineEffect {
 
 /** True if the note explains why the run has this effect. */
 export function isReason(note: Note, effect: HeadlineEffect): boolean {
-  const { kind: outcome, queues, clients, reason, hazard, jobReason, publishers } = effect;
+  const { problem, queues, clients, reason, hazard, jobReason, publishers } = effect;
+  const outcome = findWaitKind(problem) ?? (isRefused(problem) ? 'refused' : problem.kind);
+  if (problem.isEmpty && (note.kind === 'disk_alarm_from_start' || note.kind === 'memory_alarm_from_start'))
+    return true;
   const isOfOtherJobs = jobReason !== undefined && NOTED_JOBS[note.kind]?.includes(jobReason) !== true;
-  if (isOfOtherJobs && !HARMLESS.includes(outcome)) return false;
+  if (isOfOtherJobs && outcome !== 'none') return false;
   if (note.kind === 'key_leads_nowhere' && reason === 'unbound') return true;
   if (note.kind === 'key_leads_nowhere' && publishers.length > 0 && !publishers.includes(note.workload))
     return false;
@@ -155,7 +178,7 @@ export function isReason(note: Note, effect: HeadlineEffect): boolean {
   if (note.kind === 'policy_matches_nothing') return note.keys.some((key) => LIMITS.test(key));
   if (note.kind === 'policy_refused' || note.kind === 'policy_overridden')
     return (
-      note.keys.some((key) => (HARMLESS.includes(outcome) ? LIMITS : RETRY_LIMITS).test(key)) &&
+      note.keys.some((key) => (outcome === 'none' ? LIMITS : RETRY_LIMITS).test(key)) &&
       (queues.length === 0 || note.queues.some((queue) => queues.includes(queue)))
     );
   if (note.kind === 'publishes_come_back' && queues.includes(note.to)) return true;

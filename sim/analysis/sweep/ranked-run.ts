@@ -1,20 +1,19 @@
 /** What a comparison keeps of each run, and the order in which runs are worse than others. */
-import { compareKinds, classifyHeadline } from '../result/headlines.ts';
 import { measureLatency, measureWork, type WorkDone } from '../result/work-done.ts';
 import { compareSeverity } from '../scorecard/run-order.ts';
 import { measureScorecard, type Scorecard } from '../scorecard/scorecard.ts';
 import { type KeyMetrics, measureKeyMetrics } from '../result/key-metrics.ts';
-import type { HeadlineKind, AnalysedResult, Verdict } from '../result/result.ts';
+import type { AnalysedResult, Verdict } from '../result/result.ts';
 import { countJobOutcomes, type JobOutcomeCounts } from '../result/job-outcomes.ts';
 import { findLongestWait, measureLongestWait, measureSeconds } from '../result/waits.ts';
 import { findRunHits, type RunHits } from '../result/hit-services.ts';
 import { type StoredVocabulary, storeDialect, findPublisherDialect } from '../result/dialects.ts';
+import { compareSummaries, type ProblemSummary } from '../result/problem-summary.ts';
 
 export interface RankedRun extends StoredVocabulary {
   readonly seed: number;
   readonly verdict: Verdict;
-  readonly kind: HeadlineKind;
-
+  readonly problem: ProblemSummary;
   readonly work: WorkDone;
   readonly latencySeconds: number;
   readonly jobs: JobOutcomeCounts;
@@ -40,8 +39,7 @@ export function rankRun(result: AnalysedResult): RankedRun {
   return {
     seed,
     verdict,
-    kind: classifyHeadline(headline),
-
+    problem: headline.problem,
     work: measureWork(result),
     latencySeconds: measureLatency(result),
     jobs: countJobOutcomes(result),
@@ -70,7 +68,7 @@ export function compareRuns(a: RankedRun, b: RankedRun): number {
   return (
     compareSeverity(b.scorecard, a.scorecard) ||
     Number(a.isGreen) - Number(b.isGreen) ||
-    compareKinds(a.kind, b.kind) ||
+    compareSummaries(a.problem, b.problem) ||
     b.waitSeconds + b.latencySeconds - a.waitSeconds - a.latencySeconds ||
     b.failedExpectations - a.failedExpectations
   );

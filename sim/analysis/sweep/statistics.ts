@@ -30,7 +30,7 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
   };
   return {
     runs: runs.length,
-    worst: worst?.kind ?? null,
+    worst: worst?.problem ?? null,
     worstSeed: worst?.seed ?? null,
     outcomes: [
       share('failed', ({ verdict }) => verdict === 'failed'),

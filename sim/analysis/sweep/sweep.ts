@@ -13,8 +13,9 @@ import type { RunLanes } from '../result/lanes.ts';
 import type { Scorecard, TriedVariation, LongestOutage } from '../result/measured-run.ts';
 import type { WorkDone } from '../result/work-done.ts';
 import type { Interval } from './intervals.ts';
-import type { ExpectationCounts, Failure, HeadlineKind, Scalar, Verdict } from '../result/result.ts';
+import type { ExpectationCounts, Failure, Scalar, Verdict } from '../result/result.ts';
 import type { StoredVocabulary } from '../result/dialects.ts';
+import type { ProblemSummary } from '../result/problem-summary.ts';
 
 /** Outcomes that a run may show. One run can show several of them. `partitioned` and `stalled` mean: at its end. */
 export type SweepOutcome =
@@ -64,8 +65,8 @@ export interface RunInSweep {
 export interface RunStatistics extends StoredVocabulary {
   /** Number of runs that ended. */
   readonly runs: number;
-  /** The worst headline of any run; null if no run ended. */
-  readonly worst: HeadlineKind | null;
+  /** The worst problem of the worst run; null if no run ended. */
+  readonly worst: ProblemSummary | null;
   readonly outcomes: readonly OutcomeShare[];
   /** The seed of the worst run; null if no run ended. */
   readonly worstSeed: number | null;
@@ -177,7 +178,7 @@ export interface WorstRun {
   /** The configuration of the run, as an index into `cells`. */
   readonly cell: number;
   readonly seed: number;
-  readonly outcome: HeadlineKind;
+  readonly problem: ProblemSummary;
   readonly expectations: ExpectationCounts;
   readonly jobs: JobOutcomeCounts;
   /** The longest times without a confirm and without a delivery, in seconds, each for the client that was worst off. */

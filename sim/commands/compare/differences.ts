@@ -1,5 +1,5 @@
 /** Differences between two results, and between two scenarios, by path. */
-import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
+import type { Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import { listSites, toWrittenForm } from '../../fixes/edits/sites.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -8,6 +8,7 @@ import type { Parting } from './parting.ts';
 import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
 import { maskSetting } from '../../scenario/redaction/passwords.ts';
 import type { SavedResult } from './saved-result.ts';
+import type { HeadlineName } from '../../analysis/result/json-result.ts';
 
 /** Value that differs; null if that side does not have it. Lists are given as JSON. */
 export interface ValueDifference {
@@ -43,7 +44,7 @@ export interface Comparison {
   readonly timeline: TimelineParting | null;
   readonly journals: boolean;
   readonly parting: Parting | null;
-  readonly outcomes: { readonly a: HeadlineKind | null; readonly b: HeadlineKind | null };
+  readonly outcomes: { readonly a: HeadlineName | null; readonly b: HeadlineName | null };
   readonly hashes: { readonly a: string | null; readonly b: string | null };
 }
 

@@ -1,5 +1,5 @@
 /** A comparison: the answer, the changed settings, the differing metrics, and where the two runs diverge. */
-import type { HeadlineKind, Scalar, TimelineEvent } from '../../analysis/result/result.ts';
+import type { Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../text/phrases.ts';
 import { toExcerpt } from '../../text/printable.ts';
 import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
@@ -39,6 +39,8 @@ import type { Comparison, ValueDifference } from './differences.ts';
 import type { SeedsVerdict } from './over-seeds.ts';
 import type { TraceRecord } from './parting.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
+import { readHeadlineName } from '../../output/words/headline-kinds.ts';
+import type { HeadlineName } from '../../analysis/result/json-result.ts';
 
 /** That one side is better is neither an alarm nor an all-clear. The lanes show the damage. */
 const NEUTRAL = 'fault';
@@ -206,14 +208,17 @@ function stateWinner({ same, only: side, better }: Comparison): string {
 function describeSides(comparison: Comparison, files: readonly [string, string]): Blocks {
   const { answer, same, only: side, outcomes } = comparison;
   const name = namePair(comparison);
-  const list = (kinds: readonly (HeadlineKind | null)[]): Blocks => {
+  const list = (kinds: readonly (HeadlineName | null)[]): Blocks => {
     if (side !== null) {
       const [has, lacks] = side === 'a' ? files : files.toReversed();
       return paragraph(`  only in ${has}, not in ${lacks}`);
     }
     const rows = files.map((file, nth) => {
       const kind = kinds[nth] ?? null;
-      return { mark: { text: 'AB'[nth]! }, cells: [file, kind === null ? '' : [markOutcome(kind)]] };
+      return {
+        mark: { text: 'AB'[nth]! },
+        cells: [file, kind === null ? '' : [markOutcome(readHeadlineName(kind))]],
+      };
     });
     return { kind: 'table', columns: [column('text'), column('text')], rows };
   };

@@ -1,11 +1,10 @@
 /** Brings a result of format 1, which has no field `format`, into today's shape. Only this file knows that format. */
 import { SECOND_US } from '../../time.ts';
-import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
+import { scoreCounters, summariseCounts } from '../../analysis/result/counter-scorecard.ts';
 import { renameFormerMetrics, renameFormerMetricsOfEach } from '../../analysis/result/former-metrics.ts';
-import { getRating } from '../../analysis/result/headlines.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
-import type { JsonScorecard } from '../../analysis/result/json-result.ts';
-import type { HeadlineKind, RunResult, TimelineEvent, WaitCauseKind } from '../../analysis/result/result.ts';
+import type { JsonScorecard, HeadlineName } from '../../analysis/result/json-result.ts';
+import type { RunResult, TimelineEvent, WaitCauseKind, Rating } from '../../analysis/result/result.ts';
 import { countColumns, getColumn } from '../../analysis/result/scorecard-columns.ts';
 import type { PeriodInSeconds, RunWaitCauses } from '../../analysis/result/wait-cause.ts';
 import type { WaitedFor, ClientWait } from '../../analysis/result/wait.ts';
@@ -18,7 +17,8 @@ import {
   writeSeries,
 } from '../../output/document/json/write-result.ts';
 import type { SavedResult } from './saved-result.ts';
-import { getHeadlineLabel, getHeadlinePredicate } from '../../output/words/headline-labels.ts';
+import { rateSummary } from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords, readHeadlineName } from '../../output/words/headline-kinds.ts';
 
 type FirstField =
   | 'scenario'
@@ -56,8 +56,9 @@ const WITHOUT_OUTAGE: ReadonlySet<WaitCauseKind> = new Set([
 
 /** Each release added fields, so all but those of the first can be absent. */
 type FormerResult = Pick<RunResult, FirstField> &
-  Partial<Omit<RunResult, 'answer' | keyof RunWaitCauses>> & {
-    readonly outcome?: { readonly kind: HeadlineKind };
+  Partial<Omit<RunResult, 'answer' | 'headline' | keyof RunWaitCauses>> & {
+    readonly headline?: { readonly kind: HeadlineName; readonly gravity: Rating };
+    readonly outcome?: { readonly kind: HeadlineName };
     readonly worst_clients?: Partial<
       Record<'without_confirm' | 'blocked' | 'with_backlog', FormerWait | null>
     >;
@@ -74,10 +75,9 @@ export function migrateResult(stored: object): SavedResult {
   const former = stored as FormerResult;
   const { answer, messages, nodes = {}, availability, expectations, notes = [] } = former;
   const scorecard = measureFormerScorecard(former);
-  const kind =
-    former.headline?.kind ??
-    former.outcome?.kind ??
-    classifyCounts(former, scoreCounters({ messages, nodes }));
+  const name = former.headline?.kind ?? former.outcome?.kind;
+  const problem = name ? readHeadlineName(name) : summariseCounts(former, scoreCounters({ messages, nodes }));
+  const words = getHeadlineWords(problem);
   return {
     format: RESULT_FORMAT,
     scenario: former.scenario,
@@ -91,10 +91,10 @@ export function migrateResult(stored: object): SavedResult {
     failures: former.failures,
     expectations: expectations ?? { held: 0, failed: former.failures.length, undecided: 0 },
     headline: {
-      label: answer?.label ?? getHeadlineLabel(kind),
-      sentence: answer?.what_happened ?? `This run ${getHeadlinePredicate(kind)}.`,
-      kind,
-      gravity: former.headline?.gravity ?? getRating(kind),
+      label: answer?.label ?? words.label,
+      sentence: answer?.what_happened ?? `This run ${words.predicate}.`,
+      kind: words.name,
+      gravity: former.headline?.gravity ?? rateSummary(problem),
     },
     scorecard,
     answer: {
@@ -119,7 +119,7 @@ export function migrateResult(stored: object): SavedResult {
     unsettled: former.unsettled,
     handler_log: former.handler_log,
     trace_hash: former.trace_hash,
-    ...writeDetails({ ...former, answer: undefined }),
+    ...writeDetails({ ...former, answer: undefined, headline: undefined }),
   };
 }
 

@@ -8,7 +8,6 @@ import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import type { ConfigurationTraits, DrawnRun, SweepCell } from '../../analysis/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { recommend } from '../../analysis/sweep/recommendation.ts';
-import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { formatCounted } from '../../text/phrases.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
@@ -69,11 +68,9 @@ export function judgeSeeds(
     ),
   );
   const recommendations = recommend(cells);
-  const outcomes = new Map<HeadlineKind, number>();
-  for (const { kind } of compared.flatMap(({ runs }) => [runs!.a, runs!.b]))
-    outcomes.set(kind, (outcomes.get(kind) ?? 0) + 1);
+  const problems = compared.flatMap(({ runs }) => [runs!.a.problem, runs!.b.problem]);
   const answer = {
-    ...buildSweepAnswer({ cells, recommendations, outcomes, worst: null }),
+    ...buildSweepAnswer({ cells, recommendations, problems, worst: null }),
     ...tallyHits(
       compared.map(({ runs }) => runs!.a.hits),
       compared.map(({ runs }) => runs!.b.hits),

@@ -7,6 +7,7 @@ import { type JobOutcomeCounts, jobOutcomes } from '../../analysis/result/job-ou
 import type { JsonResult, JsonScorecard } from '../../analysis/result/json-result.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
+import { readHeadlineName } from '../../output/words/headline-kinds.ts';
 
 type UnmeasuredField = 'scorecard' | 'series' | 'availability';
 
@@ -35,7 +36,7 @@ function rankSaved(result: SavedResult, saved: JsonScorecard): RankedRun {
   return {
     seed,
     verdict: verdict === 'unchecked' ? 'passed' : verdict,
-    kind: headline.kind,
+    problem: readHeadlineName(headline.kind),
     work: { jobs: total, gone: lost + dropped, unfinished: stuck, acknowledgedEarly: 0, discarded: dropped },
     latencySeconds: availability?.end_to_end_latency_max ?? 0,
     jobs,

@@ -11,7 +11,7 @@ import { UsageError } from '../../inputs/usage-error.ts';
 import { formatCellValues } from '../../runner/plan.ts';
 import { tryParseJson } from '../../scenario/text/json.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
-import { headlineKinds } from '../../analysis/result/headlines.ts';
+import { headlineNames } from '../../output/words/headline-kinds.ts';
 
 export type ComparedRun =
   | { readonly kind: 'scenario'; readonly scenario: Scenario }
@@ -139,7 +139,7 @@ const storedResult = z.looseObject({
 
 /** A result with a format has all of them. */
 const resultParts = z.looseObject({
-  headline: z.looseObject({ label: z.string(), sentence: z.string(), kind: z.enum(headlineKinds) }),
+  headline: z.looseObject({ label: z.string(), sentence: z.string(), kind: z.enum(headlineNames) }),
   answer: z.looseObject({ problems: z.array(z.looseObject({})) }),
   scorecard: z.looseObject({ outage: z.looseObject({}), ends: z.array(z.string()) }),
   expectations: z.looseObject({}),

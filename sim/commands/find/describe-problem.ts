@@ -12,7 +12,7 @@ import type { Draft } from '../../fixes/edits/draft.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { describeMessageSymptom } from '../../output/single-run/message-sentences.ts';
 import { joinSentence } from '../../output/single-run/problem-sentences.ts';
-import { formatCounted, formatSeconds } from '../../output/words/phrases.ts';
+import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import type { CountedProblem } from './counted-problem.ts';
 import { countJobs, listMessageSymptoms } from '../../analysis/diagnosis/message-symptoms.ts';

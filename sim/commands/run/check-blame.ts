@@ -7,6 +7,7 @@ import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { Blame } from '../../analysis/diagnosis/assign-blame.ts';
 import type { RunDiagnosis } from '../../analysis/result/diagnosis.ts';
 import { describeRun } from '../../output/describe-run.ts';
+import { compareSummaries } from '../../analysis/result/problem-summary.ts';
 
 /** Returns the run as it is described with its blame. */
 export async function* checkBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<ScenarioRun> {
@@ -35,7 +36,7 @@ async function* findBlame(scenario: Scenario, run: ScenarioRun): AsyncFeature<Bl
     listBlamedSteps(reduced, small.diagnosis).join() === blamed.join();
   if (!agrees) return yield* confirmBlame(scenario, run);
   // A problem that takes many queues keeps the chain of its records, and is not called confirmed.
-  if (made[0]!.result.headline.kind !== headline.kind) return null;
+  if (compareSummaries(made[0]!.result.headline.problem, headline.problem) !== 0) return null;
   const confirmed = { ...diagnosis, chain: { ...chain, confirmed: true } };
   return { diagnosis: confirmed, causes, disruptions, wait_causes: waitCauses };
 }

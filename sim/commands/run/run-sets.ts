@@ -1,6 +1,5 @@
 /** Makes the planned runs and collects them in their sets. An internal error costs only the run that has it. */
 import type { Answer } from '../../analysis/result/answer.ts';
-import { getRating } from '../../analysis/result/headlines.ts';
 import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
@@ -222,7 +221,7 @@ export class SetRunner {
   private async *fixWorstSeed(): AsyncFeature<void> {
     const [set, other] = this.plan.sets;
     if (set === undefined || other !== undefined) return;
-    if (set.worstOutcome === null || getRating(set.worstOutcome) === 'good') return;
+    if (set.problems.every(({ kind }) => kind === 'none')) return;
     if (this.listener.showsFix?.(set, set.verdict()) === false) return;
     set.worstAnswer = (yield* this.adviseOnWorstRun(set)) ?? set.worstAnswer;
   }

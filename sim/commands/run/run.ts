@@ -33,6 +33,7 @@ import { listSurvivalFailures, type SeedSet } from './seed-set.ts';
 import { refuseOversized } from '../../engine/oversized.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { describeRun } from '../../output/describe-run.ts';
+import { compareSummaries } from '../../analysis/result/problem-summary.ts';
 
 /** One scenario, or one cell of its matrix, over all its seeds. */
 export interface ConfigurationResult {
@@ -275,7 +276,7 @@ function getShownRun(
     (worst === shown && other.verdict === own.verdict && compareRuns(other, own) < 0) ||
     (own.verdict === 'passed' &&
       compareRuns(other, own) < 0 &&
-      (other.kind !== own.kind || isSerious(other.scorecard)));
+      (compareSummaries(other.problem, own.problem) !== 0 || isSerious(other.scorecard)));
   const [set, result] = isWorse
     ? [worst, { seed: other.seed, trace_hash: worst.worstTraceHash }]
     : [shown, first.result];

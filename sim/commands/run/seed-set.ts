@@ -5,8 +5,7 @@ import type { Judgement } from '../../analysis/checks/expectations.ts';
 import { keepForSeeds, type SeedsExpectation } from '../../analysis/checks/judge-seeds.ts';
 import type { CountedFailure } from '../../analysis/sweep/sweep.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
-import { findWorstKind } from '../../analysis/result/headlines.ts';
-import type { Failure, HeadlineKind, RunResult, Verdict } from '../../analysis/result/result.ts';
+import type { Failure, RunResult, Verdict } from '../../analysis/result/result.ts';
 import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../scenario/results.ts';
 import type { PlannedSet } from '../../runner/plan.ts';
 import { type SetupEvidence, type SurvivalCheck, toSetupEvidence } from '../survival/index.ts';
@@ -15,6 +14,7 @@ import { describeSeedChecks } from '../../output/checks/describe-check.ts';
 import { type CheckedRunSummary, summariseChecks } from '../../output/checks/accepting-line.ts';
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { findWorstSummary, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
 
 /** Number of failing seeds that are listed with their failures. The rest are only counted. */
 const failingSeedsListed = 5;
@@ -35,7 +35,6 @@ export type SetMetric = (typeof setMetrics)[number];
 export class SeedSet {
   /** The verdicts of the planned seeds. */
   readonly counts: Record<Verdict, number> = { passed: 0, failed: 0, unknown: 0 };
-  readonly outcomes = new Map<HeadlineKind, number>();
   /** Each run that ended, in their order. */
   readonly runs: RankedRun[] = [];
   /** Number of runs that ended with an internal error. */
@@ -83,7 +82,6 @@ export class SeedSet {
     const ranked = rankRun(result);
     this.runs.push(ranked);
     this.drawable.add(ranked, toDrawnRun(result, ranked));
-    this.outcomes.set(ranked.kind, (this.outcomes.get(ranked.kind) ?? 0) + 1);
     if (this.worstRun === null || compareRuns(ranked, this.worstRun) < 0) {
       this.worstRun = ranked;
       this.worstTraceHash = result.trace_hash;
@@ -124,8 +122,13 @@ export class SeedSet {
     return this.worstRun?.seed ?? null;
   }
 
-  get worstOutcome(): HeadlineKind | null {
-    return findWorstKind(this.outcomes.keys());
+  /** The worst problem of each run that ended. */
+  get problems(): readonly ProblemSummary[] {
+    return this.runs.map(({ problem }) => problem);
+  }
+
+  get worstProblem(): ProblemSummary | null {
+    return findWorstSummary(this.problems) ?? null;
   }
 
   /** Run to show: the first that did not pass, else the first; null if no run ended. */

@@ -20,7 +20,7 @@ export async function listSettingRisks(
   { loadRules }: Session,
 ): Promise<NonNullable<FurtherFindings['settingRisks']>> {
   // Where a run did damage, its own causes say more.
-  if (result.headline.level !== 'none' || !loadRules || !mayLeaveRecommendedRange(scenario)) return [];
+  if (result.headline.problem.kind !== 'none' || !loadRules || !mayLeaveRecommendedRange(scenario)) return [];
   const findRisks = await loadRules();
   return findRisks(scenario)
     .risks.filter(({ kind, severity }) => kind === 'unrecommended_setting' && severity !== 'info')

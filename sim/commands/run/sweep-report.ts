@@ -20,7 +20,6 @@ import { quoteIfNeeded } from '../../output/sweep/recommendation-words.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatCounted, listFew } from '../../text/phrases.ts';
-import type { HeadlineKind } from '../../analysis/result/result.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { type RerunCommand, setMetrics, type SeedSet, type SetMetric } from './seed-set.ts';
 import { tryIfValid } from '../../fixes/edits/change.ts';
@@ -75,16 +74,13 @@ function answerSweep(
   recommendations: readonly Recommendation[],
   mapped?: MappedFacts,
 ): Answer {
-  const outcomes = new Map<HeadlineKind, number>();
-  for (const set of sets)
-    for (const [kind, runs] of set.outcomes) outcomes.set(kind, (outcomes.get(kind) ?? 0) + runs);
   const [set] = sets
     .filter(({ worstRun }) => worstRun !== null)
     .toSorted((a, b) => compareRuns(a.worstRun!, b.worstRun!));
   const answer = buildSweepAnswer({
     cells,
     recommendations,
-    outcomes,
+    problems: sets.flatMap((each) => each.problems),
     mapped,
     worst: set?.worstAnswer ?? null,
   });
@@ -212,11 +208,11 @@ function toWorstRun(
   cell: number,
   replay: RerunCommand,
 ): WorstRun {
-  const { seed, kind, metrics, withoutConfirm, withoutDelivery } = ranked;
+  const { seed, problem, metrics, withoutConfirm, withoutDelivery } = ranked;
   return {
     cell,
     seed,
-    outcome: kind,
+    problem,
     expectations,
     jobs: metrics.messages,
     withoutConfirm,

@@ -3,18 +3,19 @@
  * had some values only in their sentences, so it reads them from there, which no other code may do.
  */
 import * as z from 'zod';
-import { classifyCounts, scoreCounters } from '../../analysis/result/counter-scorecard.ts';
+import { scoreCounters, summariseCounts } from '../../analysis/result/counter-scorecard.ts';
 import { renameFormerMetrics } from '../../analysis/result/former-metrics.ts';
-import { getRating, headlineKinds } from '../../analysis/result/headlines.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
-import { getHeadlineLabel } from '../../output/words/headline-labels.ts';
+import { INCOMPLETE, rateSummary } from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords, headlineNames, readHeadlineName } from '../../output/words/headline-kinds.ts';
+import type { HeadlineName } from '../../analysis/result/json-result.ts';
 
 const formerRun = z.looseObject({
   seed: z.int(),
   verdict: z.enum(['passed', 'failed', 'unknown']),
   figures: z.record(z.string(), z.number().nullable()),
-  outcome: z.enum(headlineKinds).optional(),
-  headline: z.enum(headlineKinds).optional(),
+  outcome: z.enum(headlineNames).optional(),
+  headline: z.enum(headlineNames).optional(),
 });
 
 const formerSummary = z.looseObject({
@@ -103,13 +104,18 @@ export function migrateResilience(
 function migrateRun({ outcome, corrections: _corrections, ...run }: z.infer<typeof formerRun>) {
   const figures = renameFormerMetrics(run.figures);
   const counts = scoreCounters({ messages: figures as MessageMetrics, nodes: {} });
-  return { ...run, figures, headline: run.headline ?? outcome ?? classifyCounts(run, counts) };
+  return {
+    ...run,
+    figures,
+    headline: run.headline ?? outcome ?? getHeadlineWords(summariseCounts(run, counts)).name,
+  };
 }
 
 function migrateSummary(
   { answer, sentence, causes, lines, ...summary }: z.infer<typeof formerSummary>,
-  kind: (typeof headlineKinds)[number] = 'undecided',
+  name: HeadlineName | undefined,
 ): object {
+  const problem = name === undefined ? INCOMPLETE : readHeadlineName(name);
   const {
     verdict,
     label,
@@ -118,7 +124,7 @@ function migrateSummary(
     twice: _twice,
     ...rest
   } = answer ?? {
-    verdict: getHeadlineLabel(kind),
+    verdict: getHeadlineWords(problem).label,
     label: undefined,
     in_short: sentence,
     lost: 0,
@@ -133,7 +139,10 @@ function migrateSummary(
   return {
     ...summary,
     lines: lines.map(({ time, sentence: text, rule }) => ({ time, sentence: text, rule })),
-    answer: { headline: { label: label ?? verdict, sentence: inShort, gravity: getRating(kind) }, ...rest },
+    answer: {
+      headline: { label: label ?? verdict, sentence: inShort, gravity: rateSummary(problem) },
+      ...rest,
+    },
     ...(whyRemark >= 0 && { why_remark: whyRemark }),
   };
 }

@@ -5,7 +5,6 @@
  * results.
  */
 import * as z from 'zod';
-import { headlineKinds } from '../../analysis/result/headlines.ts';
 import { scorecardColumns } from '../../analysis/scorecard/scorecard.ts';
 import { proofGapKinds } from '../../scenario/results.ts';
 import { storedFaults, storedScorecard } from './stored-scorecard.ts';
@@ -15,6 +14,7 @@ import { maskExcerpt } from '../../scenario/redaction/passwords.ts';
 import { storedProblem, storedService } from './stored-problems.ts';
 import type { JsonProblem } from '../../analysis/result/json-result.ts';
 import { messageStages } from '../../analysis/result/message-stage.ts';
+import { headlineNames } from '../../output/words/headline-kinds.ts';
 
 export type ReadonlyDeep<T> = { readonly [K in keyof T]: ReadonlyDeep<T[K]> };
 
@@ -39,7 +39,7 @@ export const bursts = z.record(
 const run = z.strictObject({
   seed: z.int(),
   verdict: z.enum(['passed', 'failed', 'unknown']),
-  headline: z.enum(headlineKinds),
+  headline: z.enum(headlineNames),
   trace_hash: z.string(),
   /**
    * Counts of jobs (`work.gone`) and messages that are not zero, and all of availability, with null if not measured.

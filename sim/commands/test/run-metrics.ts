@@ -10,13 +10,14 @@ import { storeScorecard } from './stored-scorecard.ts';
 import { trackedWorkMetrics } from './tolerance.ts';
 import { buildProblemsField } from './stored-problems.ts';
 import { getCheckVerdict } from '../../analysis/result/check-verdict.ts';
+import { nameHeadline } from '../../output/words/headline-kinds.ts';
 
 export function toRunMetrics(scenario: Scenario, result: RunResult, scorecard: Scorecard): RunMetrics {
   const { seed, trace_hash } = result;
   return {
     seed,
     verdict: getCheckVerdict(result),
-    headline: result.headline.kind,
+    headline: nameHeadline(result.headline),
     trace_hash,
     figures: pickMetrics(result),
     ...buildBurstsField(result.series),

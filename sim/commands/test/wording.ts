@@ -1,9 +1,8 @@
 /** Names and sentences that all reporters share, so that each thing has the same name everywhere. */
-import { rateRow, isLoss } from '../../analysis/result/headlines.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
 import { describePass } from '../../output/checks/describe-pass.ts';
 import { describeLoss, describeWorst } from '../../output/words/outcome-words.ts';
-import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
+import type { Rating } from '../../analysis/result/result.ts';
 import { formatCounted, formatSeconds } from '../../text/phrases.ts';
 import { toPrintable } from '../../text/printable.ts';
 import { formatCell } from '../../runner/plan.ts';
@@ -26,6 +25,9 @@ import {
 } from './report.ts';
 import { formatHitNames } from '../../output/words/hit-lines.ts';
 import { isKnownGap } from '../../scenario/results.ts';
+import { isLoss, isStranded, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
+import { readHeadlineName } from '../../output/words/headline-kinds.ts';
+import { isBadEnding } from '../../analysis/result/problems.ts';
 
 export function formatCaseTitle(report: CaseReport): string {
   const cell = formatCellName(report);
@@ -112,39 +114,44 @@ function countSeedsNotPassed({ runs, seeds, status }: CaseReport): number {
   return status === 'skipped' ? 0 : seeds.count - runs.filter(({ verdict }) => verdict === 'passed').length;
 }
 
-function findHeadlineKind({ headline, scorecard }: RunMetrics): HeadlineKind {
-  // This kind also covers messages whose publisher knows that they failed, which are not lost.
-  if (headline === 'unconfirmed_lost' && scorecard !== undefined && scorecard.messages.lost === undefined)
-    return scorecard.messages.stuck === undefined ? 'refused' : 'queue_down';
-  return headline;
+function readProblem({ headline, scorecard }: RunMetrics): ProblemSummary {
+  const problem = readHeadlineName(headline);
+  // Up to 3.0, reports also stored refused and stranded messages as a loss of unconfirmed ones.
+  if (problem.confirmed !== false || scorecard === undefined || scorecard.messages.lost !== undefined)
+    return problem;
+  return scorecard.messages.stuck === undefined
+    ? { kind: 'nacked' }
+    : { kind: 'stuck', reason: 'unreachable' };
 }
 
 /** True for a loss, and for an outage that outlasts the run. Expectations that hold must not hide either. */
-function isLasting(kind: HeadlineKind): boolean {
-  return isLoss(kind) || LASTING_OUTAGES.has(kind);
+function isLasting(problem: ProblemSummary): boolean {
+  const { kind } = problem;
+  return (
+    isLoss(problem) || isStranded(problem) || (kind !== 'none' && kind !== 'node_down' && isBadEnding(kind))
+  );
 }
 
-const LASTING_OUTAGES: ReadonlySet<HeadlineKind> = new Set([
-  'cluster_down',
-  'queue_down',
-  'cluster_split',
-  'partitioned',
-]);
+/** The colour of a row: `good` if nothing was lost and all expectations held, `bad` if neither is so. */
+function rateRow(isLossy: boolean, hasHeld: boolean): Rating {
+  if (isLossy) return hasHeld ? 'unsure' : 'bad';
+  return hasHeld ? 'good' : 'unsure';
+}
 
 /** Returns the rating of a case, by lasting damage and expectations; null if it was skipped. */
 export function rateCase(report: CaseReport): Rating | null {
   const { status, runs } = report;
   if (status === 'skipped') return null;
   if (status === 'refused' || status === 'defect') return 'bad';
-  const kinds = runs.map(findHeadlineKind);
+  const problems = runs.map(readProblem);
   const hasCellLoss = report.survival?.cells.some(({ scorecard }) => scorecard?.messages.lost !== undefined);
-  const isClean = status === 'passed' && !kinds.some(isLasting);
-  return kinds.some(isLoss) || hasCellLoss ? rateRow(true, status === 'passed') : rateRow(false, isClean);
+  const isClean = status === 'passed' && !problems.some(isLasting);
+  return problems.some(isLoss) || hasCellLoss ? rateRow(true, status === 'passed') : rateRow(false, isClean);
 }
 
 /** Returns what follows the name of a case: how many seeds failed, that nothing is expected, and lasting damage. */
 export function formatCaseRemark(report: CaseReport): string {
-  const damage = describeWorst(report.runs.map(findHeadlineKind), isLasting);
+  const damage = describeWorst(report.runs.map(readProblem), isLasting);
   return [remarkOnSeeds(report), damage].filter((part) => part !== '').join(', ');
 }
 
@@ -179,7 +186,7 @@ function listAllowedParts(report: CaseReport): readonly string[] {
 
 /** For formats whose line only names the case: what a pass allowed, or what a failure lost. Empty if nothing. */
 export function formatCaseComment(report: CaseReport): string {
-  return report.status === 'passed' ? summariseCase(report) : describeLoss(report.runs.map(findHeadlineKind));
+  return report.status === 'passed' ? summariseCase(report) : describeLoss(report.runs.map(readProblem));
 }
 
 const BASELINE_REMARKS = {

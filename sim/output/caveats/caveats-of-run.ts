@@ -4,7 +4,6 @@ import { describeHealedFailures, listLuckCaveats } from './luck-caveats.ts';
 import { listIgnoredSettingsCaveats, listNewFeatureCaveats, listPluginCaveats } from './ignored-settings.ts';
 import { listKnownBugCaveats, listScenarioVersionCaveats } from './version-caveats.ts';
 import { listRecoveryAssumptions, listSourceCaveats } from './library-caveats.ts';
-import type { HeadlineKind } from '../../analysis/result/headline-kind.ts';
 import type { KnownGap } from '../../analysis/notes/known-gap.ts';
 import type { Observation } from '../../world/records/observation.ts';
 import type { SettledFacts } from '../../analysis/causes/settle-facts.ts';
@@ -12,13 +11,13 @@ import { describeUnsent } from '../words/early-end.ts';
 import { describeUnsettled } from './unsettled-caveat.ts';
 import { findRelease } from '../../scenario/series.ts';
 import { getLastObservation } from '../../analysis/analyse-run.ts';
-import { isLoss } from '../../analysis/result/headlines.ts';
 import { listFailingProbes } from '../../scenario/predictions/probes.ts';
 import { listFastForwardCaveats } from '../words/fast-forward.ts';
 import { listFrameworkCaveats } from './framework-caveats.ts';
 import { listGapCaveats } from './known-gaps.ts';
 import { listLoopCaveats } from './loop-caveat.ts';
 import { listResourceCaveats } from './resource-caveats.ts';
+import { isLoss, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
 
 const SURVIVAL_CAVEAT =
   'This run has only the written steps. The faults of "survives" are runs of their own.';
@@ -26,7 +25,7 @@ const SURVIVAL_CAVEAT =
 export function listCaveatsOfRun(
   facts: SettledFacts,
   knownGaps: readonly KnownGap[],
-  kind: HeadlineKind,
+  worst: ProblemSummary,
   usedRules: readonly string[],
 ): readonly RunCaveat[] {
   const { performedScenario: scenario, metrics, explainer } = facts;
@@ -53,7 +52,7 @@ export function listCaveatsOfRun(
     ...listFailingProbes(scenario),
     ...listGapCaveats(knownGaps),
     ...describeUnsent(facts.scenario.workloads, metrics.byWorkload),
-    ...listTimingCaveats(facts, observation, kind),
+    ...listTimingCaveats(facts, observation, worst),
     ...describeHealedFailures(scenario.workloads, metrics.byWorkload),
     ...listResourceCaveats(scenario, facts.resources),
     ...listLoopCaveats(explainer.history.computedRedeliveries),
@@ -65,9 +64,9 @@ export function listCaveatsOfRun(
 function listTimingCaveats(
   { performedScenario: scenario, metrics }: SettledFacts,
   observation: Observation,
-  kind: HeadlineKind,
+  worst: ProblemSummary,
 ): readonly RunCaveat[] {
-  if (isLoss(kind) || kind === 'undecided') return [];
+  if (isLoss(worst) || worst.kind === 'incomplete') return [];
   const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
     ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',
   );

@@ -21,8 +21,7 @@ import {
 import { compareByRisks, listOwnCriticalFindings } from '../../analysis/sweep/risk-order.ts';
 import { hasWinner } from '../sweep/map-rows.ts';
 import type { Recommendation, SweepCell } from '../../analysis/sweep/sweep.ts';
-import { getRating, findWorstKind } from '../../analysis/result/headlines.ts';
-import type { Rating, HeadlineKind } from '../../analysis/result/result.ts';
+import type { Rating } from '../../analysis/result/result.ts';
 import { formatCounted, listFew, list } from '../../text/phrases.ts';
 import { buildAdviceLines } from '../fix-text/advice-lines.ts';
 import type { Answer } from '../../analysis/result/answer.ts';
@@ -39,14 +38,22 @@ import {
   listUnrankedCaveats,
 } from './map-headline.ts';
 import { classifyMapCell, findWorstMap, isCleanRow, dependsOnLength } from '../sweep/map-outcomes.ts';
-import { getHeadlineLabel } from '../words/headline-labels.ts';
+import {
+  compareSummaries,
+  findWorstSummary,
+  INCOMPLETE,
+  isDuplicated,
+  type ProblemSummary,
+  rateSummary,
+} from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../words/headline-kinds.ts';
 
 /** The runs of a sweep, as far as its answer needs them. */
 export interface SweepFacts {
   readonly cells: readonly SweepCell[];
   readonly recommendations: readonly Recommendation[];
   /** Number of runs with each outcome, over all configurations. */
-  readonly outcomes: ReadonlyMap<HeadlineKind, number>;
+  readonly problems: readonly ProblemSummary[];
 
   /** The answer of the worst run, which explains why; null if no run ended. */
   readonly worst: Answer | null;
@@ -233,7 +240,7 @@ function describeTie(
 /** The rating of the worst run of any recommended configuration. Any stalled or unfinished run rules out `good`. */
 function rateChoices({ recommendations, cells, mapped }: SweepFacts): Rating {
   const chosen = recommendations.flatMap(({ cell, equals }) => [cell, ...equals]);
-  const ratings = new Set(chosen.map((nth) => getRating(cells[nth]!.worst ?? 'undecided')));
+  const ratings = new Set(chosen.map((nth) => rateSummary(cells[nth]!.worst ?? INCOMPLETE)));
   if (ratings.has('bad')) return 'bad';
   const isInDoubt = cells.some(
     (cell) => cell.goneShare === null || countUnfinishedRuns(cell) + countRunsWith(cell, 'stalled') > 0,
@@ -271,11 +278,13 @@ function listUncomparedCaveats(cells: readonly SweepCell[]): readonly string[] {
 }
 
 /** The answer of runs between which there is nothing to choose. */
-function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer {
-  const seen = findWorstKind(outcomes.keys()) ?? 'nothing_published';
-  const kind =
-    cells.some((cell) => countUnfinishedRuns(cell) > 0) && getRating(seen) === 'good' ? 'undecided' : seen;
-  const affected = cells.filter((cell) => cell.worst === seen).map(({ name }) => name);
+function buildRunsAnswer({ cells, problems, worst, mapped }: SweepFacts): Answer {
+  const seen = findWorstSummary(problems) ?? { kind: 'none', isEmpty: true };
+  const problem =
+    seen.kind === 'none' && cells.some((cell) => countUnfinishedRuns(cell) > 0) ? INCOMPLETE : seen;
+  const affected = cells
+    .filter((cell) => cell.worst !== null && compareSummaries(cell.worst, seen) === 0)
+    .map(({ name }) => name);
   const where =
     affected.length > 0 && affected.length < cells.length
       ? `; the worst came with ${listFew(affected, 'configurations')}`
@@ -288,14 +297,17 @@ function buildRunsAnswer({ cells, outcomes, worst, mapped }: SweepFacts): Answer
   );
 
   const loss =
-    isLossless && seen !== 'duplicated' && getRating(seen) !== 'good' && !outcomes.has('nothing_lost')
+    isLossless &&
+    !isDuplicated(seen) &&
+    !problems.some(({ kind, isEmpty }) => kind === 'none' && !isEmpty) &&
+    seen.kind !== 'none'
       ? '; no message was lost'
       : '';
-  const sentence = `${describeOutcomes(outcomes, 'run', seen)}${where}${loss}.`;
+  const sentence = `${describeOutcomes(problems, 'run')}${where}${loss}.`;
   return createAnswer({
-    label: getHeadlineLabel(kind),
-    gravity: getRating(kind),
-    ...(getRating(kind) === 'good' && findWarning(worst)),
+    label: getHeadlineWords(problem).label,
+    gravity: rateSummary(problem),
+    ...(problem.kind === 'none' && findWarning(worst)),
     sentence,
     caveats: [
       ...listUnfinishedCaveats(cells),

@@ -22,6 +22,7 @@ import {
   summariseWorst,
 } from '../scorecard/scorecard-words.ts';
 import { describeWorstRange } from '../scorecard/risk-ranges.ts';
+import { compareSummaries } from '../../analysis/result/problem-summary.ts';
 
 const WORST_COLUMNS_MAX = 2;
 
@@ -62,10 +63,12 @@ export function describeConclusion(result: RunResult): Blocks {
 }
 
 export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' | 'headline'>): VerdictBlock {
-  const kind = answer.lead?.kind ?? headline.kind;
+  const problem = answer.lead?.summary ?? headline.problem;
   return describeVerdict(
     answer,
-    kind === headline.kind && answer.tone === 'lost' ? 'lost' : chooseTone(kind),
+    compareSummaries(problem, headline.problem) === 0 && answer.tone === 'lost'
+      ? 'lost'
+      : chooseTone(problem),
   );
 }
 

@@ -1,29 +1,10 @@
 /** The colours of outcomes. */
-import { getRating } from '../../analysis/result/headlines.ts';
-import type { HeadlineKind } from '../../analysis/result/result.ts';
 import type { TimelineKind } from '../report-data/format/run-report.ts';
 import { isRefusal, type RefusalOutcome } from '../../analysis/result/job-outcomes.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { TextSpan, Tone } from './document.ts';
-import { getHeadlineLabel } from '../words/headline-labels.ts';
-
-const TONES: Readonly<Partial<Record<HeadlineKind, Tone>>> = {
-  confirmed_lost: 'lost',
-  lost_from_queue: 'lost',
-  dropped: 'lost',
-  unroutable: 'lost',
-  unconfirmed_lost: 'unconfirmed',
-  refused: 'unconfirmed',
-  duplicated: 'duplicated',
-  confirmed_unreachable: 'stalled',
-  cluster_down: 'stalled',
-  queue_down: 'stalled',
-  held_back: 'stalled',
-  not_consumed: 'stalled',
-  left_behind: 'stalled',
-  not_published: 'stalled',
-  long_wait: 'stalled',
-};
+import { type ProblemSummary, rateSummary } from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../words/headline-kinds.ts';
 
 const LANE_TONES: Readonly<Record<Exclude<TimelineKind, RefusalOutcome>, Tone>> = {
   lost: 'lost',
@@ -55,13 +36,13 @@ export function chooseTimelineTone(kind: TimelineKind): Tone {
   return LANE_TONES[isRefusal(kind) ? 'refused' : kind];
 }
 
-export function chooseTone(kind: HeadlineKind): Tone {
-  return TONES[kind] ?? getRating(kind);
+export function chooseTone(problem: ProblemSummary): Tone {
+  return getHeadlineWords(problem).tone ?? rateSummary(problem);
 }
 
-/** The word for an outcome in its colour, such as `LOST`. */
-export function markOutcome(kind: HeadlineKind): TextSpan {
-  return { text: getHeadlineLabel(kind).toUpperCase(), tone: getRating(kind) };
+/** The word for a problem in its colour, such as `LOST`. */
+export function markOutcome(problem: ProblemSummary): TextSpan {
+  return { text: getHeadlineWords(problem).label.toUpperCase(), tone: rateSummary(problem) };
 }
 
 export const SEVERITY_TONES = { critical: 'bad', warning: 'unsure', info: 'muted' } as const;

@@ -4,10 +4,10 @@ import { type RunProblem, isBadEnding } from '../../analysis/result/problems.ts'
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { stateAll } from '../words/headline.ts';
 import { capitalise } from '../../text/phrases.ts';
-import { getHeadlineLabel } from '../words/headline-labels.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { formatMainCause } from '../words/main-cause.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import { getHeadlineWords } from '../words/headline-kinds.ts';
 
 export interface CellFocus {
   readonly column: ScorecardColumn;
@@ -39,7 +39,10 @@ export function focusOnFailure(ofRun: OpeningAndWhy, focus: CellFocus): OpeningA
     ...(isBeyondExpect && takesClientsDown ? withoutChain : answer),
     ...(hasOwnCause && takesClientsDown && answer.problems && { problems: markExplained(answer.problems) }),
     ...stateAll([...opening, ...statements.filter((each) => !stated.includes(each))]),
-    label: column === 'ends' && effect ? getHeadlineLabel(effect.kind) : capitalise(column.replace('_', ' ')),
+    label:
+      column === 'ends' && effect
+        ? getHeadlineWords(effect.problem).label
+        : capitalise(column.replace('_', ' ')),
     ...(hasOwnCause && { why: cause }),
   };
 }
@@ -67,7 +70,7 @@ function explainColumn(
   if (!cause || cause.in_chain || (problem !== undefined && lead?.problem === problem.key)) return answer;
   return {
     ...rest,
-    ...(problem && { lead: { problem: problem.key, kind: problem.headline!.kind, column } }),
+    ...(problem && { lead: { problem: problem.key, summary: problem.headline!.problem, column } }),
     why: formatMainCause(answer, column),
     ...(answer.problems && { problems: markExplained(answer.problems, column, cause.kind) }),
     hazard: cause.hazard ?? '',

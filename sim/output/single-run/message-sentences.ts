@@ -31,7 +31,7 @@ import {
   isOfCalls,
   listClientsOfGroups,
 } from '../../analysis/diagnosis/message-symptoms.ts';
-import type { Symptom } from '../../analysis/diagnosis/symptoms.ts';
+import { type Symptom, isOnlyContained } from '../../analysis/diagnosis/symptoms.ts';
 
 type Phrases = ReturnType<typeof createPhrases>;
 const DESCRIPTIONS: Readonly<Record<AdverseReason, (phrases: Phrases) => string>> = {
@@ -149,23 +149,22 @@ function addPlaces(sentence: string, rows: readonly AffectedRow[]): string {
 }
 
 export function describeMessageSymptom(symptom: Symptom, facts: JobFacts): DamageSentence {
-  const { kind, level, groups = [], count = 0, of = 0, row, sharingRows = [] } = symptom;
+  const { summary, groups = [], count = 0, of = 0, row, sharingRows = [] } = symptom;
   const first = groups[0]!;
   const reason = findAdverseReason(first, facts);
   const noun = isOfCalls(first) ? 'call' : `${isBrokenPromise(first, facts) ? 'confirmed ' : ''}message`;
-  const describe =
-    kind === 'lost_from_queue' && reason === 'lost' ? describePartialLoss : DESCRIPTIONS[reason];
+  const describe = summary.isInOneQueue ? describePartialLoss : DESCRIPTIONS[reason];
   const stated = row ?? { groups, count, of };
   const isWhole = sharingRows.length > 0;
   const phrases = isWhole
     ? createWholePhrases(groups, sharingRows, noun, facts)
     : createPhrases(stated.groups, stated.count, stated.of, noun, facts);
   const text =
-    level === 'contained' && first.poison
+    isOnlyContained(symptom) && first.poison
       ? {
           sentence: `${formatCounted(isWhole ? count : stated.count, 'poison message')} ${phrases.were} parked in ${phrases.queues}.`,
         }
-      : addPoison(describe(phrases), isWhole ? groups : stated.groups, level, facts);
+      : addPoison(describe(phrases), isWhole ? groups : stated.groups, facts);
   return { ...text, sentence: addPlaces(text.sentence, sharingRows) };
 }
 
@@ -239,7 +238,6 @@ function nameMissingConsumers(groups: readonly JobGroup[], { work, countMessages
 function addPoison(
   sentence: string,
   groups: readonly JobGroup[],
-  level: Symptom['level'],
   { countMessages, work }: JobFacts,
 ): DamageSentence {
   const extend = (clause: string) => ({ sentence: `${sentence.slice(0, -1)}, ${clause}.`, detail: '' });
@@ -251,7 +249,7 @@ function addPoison(
   const beside = countMessages(work.groups.filter(isBeside));
   if (beside > 0) return extend(`besides ${formatCounted(beside, 'poison message')}`);
   const poison = countMessages(groups.filter((group) => group.poison));
-  if (poison === 0 || level === 'repeated') return { sentence, detail: '' };
+  if (poison === 0 || groups[0]!.state === 'processed_repeatedly') return { sentence, detail: '' };
   if (poison < countMessages(groups))
     return extend(`although only ${formatNumber(poison)} of them ${poison === 1 ? 'is' : 'are'} poison`);
   return { sentence, detail: poison === 1 ? 'It is a poison message.' : 'They are poison messages.' };

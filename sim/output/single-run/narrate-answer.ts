@@ -13,7 +13,6 @@ import type { PerformedStep } from '../../scenario/chaos/row-model.ts';
 import { getCaveatText, markAsLimits, type RunCaveat } from '../caveats/run-caveat.ts';
 import { collectAssumed } from '../words/assumed.ts';
 import { describeBlindSpots } from '../notes/blind-spot-caveats.ts';
-import { getHeadlineLabel } from '../words/headline-labels.ts';
 import { isBacklog } from '../../analysis/diagnosis/symptoms.ts';
 import { sortNotes } from '../../analysis/notes/sort-notes.ts';
 import { fillInChain, findText } from './fill-in-texts.ts';
@@ -22,6 +21,8 @@ import type { Narration } from './narration.ts';
 import type { TracedDiagnosis } from '../../analysis/diagnosis/diagnose.ts';
 import { listWhyLines } from '../words/why-lines.ts';
 import { wordStatements } from './word-statements.ts';
+import { findWaitKind } from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../words/headline-kinds.ts';
 
 export interface AnswerFacts extends Pick<
   SummaryFacts,
@@ -52,7 +53,7 @@ export function narrateAnswer(traced: TracedDiagnosis, given: AnswerFacts): Narr
   const reason = explained.note && given.noteSummaries[notes.indexOf(explained.note)];
   const texts = wordStatements(statements.all, (symptom) => describeSymptom(symptom, facts).sentence);
   const {
-    label = getHeadlineLabel(headline.kind),
+    label = getHeadlineWords(headline.problem).label,
     statesCrash = false,
     minor = [],
     ...summary
@@ -79,7 +80,7 @@ export function narrateAnswer(traced: TracedDiagnosis, given: AnswerFacts): Narr
     ...markAsLimits(UNVERIFIED_RELEASE, facts.seriesAssumptions ?? []),
     ...caveats.filter((caveat) => typeof caveat !== 'string'),
   ];
-  const lacksClients = !facts.hasClients && headline.kind === 'nothing_published';
+  const lacksClients = !facts.hasClients && headline.problem.isEmpty === true;
   const untested = shortage?.advice ?? reason?.advice;
   return {
     texts,
@@ -140,7 +141,8 @@ function chooseServiceEffects(
     if (kind === 'locked_out') return count === 1 && note?.kind === 'consumer_away';
     if (kind === 'alarm' && count === 1 && note?.kind.endsWith('_alarm_from_start')) return true;
     if (kind === 'blocked') return lead !== undefined && isBlocked(lead);
-    if (kind === 'backlog') return sentences.some((each) => isBacklog(each) || each.kind === 'not_consumed');
+    if (kind === 'backlog')
+      return sentences.some((each) => isBacklog(each) || findWaitKind(each.summary) === 'not_consumed');
     return count === 1 && chain?.links.some((link) => link.key && link.kind === STATED_BY[kind]) === true;
   };
   return [

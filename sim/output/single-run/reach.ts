@@ -18,7 +18,7 @@ import { countJobs } from '../../analysis/diagnosis/message-symptoms.ts';
 const FURTHER_SHARE_MIN = 0.1;
 
 export function describeReach(
-  { row, sharingRows = [], count, level, waitCause, groups }: ProblemSymptom,
+  { row, sharingRows = [], count, summary, waitCause, groups }: ProblemSymptom,
   graph: ServiceGraph | undefined,
   allGroups: readonly JobGroup[],
 ): { readonly total?: readonly string[]; readonly others?: readonly string[] } {
@@ -26,7 +26,7 @@ export function describeReach(
   const poison = allGroups.filter(
     (group) => group.poison && group.state === 'parked' && !groups?.includes(group),
   );
-  const isShortfall = waitCause === undefined && groups !== undefined && level !== 'repeated';
+  const isShortfall = waitCause === undefined && groups !== undefined && summary.kind !== 'duplicates';
   if (!isSystem(graph)) {
     const [node] = listSubscribers(graph);
     // No total is given for a subscriber with several queues, which counts a message in each of them.

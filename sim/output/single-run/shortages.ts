@@ -9,7 +9,7 @@ import {
   type ShortageFacts,
 } from '../../analysis/causes/chain/explain-shortage.ts';
 import { describeShortage } from '../clauses/describe-shortage.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
+import { SPECIFIC_LABELS } from '../words/headline-labels.ts';
 import type { LeadingShortage } from '../../analysis/diagnosis/worst-shortage.ts';
 import type { RunOpening } from './narration.ts';
 
@@ -52,7 +52,7 @@ function buildCrashHeadline(
     resource === 'disk'
       ? `${node} ran out of disk space at ${when} and crashed.`
       : `${node} ran out of memory at ${when} and was OOM-killed.`;
-  const label = getHeadlineLabel('node_down');
+  const label = SPECIFIC_LABELS.outage;
   if (statesCrash) return opening.tone === 'lost' ? opening : { ...opening, label };
   if (opening.tone === 'lost')
     return { ...opening, ...stateAll([...(opening.statements ?? []), { text: sentence }]) };

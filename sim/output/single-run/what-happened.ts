@@ -1,5 +1,4 @@
 /** The first lines of an answer: the worst problem of a run, and those that are too serious to leave out. */
-import { compareLevels } from '../../analysis/result/damage-levels.ts';
 import { listWaitingWorkloads, getPeriod, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import type { ChaosRow } from '../../scenario/model.ts';
 import { isCrash } from '../../analysis/causes/messages/causes-of-shortages.ts';
@@ -35,11 +34,19 @@ import { FEW_SHARE } from '../../analysis/result/substantial.ts';
 import { describeReason, describeWithoutLead } from '../clauses/describe-reason.ts';
 import { describeRecord } from '../clauses/record-clauses.ts';
 import { describeWaitCause } from '../clauses/wait-texts.ts';
-import { getHeadlineLabel, SPECIFIC_LABELS } from '../words/headline-labels.ts';
+import { SPECIFIC_LABELS } from '../words/headline-labels.ts';
 import type { WordedResult } from '../../analysis/result/dialects.ts';
 import { describeSameWorkDoubt } from '../checks/describe-doubt.ts';
-import { isBacklog, type SymptomFacts } from '../../analysis/diagnosis/symptoms.ts';
+import {
+  isBacklog,
+  type SymptomFacts,
+  isGone,
+  isOnlyContained,
+  neverFinishes,
+} from '../../analysis/diagnosis/symptoms.ts';
 import { findWholeLoss, widenToLoss } from '../../analysis/diagnosis/explained-row.ts';
+import { compareSummaries, isDuplicated, isStranded } from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../words/headline-kinds.ts';
 
 export interface SummaryFacts extends SymptomFacts {
   /** When the last publisher stops, or else the end of the run. */
@@ -76,7 +83,7 @@ export function summarise(facts: SummaryFacts, explained?: StatedProblem): Answe
   const serious = others
     .filter((problem) => needed.has(problem) || isSerious(problem, lead))
     .filter(
-      (problem, _, all) => needed.has(problem) || all.find(({ kind }) => kind === problem.kind) === problem,
+      (problem, _, all) => needed.has(problem) || all.find((each) => areAlike(each, problem)) === problem,
     )
     .filter((problem, index) => needed.has(problem) || index < SERIOUS_MAX);
   const minor = others.filter((problem) => !serious.includes(problem));
@@ -105,7 +112,8 @@ export function summarise(facts: SummaryFacts, explained?: StatedProblem): Answe
   const ofDoubt = doubt ? [describeSameWorkDoubt(doubt)] : [];
   const [headline, ...opening] = state(lead, [[first, ...total, ...hit, ...ofDoubt].join(' '), ...details]);
   const besideLanes = hit.length > 0 && { beside_lanes: [first, ...total, ...ofDoubt].join(' ') };
-  const { level, column, count = 0 } = facts.sentences[0]!;
+  const worst = facts.sentences[0]!;
+  const { column, count = 0 } = worst;
   return {
     label,
     ...stateAll([
@@ -118,8 +126,8 @@ export function summarise(facts: SummaryFacts, explained?: StatedProblem): Answe
       [lead, ...serious].some(({ waitCause }) => waitCause?.statesCrash === true) ||
       (ownReason !== null && isCrash(ownReason.kind)),
     minor,
-    ...(count > 0 && level === 'gone' && column !== 'unroutable' && { tone: 'lost' }),
-    ...(count > 0 && level === 'repeated' && { tone: 'duplicated' }),
+    ...(count > 0 && isGone(worst) && column !== 'unroutable' && { tone: 'lost' }),
+    ...(count > 0 && isDuplicated(worst.summary) && { tone: 'duplicated' }),
   };
 }
 
@@ -156,7 +164,7 @@ function describeCoping(
 ): readonly [string, ...string[]] | undefined {
   const { sentences, work, outage, chaos, explainer, durationUs, publishingUs } = facts;
   if (
-    worst.level === 'contained' &&
+    isOnlyContained(worst) &&
     work.groups.every(({ poison }) => poison) &&
     work.intended === 0 &&
     work.processed_once > 0
@@ -165,7 +173,7 @@ function describeCoping(
   const isGap =
     worst.problem.kind === 'never sent' &&
     worst.waitCause === undefined &&
-    sentences.every((each) => each === worst || each.kind === 'duplicated');
+    sentences.every((each) => each === worst || isDuplicated(each.summary));
   if (!isGap || outage.end !== 'recovered' || chaos.length === 0 || !explainer) return undefined;
   const { clients } = explainer.history;
   const gaps = clients.connected().flatMap((name) => clients.get(name).troubles.all);
@@ -187,9 +195,9 @@ function describeAsConsequence(
 ): string | undefined {
   if (waitCause === undefined) return undefined;
   const areStranded =
-    worst.kind === 'confirmed_unreachable' &&
-    worst.groups?.some(({ queue }) => waitCause.queues.includes(queue)) === true;
-  const areOnOneSide = worst.kind === 'cluster_split' && waitCause.messages === worst.waitCause?.messages;
+    strandsConfirmed(worst) && worst.groups?.some(({ queue }) => waitCause.queues.includes(queue)) === true;
+  const areOnOneSide =
+    worst.waitCause?.kind === 'cluster_split' && waitCause.messages === worst.waitCause.messages;
   return areStranded || areOnOneSide ? describeWaitCause(waitCause.statement).withoutCount : undefined;
 }
 
@@ -202,7 +210,10 @@ function findOwnReason(waitCause: FoundWaitCause | undefined, worst: StatedProbl
     !waitCause.withoutBroker;
   if (!isStuckClient || waitCause.reason === null || waitCause.reason.key === worst.waitCause?.reason?.key)
     return null;
-  if (worst.kind === 'queue_down' && waitCause.queues.some((name) => worst.waitCause?.queues.includes(name)))
+  if (
+    worst.summary.waitCause === 'queue_down' &&
+    waitCause.queues.some((name) => worst.waitCause?.queues.includes(name))
+  )
     return null;
   return waitCause.hazard !== '' && waitCause.hazard === worst.waitCause?.hazard ? null : waitCause.reason;
 }
@@ -293,8 +304,11 @@ const PUBLISHER_LABELS: Readonly<Partial<Record<JobReason, string>>> = {
 };
 
 /** True if the problem is that an alarm blocked publishers. */
-export function isBlocked({ kind, waitCause, groups: [group] = [] }: StatedProblem): boolean {
-  return group?.reason === 'blocked' || (waitCause?.reason?.kind === 'alarm_set' && kind !== 'not_consumed');
+export function isBlocked({ waitCause, groups: [group] = [] }: StatedProblem): boolean {
+  return (
+    group?.reason === 'blocked' ||
+    (waitCause?.reason?.kind === 'alarm_set' && waitCause.kind !== 'not_consumed')
+  );
 }
 
 function chooseLabel(problem: StatedProblem, facts: WordedResult): string {
@@ -302,26 +316,28 @@ function chooseLabel(problem: StatedProblem, facts: WordedResult): string {
   if (problem.waitCause?.withoutBroker) return SPECIFIC_LABELS.outage;
   if (isBacklog(problem)) return SPECIFIC_LABELS.backlog;
   if (problem.groups?.every((group) => group.cut_off)) return SPECIFIC_LABELS.unfinished;
-  if (problem.column === 'not_recovered' && problem.kind === 'long_wait') return SPECIFIC_LABELS.notRecovered;
+  if (problem.column === 'not_recovered' && problem.waitCause?.kind === 'long_wait')
+    return SPECIFIC_LABELS.notRecovered;
   if (problem.column === 'unroutable') return SPECIFIC_LABELS.unroutable;
-  const { kind, level, groups: [group] = [] } = problem;
+  const { summary, groups: [group] = [] } = problem;
   if (group?.reason === 'nacked') return capitalise(findPublisherWords(facts, group.publishers).nacked);
-  const isStranded = kind === 'unconfirmed_lost' && level === 'unfinished';
-  return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineLabel(isStranded ? 'queue_down' : kind);
+  return (group && PUBLISHER_LABELS[group.reason]) ?? getHeadlineWords(summary).label;
 }
 
 /** False for what merely follows from the worst problem, and for a handful of messages that no promise covered. */
-function isSerious({ level, waitCause, share = 1 }: StatedProblem, worst: StatedProblem): boolean {
-  if (level === 'contained') return false;
-  if (waitCause === undefined) return compareLevels(level, 'unfinished') <= 0 || share >= MINOR_SHARE;
+function isSerious(problem: StatedProblem, worst: StatedProblem): boolean {
+  const { waitCause, share = 1 } = problem;
+  if (isOnlyContained(problem)) return false;
+  if (waitCause === undefined) return isGone(problem) || neverFinishes(problem) || share >= MINOR_SHARE;
   const clients = listWaitingWorkloads(waitCause);
-  if (worst.kind === 'cluster_down' && clients.length > 0 && waitCause.messages === 0) return false;
+  if (worst.waitCause?.kind === 'cluster_down' && clients.length > 0 && waitCause.messages === 0)
+    return false;
   const isNamed =
     clients.length > 0 && clients.every((name) => worst.waitCause?.withoutBroker?.includes(name));
   if (isNamed && waitCause.messages === 0) return false;
   if (waitCause.kind === 'queue_down')
-    return worst.kind !== 'confirmed_unreachable' && worst.kind !== 'cluster_down';
-  if (waitCause.kind === 'not_consumed' && worst.kind === 'held_back') return false;
+    return !strandsConfirmed(worst) && worst.waitCause?.kind !== 'cluster_down';
+  if (waitCause.kind === 'not_consumed' && worst.summary.isHeldBack) return false;
   return (
     clients.length === 0 || waitCause.reason === null || waitCause.reason.key !== worst.waitCause?.reason?.key
   );
@@ -358,7 +374,25 @@ const MANY_MORE = 10;
 /** Finds what ranks below the first, although it keeps many more messages from being processed. */
 function findLargerEffect([worst, ...others]: readonly StatedProblem[]): StatedProblem | undefined {
   return others.find(
-    ({ level, count = 0 }) =>
-      ['gone', 'unfinished', 'unprocessed'].includes(level) && count > (worst!.count ?? Infinity) * MANY_MORE,
+    (each) => preventsProcessing(each) && (each.count ?? 0) > (worst!.count ?? Infinity) * MANY_MORE,
   );
+}
+
+/** False for delays and duplicates. A few unsent messages are part of a delay, because any reconnect skips a turn. */
+function preventsProcessing(problem: StatedProblem): boolean {
+  const { topic, summary, waitCause, share = 1 } = problem;
+  if (waitCause !== undefined) return neverFinishes(problem) || waitCause.kind === 'not_published';
+  if (summary.kind === 'never sent') return share >= MINOR_SHARE;
+  return topic !== 'backlog' && !isDuplicated(summary) && !isOnlyContained(problem);
+}
+
+function strandsConfirmed({ summary }: StatedProblem): boolean {
+  return isStranded(summary) && summary.confirmed === true;
+}
+
+/** Messages that the broker did not confirm are stated apart from those that it never got, or sent back. */
+function areAlike(a: StatedProblem, b: StatedProblem): boolean {
+  const lacksConfirm = ({ summary: { kind } }: StatedProblem): boolean =>
+    ['nacked', 'unconfirmed', 'blocked'].includes(kind);
+  return compareSummaries(a.summary, b.summary) === 0 && lacksConfirm(a) === lacksConfirm(b);
 }

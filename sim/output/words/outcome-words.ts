@@ -3,22 +3,17 @@
  * many.
  */
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
-import { getRating, headlineKinds, isLoss, findWorstKind } from '../../analysis/result/headlines.ts';
-import type {
-  ExpectationCounts,
-  HeadlineKind,
-  WaitCauseKind,
-  Verdict,
-} from '../../analysis/result/result.ts';
+import type { ExpectationCounts, WaitCauseKind, Verdict } from '../../analysis/result/result.ts';
 import { formatCounted } from '../../text/phrases.ts';
-import { getHeadlineLabel, getHeadlinePredicate } from './headline-labels.ts';
-
-type OfHeadlines = { readonly [kind in HeadlineKind]: string };
-
-/** Outcomes in one to three words, for the beginning of a line. */
-export const outcomeWords = Object.fromEntries(
-  headlineKinds.map((kind) => [kind, getHeadlineLabel(kind)]),
-) as OfHeadlines;
+import {
+  compareSummaries,
+  findWorstSummary,
+  isLoss,
+  type ProblemSummary,
+  rateSummary,
+} from '../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from './headline-kinds.ts';
+import { groupBy } from '../../kernel/get-or-insert.ts';
 
 /** These share the label `Outage`, which says too little for a bar among other waits. */
 const OUTAGE_NAMES: Readonly<Partial<Record<WaitCauseKind, string>>> = {
@@ -28,56 +23,44 @@ const OUTAGE_NAMES: Readonly<Partial<Record<WaitCauseKind, string>>> = {
 };
 
 export function formatWaitCauseKind(kind: WaitCauseKind): string {
-  return OUTAGE_NAMES[kind] ?? getHeadlineLabel(kind).toLowerCase();
+  return OUTAGE_NAMES[kind] ?? getHeadlineWords({ kind: 'wait', waitCause: kind }).label.toLowerCase();
 }
 
 const marks = { bad: '✗', unsure: '!', good: '✓' } as const;
 
-/** Outcomes as signs, for narrow places and for readers who see no colours. */
-export const outcomeMarks = {
-  ...Object.fromEntries(headlineKinds.map((kind) => [kind, marks[getRating(kind)]])),
-  undecided: '?',
-  duplicated: '2×',
-  nothing_published: '–',
-} as OfHeadlines;
-
-/** The loss in words, such as `lost confirmed messages`, with the number of seeds. Empty if nothing was lost. */
-export function describeLoss(kinds: readonly HeadlineKind[]): string {
-  return describeWorst(kinds, isLoss);
+/** A problem as a sign, for narrow places and for readers who see no colours. */
+export function getProblemMark(problem: ProblemSummary): string {
+  return getHeadlineWords(problem).mark ?? marks[rateSummary(problem)];
 }
 
-/** The worst outcome of several seeds in words; empty unless it `isNotable`. */
+/** The loss in words, such as `lost confirmed messages`, with the number of seeds. Empty if nothing was lost. */
+export function describeLoss(problems: readonly ProblemSummary[]): string {
+  return describeWorst(problems, isLoss);
+}
+
+/** The worst problem of several seeds in words; empty unless it `isNotable`. */
 export function describeWorst(
-  kinds: readonly HeadlineKind[],
-  isNotable: (kind: HeadlineKind) => boolean,
+  problems: readonly ProblemSummary[],
+  isNotable: (problem: ProblemSummary) => boolean,
 ): string {
-  const kind = findWorstKind(kinds);
-  if (kind === null || !isNotable(kind)) return '';
-  const count = kinds.filter((each) => each === kind).length;
-  return kinds.length === 1
-    ? getHeadlinePredicate(kind)
-    : `${count} of ${kinds.length} seeds ${getHeadlinePredicate(kind)}`;
+  const worst = findWorstSummary(problems);
+  if (worst === undefined || !isNotable(worst)) return '';
+  const count = problems.filter((each) => compareSummaries(each, worst) === 0).length;
+  const { predicate } = getHeadlineWords(worst);
+  return problems.length === 1 ? predicate : `${count} of ${problems.length} seeds ${predicate}`;
 }
 
 /**
- * The outcomes of many runs, such as `3 of 5 seeds lost confirmed messages, 2 lost nothing`. `what` is the word for one
- * run, such as `seed`. The kind `first` leads, and then come the worst.
+ * The worst problems of many runs, such as `3 of 5 seeds lost confirmed messages, 2 lost nothing`. `what` is the word
+ * for one run, such as `seed`.
  */
-export function describeOutcomes(
-  counts: ReadonlyMap<HeadlineKind, number>,
-  what: string,
-  first = headlineKinds[0]!,
-): string {
-  const byOutcome = new Map<string, number>();
-  for (const kind of new Set([first, ...headlineKinds])) {
-    const count = counts.get(kind) ?? 0;
-    const outcome = getHeadlinePredicate(kind);
-    if (count > 0) byOutcome.set(outcome, (byOutcome.get(outcome) ?? 0) + count);
-  }
-  const all = [...byOutcome.values()].reduce((sum, count) => sum + count, 0);
-  return [...byOutcome]
-    .map(([outcome, count], nth) =>
-      nth === 0 ? `${count} of ${formatCounted(all, what)} ${outcome}` : `${count} ${outcome}`,
+export function describeOutcomes(problems: readonly ProblemSummary[], what: string): string {
+  const alike = groupBy(problems.toSorted(compareSummaries), (each) => getHeadlineWords(each).predicate);
+  return [...alike]
+    .map(([predicate, { length }], nth) =>
+      nth === 0
+        ? `${length} of ${formatCounted(problems.length, what)} ${predicate}`
+        : `${length} ${predicate}`,
     )
     .join(', ');
 }

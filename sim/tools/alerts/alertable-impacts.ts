@@ -1,22 +1,30 @@
 /** Selects the impacts of a run that should fire an alert, and groups those that an operator sees as one failure. */
 import type { ClosedRun } from '../adapters/measurements/monitored-run.ts';
-import type { HeadlineKind } from '../../analysis/result/result.ts';
 import type { RecordedProblem } from '../../analysis/problems/problem.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
 import { listLongestWaits, toLaneWait } from '../../analysis/result/waits.ts';
 import { type WaitCause, listWaitCauses, getPeriod } from '../../analysis/result/wait-cause.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { formatCounted } from '../../text/phrases.ts';
+import { isStranded, isUnroutable, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
+import { nameHeadline } from '../../output/words/headline-kinds.ts';
+import type { HeadlineName } from '../../analysis/result/json-result.ts';
 
 export interface AlertableImpact {
-  /** `refused`: consumers rejected messages, and no dead-letter exchange kept them. */
-  readonly kind: HeadlineKind;
+  readonly problem: ProblemSummary;
+  /** True if consumers rejected the messages, and no dead-letter exchange kept them. */
+  readonly isRejected?: boolean;
   readonly sentence: string;
   readonly fromS: number;
   /** Null if the impact lasts to the end of the run. */
   readonly untilS: number | null;
   /** The affected queues; empty if the impact is not specific to queues. */
   readonly queues: readonly string[];
+}
+
+/** Its name in JSON, where rejected messages are `refused`. */
+export function nameImpact(impact: AlertableImpact): HeadlineName {
+  return impact.isRejected ? 'refused' : nameHeadline(impact);
 }
 
 /** The shortest wait that needs an alert. A wait that never ends always does. */
@@ -26,7 +34,7 @@ const SAME_FAILURE_S = 60;
 
 /** In order of their start. */
 export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readonly AlertableImpact[] {
-  const worstFirst = run.problems.flatMap((problem) => {
+  const worstFirst = run.problems.flatMap((problem): readonly AlertableImpact[] => {
     if (problem.kind === 'dropped') return listDrops(problem, run);
     const { queues, waitCauses } = problem.evidence;
     const ofWaits = waitCauses
@@ -35,16 +43,16 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
         return (until ?? Infinity) - from >= ALERTABLE_STALL_S;
       })
       .map((waitCause) => ({
-        kind: waitCause.kind,
+        problem: { kind: problem.kind, waitCause: waitCause.kind },
         sentence: waitCause.sentence,
         queues: waitCause.queues,
         ...findStallPeriod(waitCause),
       }));
     const { headline } = run.result.answer.problems!.find(({ key }) => key === problem.key)!;
     const period =
-      headline && waitCauses.length === 0 ? findPeriod(problem, headline.kind, run, scenario) : null;
+      headline && waitCauses.length === 0 ? findPeriod(problem, headline.problem, run, scenario) : null;
     if (!headline || period === null) return ofWaits;
-    return [{ kind: headline.kind, sentence: headline.sentence, queues, ...period }];
+    return [{ problem: headline.problem, sentence: headline.sentence, queues, ...period }];
   });
   const alertable = [...worstFirst, ...listUnroutable(run)];
   // A wait that is too short to need an alert may still be how a failure began.
@@ -81,7 +89,7 @@ function listUnroutable({ result, problems, drops }: ClosedRun): readonly Alerta
   )
     return [];
   const sentence = `The broker discarded ${formatCounted(count, 'unroutable message')}.`;
-  return [{ kind: 'unroutable', sentence, queues: [], ...toPeriod(span) }];
+  return [{ problem: { kind: 'unroutable' }, sentence, queues: [], ...toPeriod(span) }];
 }
 
 function toPeriod({ fromUs, untilUs }: { readonly fromUs: number; readonly untilUs: number }): Period {
@@ -118,7 +126,8 @@ function listDrops(
     const count = groups.reduce((sum, { messages }) => sum + messages, 0);
     const isWhole = groups.length === evidence.groups.length;
     return {
-      kind: reason === 'rejected' ? 'refused' : headline.kind,
+      problem: headline.problem,
+      isRejected: reason === 'rejected',
       sentence: isWhole ? headline.sentence : `${formatCounted(count, 'message')} ${DROPS[reason]}.`,
       queues: evidence.queues,
       ...toPeriod(span),
@@ -129,14 +138,14 @@ function listDrops(
 /** Null if the impact needs no alert. A publisher that was refused knows it, and can republish. */
 function findPeriod(
   problem: RecordedProblem,
-  kind: HeadlineKind,
+  summary: ProblemSummary,
   { result, drops }: ClosedRun,
   { chaos }: Scenario,
 ): Period | null {
   if (problem.kind === 'lost') return findLossPeriod(problem, result) ?? findFaultPeriod(chaos);
-  if (kind === 'held_back' || kind === 'confirmed_unreachable')
+  if (summary.isHeldBack || (isStranded(summary) && summary.confirmed))
     return { fromS: listLongestWaits(result).map(toLaneWait).at(-1)?.from ?? result.duration, untilS: null };
-  const span = kind === 'unroutable' ? drops.findSpan(kind) : null;
+  const span = isUnroutable(summary) ? drops.findSpan('unroutable') : null;
   return span && toPeriod(span);
 }
 

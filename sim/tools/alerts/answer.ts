@@ -186,7 +186,7 @@ function describeUntested(runs: readonly TriedIncident[]): AlertsHeadline {
   const measureWaitS = ({ result }: TriedIncident): number =>
     listWaitCauses(result).every(lastsToEnd) ? 0 : measureLongestWait(result);
   const [worst] = runs
-    .filter(({ result }) => result.headline.level !== 'none')
+    .filter(({ result }) => result.headline.problem.kind !== 'none')
     .toSorted((a, b) => measureWaitS(b) - measureWaitS(a));
   if (worst === undefined)
     return buildHeadline(

@@ -2,6 +2,7 @@
 import type { AlertsAnswer } from './answer.ts';
 import { tabulateForClauses, type SettingRow, tabulateThresholds } from './other-settings.ts';
 import { listAlertFindings } from './findings.ts';
+import { nameImpact } from './alertable-impacts.ts';
 
 export function buildAlertsData(found: AlertsAnswer) {
   const { answer, tried, alerts, ownCount, impacts, failing, copies } = found;
@@ -26,7 +27,7 @@ export function buildAlertsData(found: AlertsAnswer) {
     incidents: impacts.map(({ incident, impact, status, alerts: fired, others }) => ({
       scenario: incident.name,
       rabbitmq: incident.result.rabbitmq,
-      harm: impact.kind,
+      harm: nameImpact(impact),
       sentence: impact.sentence,
       harm_at: impact.fromS,
       harm_until: impact.untilS,

@@ -48,13 +48,13 @@ function renderDetectionTimeline({ impacts, alerts }: AlertsAnswer): Html {
   const rows = impacts.toSorted((a, b) => Number(a.status === 'detected') - Number(b.status === 'detected'));
   const shown = rows.slice(0, LANES_MAX);
   const lanes = shown.map(({ incident, impact, status, alerts: [first] }) => {
-    const { kind, fromS, untilS } = impact;
+    const { problem, isRejected, fromS, untilS } = impact;
     const outcome = { detected: 'detected', undetected: 'no alert', unknown: 'inconclusive' }[status];
     const failure = {
       fromUs: fromS * SECOND_US,
       toUs: (untilS ?? incident.result.duration) * SECOND_US,
       label: outcome,
-      tone: kind === 'refused' ? 'unsure' : chooseTone(kind),
+      tone: isRejected ? 'unsure' : chooseTone(problem),
     } as const;
     if (first === undefined) return { name: incident.name, spans: [failure] };
     const firesUs = (fromS + first.afterS) * SECOND_US;

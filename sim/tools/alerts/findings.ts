@@ -9,6 +9,7 @@ import { formatMoment, formatSeconds } from '../../text/phrases.ts';
 import { type AlertsAnswer, type ImpactRow, PRINT_BUILT_IN_RULES } from './answer.ts';
 import { describeFailure, describeGap, runCaveats } from './caveats.ts';
 import type { PrometheusRule } from './rule-file.ts';
+import { nameImpact } from './alertable-impacts.ts';
 
 export function listAlertFindings(found: AlertsAnswer): readonly Finding[] {
   const { tried, alerts, ownCount, failing } = found;
@@ -50,7 +51,7 @@ function toImpactFinding(row: ImpactRow, alerts: readonly PrometheusRule[]): Fin
   const builtIn = status === 'passed' ? undefined : others[0];
   return {
     feature: 'alerts',
-    kind: impact.kind,
+    kind: nameImpact(impact),
     status,
     severity: 'critical',
     message: `The failure at ${formatMoment(impact.fromS)} in scenario "${incident.name}" ${text}.`,

@@ -1,7 +1,7 @@
 /** The jobs that suffered from an upgrade, as opposed to those that the cluster treats badly anyway. */
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
-import { rateGroup } from '../../analysis/result/ordering.ts';
+import { isAdverse } from '../../analysis/result/ordering.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { sqrt } from '../../kernel/arithmetic.ts';
 
@@ -33,10 +33,6 @@ export function listAffectedJobs(result: RunResult, control: RunResult | null): 
     const expected = (countAlike(control, group) * result.work.total) / Math.max(1, control.work.total);
     return isClearlyMore(countAlike(result, group), expected);
   });
-}
-
-function isAdverse(group: JobGroup): boolean {
-  return rateGroup(group) !== 'none' && rateGroup(group) !== 'contained';
 }
 
 export type DamageCounts = Partial<Record<NonNullable<ReturnType<typeof classifyGroup>>, number>>;

@@ -5,7 +5,7 @@ import { stageProcedure, type StagedProcedure } from '../adapters/procedures/sta
 import { formatDraft } from '../../fixes/edits/draft.ts';
 import { measureUptimes, type NodeUptime } from '../adapters/measurements/node-uptimes.ts';
 import type { Scorecard } from '../../analysis/scorecard/scorecard.ts';
-import type { Headline, RunResult } from '../../analysis/result/result.ts';
+import type { RunResult, Rating } from '../../analysis/result/result.ts';
 import type { JobGroup, JobReason, WorkCounts } from '../../analysis/result/work.ts';
 import { listCauses } from '../../analysis/problems/problem.ts';
 import { findSharedQueue, listLongestWaits, measureSeconds } from '../../analysis/result/waits.ts';
@@ -26,6 +26,8 @@ import {
 import { SECOND_US } from '../../time.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { HeadlineName } from '../../analysis/result/json-result.ts';
+import { nameHeadline } from '../../output/words/headline-kinds.ts';
 
 export interface RehearsedWait {
   readonly name: string;
@@ -50,7 +52,7 @@ export interface Rehearsal {
   readonly forbidden: boolean;
   /** The step that failed, from 1; null if no step failed. */
   readonly failed_step: number | null;
-  readonly headline: Headline & { readonly sentence: string };
+  readonly headline: { readonly kind: HeadlineName; readonly gravity: Rating; readonly sentence: string };
   /** The figures by which strategies are ranked. */
   readonly scorecard: Scorecard;
   /** Worst first. */
@@ -186,7 +188,7 @@ export function measureRehearsal(
       missing.every((group) => !group.confirmed || endsWithClient(group)),
     forbidden: strategy.isForbidden === true,
     failed_step: failedUs === null ? null : findStep(steps, failedUs - beginsUs),
-    headline: { ...headline, sentence: answer.sentence },
+    headline: { kind: nameHeadline(headline), gravity: headline.gravity, sentence: answer.sentence },
     scorecard: result.scorecard,
     causes: causeSentences,
     why: answer.why,

@@ -5,6 +5,7 @@ import { countDropped } from '../../../sim/analysis/result/counts.ts';
 import { listCausesToRemedy } from '../../../sim/fixes/candidates/causes-to-remedy.ts';
 import { simulate } from '../../simulation.ts';
 import { parseScenario } from './sample-runs.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 test('a loss has its size, queue, publisher and cause', () => {
   const scenario = parseScenario(`
@@ -60,5 +61,8 @@ workloads:
   - { name: billing, consume: { queue: orders, start: 12s } }
 chaos: [{ at: 5s, kill: rabbit1, for: 2s }]`),
   );
-  expect([result.headline.kind, result.answer.problems![0]!.key]).toEqual(['confirmed_lost', 'lost:billing']);
+  expect([nameHeadline(result.headline), result.answer.problems![0]!.key]).toEqual([
+    'confirmed_lost',
+    'lost:billing',
+  ]);
 });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { NoteSummary } from '../../../sim/analysis/result/result.ts';
 import { simulateResult } from '../../language/one-run.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 const cases: readonly (readonly [what: string, kind: string, sentence: RegExp, scenario: string])[] = [
   [
@@ -284,7 +285,7 @@ settle: 2s
         'workloads:\n  - { name: till, publish: { routing_key: bills, rate: 5/s, stop: 3s, confirms: true } }',
       ),
   );
-  expect(lost.headline.kind).toBe('confirmed_lost');
+  expect(nameHeadline(lost.headline)).toBe('confirmed_lost');
   expect(lost.notes.find(({ kind }) => kind === 'publishes_come_back')?.is_reason).toBe(false);
 });
 

@@ -21,7 +21,7 @@ function describeSeeds(seeds: number, ...given: readonly Partial<Scorecard>[]): 
   for (const [nth, scorecard] of all.entries()) {
     const ranked = {
       scorecard,
-      kind: 'nothing_lost',
+      problem: { kind: 'none' },
       waitSeconds: 0,
       latencySeconds: 0,
       failedExpectations: 0,

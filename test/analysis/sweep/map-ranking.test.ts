@@ -70,7 +70,7 @@ test.each([
   const answer = buildSweepAnswer({
     cells,
     recommendations: recommend(cells),
-    outcomes: new Map(),
+    problems: [],
     worst: null,
   });
   expect([answer.label, getHeading(answer)]).toEqual([label, expect.stringMatching(words)]);
@@ -101,7 +101,7 @@ test.each([
   const answer = buildSweepAnswer({
     cells,
     recommendations: recommend(cells),
-    outcomes: new Map(),
+    problems: [],
     worst: null,
     mapped: { map, contenders: cells },
   });
@@ -206,7 +206,7 @@ test.each([
 test('a map that confirms a doubtful winner says so, without a second comparison', () => {
   const cells = [createCell('slow', {}), createCell('quick', { lost: 9 })];
   const recommendations = recommend(cells);
-  const answer = buildSweepAnswer({ cells, recommendations, outcomes: new Map(), worst: null });
+  const answer = buildSweepAnswer({ cells, recommendations, problems: [], worst: null });
   const report = {
     ...sampleSweep(),
     cells,

@@ -74,7 +74,10 @@ chaos:
           problems: [
             {
               ...answer.problems![0]!,
-              headline: { kind: 'confirmed_lost', sentence: `2 of ${work.total} were lost.` },
+              headline: {
+                problem: { kind: 'lost', confirmed: true },
+                sentence: `2 of ${work.total} were lost.`,
+              },
             },
           ],
         },

@@ -29,7 +29,7 @@ describe('a run without settle', () => {
   test('waits for a backlog, and still reports that it drained late', () => {
     const { work, answer } = runOnOneNode('messages: 100', 'prefetch: 1, processing_time: 1s');
     expect(work.processed_once).toBe(100);
-    expect(answer.lead).toMatchObject({ kind: 'long_wait' });
+    expect(answer.lead).toMatchObject({ summary: { kind: 'late' } });
   });
 
   test('says what was still changing at its cap', () => {

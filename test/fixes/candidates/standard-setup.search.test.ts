@@ -9,6 +9,7 @@ import { fileWith, perform } from '../../app/cli/captured.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import { simulate } from '../../simulation.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 function advise(text: string): Answer {
   const [scenario] = parse(text);
@@ -74,7 +75,7 @@ workloads:
   - { name: depot, consume: { queue: q, via: [n2, n3], prefetch: 500, processing_time: 250ms } }
 chaos: [{ at: 12s, kill: n1 }]
 `);
-  expect(listHeadlines(answer).map(({ kind }) => kind)).toEqual(['duplicated', 'long_wait']);
+  expect(listHeadlines(answer).map(nameHeadline)).toEqual(['duplicated', 'long_wait']);
   expect(describeVerdict(answer).text).toMatch(/^[^;]*\.$/);
   expect(listComparedRuns(answer.do_this)[0]!.after.scorecard.duplicates).toBe(0);
   expect(answer.do_this?.set?.join()).not.toMatch(/count|concurrency/);

@@ -22,7 +22,7 @@ test.each([
     ),
   );
   const recommendations = recommend(cells);
-  const answer = buildSweepAnswer({ cells, recommendations, outcomes: new Map(), worst: null });
+  const answer = buildSweepAnswer({ cells, recommendations, problems: [], worst: null });
   const judged = judgeCases({ ...sampleSweep(), cells, recommendations, answer })!;
   expect(judged.answer.do_this?.sentence).toBe(sentence);
 });

@@ -8,20 +8,21 @@ import type { SweepCell, SweepOutcome } from '../../../sim/analysis/sweep/sweep.
 import { SHORT_TICK } from '../../../sim/catalog/rules/liabilities.ts';
 import { createCell as cell, range } from '../../reports/sweep-sample.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
+import { readHeadlineName } from '../../../sim/output/words/headline-kinds.ts';
 
 const waits = (mean: number, max = mean, error = 0) => ({ wait: range(mean, max, error) });
 const runs = (outcome: SweepOutcome, count: number) => ({
   outcomes: [{ outcome, runs: count, interval: { from: 0, to: 1 } }],
 });
 const MIRRORING = { name: 'classic queue mirroring', removedIn: '4.0' };
-const lossy = cell('lossy', { lost: 1_000, ...waits(20) }, { worst: 'confirmed_lost' });
+const lossy = cell('lossy', { lost: 1_000, ...waits(20) }, { worst: readHeadlineName('confirmed_lost') });
 
 function answerTo(...cells: readonly SweepCell[]): Answer {
-  const outcomes = new Map(cells.map(({ worst, runs: count }) => [worst!, count]));
+  const problems = cells.flatMap(({ worst, runs: count }) => Array.from({ length: count }, () => worst!));
   return buildSweepAnswer({
     cells,
     recommendations: recommend(cells),
-    outcomes,
+    problems,
     worst: null,
   });
 }
@@ -31,7 +32,7 @@ describe('the price of a recommendation', () => {
     const costs = { nacked: 189, duplicates: 3, ...waits(18) };
     const answer = answerTo(
       cell('lossy', { ...costs, lost: 900 }),
-      cell('pausing', costs, { worst: 'refused' }),
+      cell('pausing', costs, { worst: readHeadlineName('refused') }),
     );
     expect(answer.sentence).toMatchInlineSnapshot(`"pausing (nothing lost) beats lossy (900 lost)."`);
     expect(answer.do_this?.price).toMatchInlineSnapshot(
@@ -41,7 +42,7 @@ describe('the price of a recommendation', () => {
   });
 
   test('is stated if all configurations are equally bad', () => {
-    const split = { ...runs('partitioned', 8), worst: 'partitioned' } as const;
+    const split = { ...runs('partitioned', 8), worst: readHeadlineName('partitioned') } as const;
     const answer = answerTo(cell('a', {}, split), cell('b', {}, split));
     expect(answer).toMatchObject({ label: 'No difference', gravity: 'unsure' });
     expect(answer.sentence).toMatchInlineSnapshot(
@@ -119,7 +120,7 @@ test('the label speaks for all cases, as its colour does', () => {
       { lost },
       {
         values: { 'chaos.0.for': length, client: name },
-        worst: lost > 0 ? 'confirmed_lost' : 'nothing_lost',
+        worst: readHeadlineName(lost > 0 ? 'confirmed_lost' : 'nothing_lost'),
       },
     );
   const first = [inCase('1s', 'go', 0), inCase('1s', 'pika', 50)];
@@ -183,15 +184,15 @@ describe('the benefit of a recommendation', () => {
 
 describe('runs that are not fine', () => {
   test.each([
-    ['stalled', { ...runs('stalled', 1), worst: 'not_consumed' }],
+    ['stalled', { ...runs('stalled', 1), worst: readHeadlineName('not_consumed') }],
     ['broke', { defects: 1 }],
     ['could not start', { refused: 1 }],
-    ['reached a limit', { ...runs('unknown', 1), worst: 'undecided' }],
+    ['reached a limit', { ...runs('unknown', 1), worst: readHeadlineName('undecided') }],
   ] as const)(
     'a configuration with a run that %s is not recommended, and the headline is not green',
     (_, more) => {
       const answer = answerTo(
-        cell('quick', { stuck: 'worst' in more && more.worst === 'not_consumed' ? 9 : 0 }, more),
+        cell('quick', { stuck: 'worst' in more && more.worst.kind === 'stuck' ? 9 : 0 }, more),
         cell('slow', waits(5)),
       );
       expect(answer).toMatchObject({ heading: 'Use slow.', gravity: 'unsure' });
@@ -200,7 +201,7 @@ describe('runs that are not fine', () => {
   );
 
   test('dropping messages is not as good as keeping them', () => {
-    const dropping = cell('dropping', { dropped: 8 }, { worst: 'dropped' });
+    const dropping = cell('dropping', { dropped: 8 }, { worst: readHeadlineName('dropped') });
     expect(answerTo(dropping, cell('keeping')).heading).toBe('Use keeping.');
   });
 
@@ -218,12 +219,9 @@ describe('runs that are not fine', () => {
 });
 
 test('the seeds of one scenario name no configuration', () => {
-  const outcomes = new Map([
-    ['confirmed_lost', 3],
-    ['refused', 5],
-  ] as const);
-  const cells = [cell('', { lost: 3 }, { worst: 'refused' })];
-  expect(buildSweepAnswer({ cells, recommendations: [], outcomes, worst: null }).sentence).not.toContain(
+  const problems = (['confirmed_lost', 'refused'] as const).map(readHeadlineName);
+  const cells = [cell('', { lost: 3 }, { worst: readHeadlineName('refused') })];
+  expect(buildSweepAnswer({ cells, recommendations: [], problems, worst: null }).sentence).not.toContain(
     'came with',
   );
 });

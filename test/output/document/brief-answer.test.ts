@@ -5,6 +5,7 @@ import { listLimits } from '../../../sim/output/document/run-notes.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { simulateResult } from '../../language/one-run.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 function print(
   queue: string,
@@ -62,7 +63,7 @@ workloads:
   - { name: worker, consume: { queue: jobs, via: [oak, elm], prefetch: 10, arguments: { x-stream-offset: first } } }
 rabbitmq: "4.2"
 chaos: [{ at: 30s, kill: oak, for: 20s }]`);
-  expect(listHeadlines(result.answer).map(({ kind }) => kind)).toEqual(['duplicated', 'refused']);
+  expect(listHeadlines(result.answer).map(nameHeadline)).toEqual(['duplicated', 'refused']);
 });
 
 test("the loss of a stream's follower is not said to meet no traffic", () => {

@@ -4,6 +4,7 @@ import { listWhyLines } from '../../../sim/output/words/why-lines.ts';
 import { checkAnswer } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
 import { loadText } from '../../simulation.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 const QUORUM =
   'rabbitmq: "4.2"\nnodes: [oak, elm, ash]\nqueues: [{ name: jobs, type: quorum, declare_on: oak }]';
@@ -35,7 +36,7 @@ chaos: [${chaos}]`;
 
 test('unsent messages come before a consumer for which nothing waits', () => {
   const { answer, headline, scorecard } = run(QUORUM, 'confirms: true', '', '{ at: 8.1s, kill: oak }');
-  expect(answer.lead).toMatchObject({ kind: 'not_published', count: scorecard.refused });
+  expect(answer.lead).toMatchObject({ summary: { waitCause: 'not_published' }, count: scorecard.refused });
   expect(headline).toMatch(new RegExp(`"site" and "clerk" .*reconnect.* ${scorecard.refused} of`));
   expect(JSON.stringify(listWhyLines(answer.chain!))).not.toContain('via');
 });
@@ -161,7 +162,9 @@ ${more}`,
       )[0]!,
     ).run.result;
   const { headline, answer } = simulateKeys('');
-  expect(headline).toMatchObject({ kind: 'unroutable', gravity: 'unsure' });
+  expect(headline).toMatchObject({ problem: { kind: 'unroutable' }, gravity: 'unsure' });
   expect(answer.lead).toMatchObject({ column: 'unroutable', count: 5, of: 10 });
-  expect(simulateKeys('intended_loss: { amq.topic: unroutable }').headline.kind).toBe('nothing_lost');
+  expect(nameHeadline(simulateKeys('intended_loss: { amq.topic: unroutable }').headline)).toBe(
+    'nothing_lost',
+  );
 });

@@ -4,6 +4,7 @@ import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import { simulate } from '../../simulation.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 interface DescribedRun {
   readonly kind: string;
@@ -23,7 +24,7 @@ function describedRun(text: string): DescribedRun {
   const run = simulate(scenario!);
   const { result, causeSentences } = run;
   return {
-    kind: result.headline.kind,
+    kind: nameHeadline(result.headline),
     headline: result.answer.sentence,
     causes: causeSentences,
     settings: (result.answer.chain?.links ?? []).flatMap(({ settings, timers = [] }) =>

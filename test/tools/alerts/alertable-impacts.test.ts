@@ -13,7 +13,7 @@ queues: [{ name: orders, type: quorum, arguments: { x-delivery-limit: 1 } }]
 workloads:
   - { name: shop, publish: { routing_key: orders, messages: 3 } }
   - { name: desk, consume: { queue: orders, fail: 100%, requeue: true } }`);
-  expect(impacts).toMatchObject([{ kind: 'dropped', queues: ['orders'] }]);
+  expect(impacts).toMatchObject([{ problem: { kind: 'dropped' }, queues: ['orders'] }]);
 });
 
 test('messages that one of two bound queues loses need an alert', () => {
@@ -26,7 +26,9 @@ workloads:
   - { name: shop, publish: { exchange: events, via: rabbit1, confirms: true, persistent: false, messages: 5 } }
   - { name: desk, consume: { queue: orders, via: rabbit1 } }
 chaos: [{ at: 4s, kill: rabbit2 }, { at: 6s, start: rabbit2 }]`);
-  expect(impacts).toMatchObject([{ kind: 'lost_from_queue', queues: ['audit'], fromS: 4, untilS: 6 }]);
+  expect(impacts).toMatchObject([
+    { problem: { kind: 'lost', isInOneQueue: true }, queues: ['audit'], fromS: 4, untilS: 6 },
+  ]);
 });
 
 test.each([90, 200])('the loss after a split-brain of %i s dates from the partition', (seconds) => {
@@ -39,7 +41,9 @@ workloads:
   - { name: shop, publish: { routing_key: orders, via: mq1, rate: 1/s, stop: 4m, confirms: true } }
   - { name: desk, count: 2, consume: { queue: orders, via: mq2 } }
 chaos: [{ at: 20s, partition: [mq1], for: ${seconds}s }]`);
-  expect(impacts).toMatchObject([{ kind: 'confirmed_lost', fromS: expect.closeTo(20, -0.5) }]);
+  expect(impacts).toMatchObject([
+    { problem: { kind: 'lost', confirmed: true }, fromS: expect.closeTo(20, -0.5) },
+  ]);
   expect(impacts[0]!.untilS).toBeGreaterThan(20 + seconds);
 });
 

@@ -8,7 +8,7 @@ import { formatSeries, parseValues } from '../../../sim/tools/alerts/series.ts';
 
 const COUNT = 160;
 const impact: AlertableImpact = {
-  kind: 'queue_down',
+  problem: { kind: 'queue_down', waitCause: 'queue_down' },
   sentence: '',
   fromS: 600,
   untilS: 1_800,

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadText, simulate } from '../../simulation.ts';
 import { examined, getOnlyFinding, headlinesFor, provenIn, scenarioSource } from './examined.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 const THREE = 'rabbitmq: "3.13"\nnodes: [mq1, mq2, mq3]\ncluster_partition_handling: pause_minority\n';
 const SLOW =
@@ -52,7 +53,7 @@ test.each(cases)('%s is proven, and its fix helps', async (kind, cluster) => {
   expect(proof!.cost_with_fix!.amount).toBeLessThan(proof!.cost.amount / 5);
   expect(fix!.tested).toBe(true);
   const { headline } = simulate(loadText('proof.yaml', proof!.scenario)[0]!).result;
-  expect(headlinesFor(kind, proof!.cost)).toContain(headline.kind);
+  expect(headlinesFor(kind, proof!.cost)).toContain(nameHeadline(headline));
   expect(location!.file).toBe('cluster.yaml');
   expect(queues.filter((name) => name !== 'q')).toEqual([]);
 });

@@ -1,5 +1,4 @@
 /** Examines small clusters for tests. */
-import type { HeadlineKind } from '../../../sim/analysis/result/result.ts';
 import { type Budget, type FeatureOptions, runFeature } from '../../../sim/runner/runner.ts';
 import type { AuditFinding, AuditExamination } from '../../../sim/tools/audit/audit-finding.ts';
 import type { Cost } from '../../../sim/tools/rules/trials/measures.ts';
@@ -7,6 +6,7 @@ import { examine, type ExamineOptions } from '../../../sim/tools/audit/examine.t
 import type { AuditSources } from '../../../sim/tools/readers/audit-sources.ts';
 import type { Sources } from '../../../sim/tools/readers/sources.ts';
 import { loadText } from '../../simulation.ts';
+import type { HeadlineName } from '../../../sim/analysis/result/json-result.ts';
 
 export function scenarioSource(text: string): Sources {
   const scenario = loadText('cluster.yaml', `name: test\n${text}`)[0]!;
@@ -21,7 +21,7 @@ export function examined(
 }
 
 /** The headlines with which `watership run` on the scenario of a proof would be about its cost. */
-export function headlinesFor(kind: string, { text, unit }: Cost): readonly HeadlineKind[] {
+export function headlinesFor(kind: string, { text, unit }: Cost): readonly HeadlineName[] {
   if (unit === 'seconds') return ['long_wait', 'not_published', 'cluster_down'];
   // A redelivery is only a duplicate if the message had been processed.
   if (unit === 'deliveries') return ['duplicated', 'nothing_lost'];

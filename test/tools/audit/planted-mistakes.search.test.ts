@@ -6,6 +6,7 @@ import { readSources } from '../../../sim/tools/readers/sources.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { snapshotFolder } from '../readers/management/snapshots.ts';
 import { examined, getOnlyFinding, headlinesFor, provenIn } from './examined.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 type Mistake = readonly [kind: string, name: string, how: 'proven' | 'observed'];
 
@@ -72,7 +73,7 @@ describe.each(['shop', 'parcels'] as const)('%s', (cluster) => {
       const { scenario, cost } = proof!;
       const { result } = simulate(loadText('proof.yaml', scenario)[0]!);
       expect([kind, Math.round(10 * readMetric(cost.text, result)) / 10]).toEqual([kind, cost.amount]);
-      expect(headlinesFor(kind, cost)).toContain(result.headline.kind);
+      expect(headlinesFor(kind, cost)).toContain(nameHeadline(result.headline));
       expect(scenario.split('\n').length).toBeLessThan(32);
     }
   });

@@ -3,6 +3,7 @@ import { connect, type ConsumeMessage } from 'amqplib';
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { rehearse } from '../../../sim/tools/serve/rehearse.ts';
+import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
 const MESSAGES = 20;
 
@@ -75,5 +76,5 @@ test.each([
     ...counts,
     groups: [group],
   });
-  expect(result.headline.kind).toBe(kind);
+  expect(nameHeadline(result.headline)).toBe(kind);
 });

@@ -12,8 +12,7 @@ import {
   getPeriod,
 } from '../../result/wait-cause.ts';
 import type { LedgerMetrics } from '../ledger.ts';
-import { rateGroup } from '../../result/ordering.ts';
-import type { HeadlineKind } from '../../result/result.ts';
+import { endedBadly } from '../../result/ordering.ts';
 import type { JobGroup } from '../../result/work.ts';
 import type { FoundWaitCause } from '../waits/wait-causes.ts';
 import { traceShares, traceWaitCause, type TracedCause } from './cause-list.ts';
@@ -25,6 +24,7 @@ import { type CauseShare, countDistinct, SAME_EVENT_US } from '../messages/cause
 import { withholdTimers } from './timers.ts';
 import { SECOND_US } from '../../../time.ts';
 import type { TracedChain } from './traced-chain.ts';
+import type { ProblemSummary } from '../../result/problem-summary.ts';
 
 export interface TracingFacts
   extends
@@ -47,9 +47,9 @@ export interface TracingFacts
   readonly explainer?: Explainer | undefined;
 }
 
-/** Jobs, a wait, a backlog that drained late, or else only a kind of headline. */
+/** Jobs, a wait, a backlog that drained late, or else only the summary of a problem. */
 export interface ProblemSubject {
-  readonly kind?: HeadlineKind;
+  readonly summary?: ProblemSummary;
   readonly groups?: readonly JobGroup[];
   readonly waitCause?: FoundWaitCause;
   readonly laggingQueue?: string;
@@ -73,15 +73,16 @@ interface ProblemPart {
 
 export function traceProblem(facts: TracingFacts, subject: ProblemSubject): TracedProblem {
   const { explainer } = facts;
-  const { kind, groups = [], waitCause, laggingQueue } = subject;
+  const { summary, groups = [], waitCause, laggingQueue } = subject;
   if (waitCause !== undefined) return traceWait(facts, waitCause);
   if (laggingQueue !== undefined) return { cause: undefined, chain: traceLag(facts, laggingQueue) };
   if (groups.length > 0) return traceGroups(facts, groups);
+  const kind = summary?.kind;
   const cause = facts.causes.find(
-    ({ outcome }) => kind === 'undecided' || outcome === (kind === 'out_of_order' ? 'reordered' : kind),
+    ({ outcome }) => kind === 'incomplete' || (kind === 'queued_twice' && outcome === 'duplicated'),
   );
   if (cause !== undefined) return { cause, chain: explainer?.explainCause(cause) };
-  return { cause, chain: kind === 'duplicated' ? explainer?.explainRepublishing() : undefined };
+  return { cause, chain: kind === 'queued_twice' ? explainer?.explainRepublishing() : undefined };
 }
 
 /** Explains a backlog by uneven load if some consumers were idle, and else by the consumers' pace. */
@@ -374,7 +375,7 @@ function traceWait(facts: TracingFacts, waitCause: FoundWaitCause): TracedProble
   const hasClient = (names: readonly string[]): boolean => names.some((name) => clients.includes(name));
   const groups = facts.work.groups.filter(
     (group) =>
-      rateGroup(group) !== 'none' &&
+      endedBadly(group) &&
       ((group.state === 'refused' && hasClient(group.publishers)) ||
         (group.state === 'waiting' && hasClient(group.consumers))),
   );

@@ -1,7 +1,5 @@
 /** Sets of runs: the metrics over the seeds of one set, a line for each of several sets, and their sum. */
-import { headlineKinds } from '../../../analysis/result/headlines.ts';
 import { describeHeld, describeOutcomes } from '../../../output/words/outcome-words.ts';
-import type { HeadlineKind } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../../text/phrases.ts';
 import { toExcerpt } from '../../../text/printable.ts';
 import {
@@ -32,19 +30,20 @@ import {
   omitRepetitions,
 } from './failures.ts';
 import { formatPreciseSeconds } from './run-details.ts';
-import { getHeadlineLabel } from '../../../output/words/headline-labels.ts';
 import { isLeftOpen } from '../../../analysis/result/check-verdict.ts';
+import type { ProblemSummary } from '../../../analysis/result/problem-summary.ts';
+import { headlineKinds } from '../../../output/words/headline-kinds.ts';
 
 type RerunSeed = (seed: number) => string;
 
 const SENTENCE_CHARACTERS_MAX = 240;
 const FAILURES_MAX = 6;
-const OUTCOME_CHARACTERS = Math.max(...headlineKinds.map((kind) => getHeadlineLabel(kind).length));
+const OUTCOME_CHARACTERS = Math.max(...headlineKinds.map(({ label }) => label.length));
 
 /** The only set of a command. */
 export function describeSeeds(set: SeedSet, rerun: RerunSeed): Blocks {
   const { scenario, firstSeed, seeds } = set.plan;
-  const { ended, worstOutcome: kind } = set;
+  const { ended, worstProblem: problem } = set;
   const cell = formatCell(scenario.matrix);
   const asked = ended === seeds ? '' : ` (of ${formatNumber(seeds)} requested)`;
   const title = `${scenario.name}, seeds ${firstSeed} to ${firstSeed + ended - 1}${asked}${cell === '' ? '' : `, ${cell}`}`;
@@ -59,29 +58,29 @@ export function describeSeeds(set: SeedSet, rerun: RerunSeed): Blocks {
   ];
   return [
     paragraph([
-      ...(kind === null ? [] : [markOutcome(kind), '  ']),
+      ...(problem === null ? [] : [markOutcome(problem), '  ']),
       strong(title),
       '  ',
       markExpectations(set),
     ]),
-    paragraph(`${describeOutcomes(set.outcomes, 'seed')}.`),
+    paragraph(`${describeOutcomes(set.problems, 'seed')}.`),
     paragraph(toExcerpt(set.shownRun?.causeSentences[0] ?? '', SENTENCE_CHARACTERS_MAX)),
     group(numberTable(['', 'min', 'median', 'max'], rows)),
-    listProblems(set, rerun).map((problem) => group(problem)),
+    listProblems(set, rerun).map((each) => group(each)),
   ];
 }
 
 /** One of several `sets`: a line that aligns with those of the others, and below it the failures. */
 export function describeSet(set: SeedSet, sets: readonly SeedSet[], rerun: RerunSeed): Blocks {
-  const kind = set.worstOutcome;
+  const problem = set.worstProblem;
   const columns = [
     { ...column('text'), characters: OUTCOME_CHARACTERS },
     { ...column('text'), characters: Math.max(...sets.map((each) => measureText(nameSet(each)))) },
     column('text'),
   ];
-  const outcomes = set.plan.seeds > 1 ? describeOutcomes(set.outcomes, 'seed') : formatCounts(set);
+  const outcomes = set.plan.seeds > 1 ? describeOutcomes(set.problems, 'seed') : formatCounts(set);
   const row = [
-    kind === null ? '' : [markOutcome(kind)],
+    problem === null ? '' : [markOutcome(problem)],
     nameSet(set),
     [outcomes, '  ', markExpectations(set)],
   ];
@@ -178,22 +177,21 @@ function formatFailedSeeds({ seed, verdict, failures }: FailingSeed, others: rea
 
 /** The sum of all sets: one sentence about messages, and one about expectations. */
 export function formatTotals(sets: readonly SeedSet[]): string {
-  const outcomes = new Map<HeadlineKind, number>();
+  const problems: ProblemSummary[] = [];
   const verdicts = { passed: 0, failed: 0, unknown: 0 };
   const hasMatrix = sets.some(({ plan }) => Object.keys(plan.scenario.matrix).length > 0);
   const what = hasMatrix ? 'configuration' : 'scenario';
   for (const set of sets) {
-    const kind = set.worstOutcome;
-    if (kind === null) continue;
-    outcomes.set(kind, (outcomes.get(kind) ?? 0) + 1);
+    if (set.worstProblem === null) continue;
+    problems.push(set.worstProblem);
     verdicts[set.verdict()] += 1;
   }
   const wasChecked =
     verdicts.failed + verdicts.unknown > 0 || sets.some(({ plan }) => plan.scenario.expect !== null);
   const parts =
-    outcomes.size === 0
+    problems.length === 0
       ? []
-      : [describeOutcomes(outcomes, what), wasChecked ? describeHeld(verdicts, what) : 'no expectations'];
+      : [describeOutcomes(problems, what), wasChecked ? describeHeld(verdicts, what) : 'no expectations'];
   const refused = sets.filter((set) => set.refused > 0).length;
   if (refused > 0) parts.push(`${refused} could not run`);
   const defects = sets.filter((set) => set.defects > 0).length;

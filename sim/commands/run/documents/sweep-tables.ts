@@ -1,9 +1,7 @@
 /** The tables of a sweep: the means of each configuration, the worst runs, and how to repeat each configuration. */
 import { formatCellLabel, formatCellName, seconds } from '../../../../reports/sweep/label.ts';
-import { getRating } from '../../../analysis/result/headlines.ts';
-import { outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
 import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
-import type { HeadlineKind, ExpectationCounts } from '../../../analysis/result/result.ts';
+import type { ExpectationCounts } from '../../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../../text/phrases.ts';
 import { type JobOutcome, jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
 import { describeWhy } from '../../../output/document/why.ts';
@@ -23,6 +21,9 @@ import type { Inline } from '../../../output/document/document.ts';
 import { tabulateMeasures } from '../../../output/document/measures.ts';
 import { nameOutcome, readVocabulary } from '../../../output/words/vocabulary.ts';
 import { formatMean } from '../../../output/sweep/remarks.ts';
+import { type ProblemSummary, rateSummary } from '../../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../../../output/words/headline-kinds.ts';
+import { getProblemMark } from '../../../output/words/outcome-words.ts';
 
 /** An expectation may demand damage, so a tick or a cross would point to the wrong configuration. */
 const VERDICTS = { passed: 'met', failed: 'not met', unknown: 'undecided' } as const;
@@ -97,7 +98,7 @@ export function describeWorstRuns({ worst, cells }: SweepReport): Blocks {
       cells.length > 1
         ? `${formatCellLabel(cells[run.cell]!, run.cell)}, seed ${run.seed}`
         : `seed ${run.seed}`,
-      markKind(run.outcome),
+      markProblem(run.problem),
       countMet(run.expectations),
       ...outcomes.map((outcome) => formatNumber(run.jobs[outcome])),
       seconds(run.withoutConfirm),
@@ -122,7 +123,7 @@ export function describeConfigurations({ cells, expects }: SweepReport): Blocks 
   const rows = cells.map((cell, index) => ({
     cells: [
       formatCellLabel(cell, index),
-      cell.worst === null ? 'no run finished' : markKind(cell.worst),
+      cell.worst === null ? 'no run finished' : markProblem(cell.worst),
       [
         expects ? VERDICTS[cell.verdict] : 'none',
         ...(cell.runFailures ?? []).flatMap(({ line, expected }) => [
@@ -159,6 +160,7 @@ function countMet({ held, failed, undecided }: ExpectationCounts): string {
   return all === 0 ? 'none' : `${held} of ${all} met${undecided === 0 ? '' : `, ${undecided} undecided`}`;
 }
 
-function markKind(kind: HeadlineKind): Inline {
-  return [{ text: `${outcomeMarks[kind]} ${outcomeWords[kind]}`, style: 'strong', tone: getRating(kind) }];
+function markProblem(problem: ProblemSummary): Inline {
+  const text = `${getProblemMark(problem)} ${getHeadlineWords(problem).label}`;
+  return [{ text, style: 'strong', tone: rateSummary(problem) }];
 }

@@ -12,6 +12,7 @@ import type { RunResult } from '../../../analysis/result/result.ts';
 import { countColumns } from '../../../analysis/result/scorecard-columns.ts';
 import { completeFailureCauses } from '../../words/main-cause.ts';
 import { writeAnswer, writeHeadline, writeProblems } from './write-answer.ts';
+import { nameHeadline } from '../../words/headline-kinds.ts';
 
 export const RESULT_FORMAT = 2;
 
@@ -33,7 +34,7 @@ export function writeResult(result: RunResult, hasDetails = false): JsonResult {
     verdict: isUnchecked ? 'unchecked' : result.verdict,
     failures: completeFailureCauses(result.failures, answer),
     expectations,
-    headline: { ...writeHeadline(answer), kind: result.headline.kind },
+    headline: { ...writeHeadline(answer), kind: nameHeadline(result.headline) },
     scorecard: writeScorecard(result),
     answer: { ...writeAnswer(answer, notes), problems: writeProblems(answer) },
     by_queue: writeQueues(result),

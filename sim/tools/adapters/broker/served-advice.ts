@@ -7,6 +7,7 @@ import { tryIfValid } from '../../../fixes/edits/change.ts';
 import type { Advice } from '../../../analysis/result/answer.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import { compareSummaries } from '../../../analysis/result/problem-summary.ts';
 
 /** Largest scenario that is simulated again for its advice. */
 const EVENTS_MAX = 1_000_000;
@@ -31,7 +32,11 @@ function findTestedAdvice(scenario: Scenario, { result: served }: ScenarioRun): 
   const events = Math.min(alone.limits.events, EVENTS_MAX);
   const run = simulate({ ...alone, limits: { ...alone.limits, events } }, { seed: served.seed });
   const { headline, answer } = run.result;
-  if (headline.kind !== served.headline.kind || answer.hazard !== served.answer.hazard) return null;
+  if (
+    compareSummaries(headline.problem, served.headline.problem) !== 0 ||
+    answer.hazard !== served.answer.hazard
+  )
+    return null;
   const advice = addRemedies(alone, run).result.answer.do_this;
   if (advice?.set === undefined) return advice;
   return {

@@ -1,21 +1,24 @@
 /** Summarises runs, and compares and counts their summaries. */
 import { listWaitCauses } from '../../../analysis/result/wait-cause.ts';
-import { describeOutcomes, outcomeMarks, outcomeWords } from '../../../output/words/outcome-words.ts';
+import { describeOutcomes, getProblemMark } from '../../../output/words/outcome-words.ts';
 import { jobOutcomes } from '../../../analysis/result/job-outcomes.ts';
-import type { HeadlineKind, Rating, RunResult } from '../../../analysis/result/result.ts';
+import type { Rating, RunResult } from '../../../analysis/result/result.ts';
 import { compareCells, toContender } from '../../../analysis/sweep/measures.ts';
 import { compareRuns, type RankedRun, rankRun } from '../../../analysis/sweep/ranked-run.ts';
 import { hasProblem } from '../../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatNumber, formatSeconds } from '../../../text/phrases.ts';
-import { compareKinds } from '../../../analysis/result/headlines.ts';
 import { findPublisherWords, nameOutcome } from '../../../output/words/vocabulary.ts';
 import { hasOpenWait } from '../../../analysis/result/waits.ts';
 import { formatColumn } from '../../../output/scorecard/scorecard-words.ts';
 import { summariseWaitCauses } from '../../../output/clauses/wait-texts.ts';
+import { compareSummaries } from '../../../analysis/result/problem-summary.ts';
+import { getHeadlineWords } from '../../../output/words/headline-kinds.ts';
+import { groupBy } from '../../../kernel/get-or-insert.ts';
 
 /** The outcome of a run in a few words and numbers. */
 export interface PlaySummary {
-  readonly kind: HeadlineKind;
+  /** A sign for the worst problem. */
+  readonly mark: string;
   readonly gravity: Rating;
   readonly run: RankedRun;
   /** The jobs that were lost or dropped. */
@@ -47,7 +50,7 @@ export function summariseResult(result: RunResult): PlaySummary {
     ...describeWait(result, waitS),
   ];
   return {
-    kind: run.kind,
+    mark: getProblemMark(run.problem),
     gravity: headline.gravity,
     run,
     gone: work.gone,
@@ -82,17 +85,17 @@ interface SeedTally {
 
 /** Counts the outcomes of one experiment with different seeds. */
 export function tallySeeds(summaries: readonly PlaySummary[]): SeedTally {
-  const counts = new Map<HeadlineKind, number>();
-  for (const { kind } of summaries) counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  const ratings = new Map(summaries.map(({ kind, gravity: rating }) => [kind, rating]));
+  const worstFirst = summaries.toSorted((a, b) => compareSummaries(a.run.problem, b.run.problem));
+  const alike = groupBy(worstFirst, ({ run }) => getHeadlineWords(run.problem));
   return {
-    words: describeOutcomes(counts, 'seed'),
-    legend: [...ratings]
-      .toSorted(([a], [b]) => compareKinds(a, b))
-      .map(([kind, rating]) => ({
-        mark: outcomeMarks[kind],
-        label: outcomeWords[kind].toLowerCase(),
-        rating,
-      })),
+    words: describeOutcomes(
+      summaries.map(({ run }) => run.problem),
+      'seed',
+    ),
+    legend: [...alike].map(([{ problem, label }, own]) => ({
+      mark: getProblemMark(problem),
+      label: label.toLowerCase(),
+      rating: own.at(-1)!.gravity,
+    })),
   };
 }

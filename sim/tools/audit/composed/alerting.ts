@@ -170,7 +170,10 @@ function listFiredDuring(cut: ProofRun, { series }: EvaluatedRun): readonly numb
   // The damage may be over at once, last as long as the failure, or stay.
   return [fromS, fromS + cut.failure.lastsUs / SECOND_US, null]
     .flatMap((untilS) =>
-      findDetectingAlerts({ kind: 'confirmed_lost', sentence: '', fromS, untilS, queues }, series),
+      findDetectingAlerts(
+        { problem: { kind: 'lost', confirmed: true }, sentence: '', fromS, untilS, queues },
+        series,
+      ),
     )
     .map(({ alert }) => alert)
     .filter((alert) => !noisy.has(alert));

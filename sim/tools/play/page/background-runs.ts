@@ -5,7 +5,6 @@ import type { EngineReply, NumberedExperiment, EngineRequest, RunAnswer } from '
 import { type PlaySummary, tallySeeds } from '../../adapters/playground/summary.ts';
 import type { ChaosStep } from '../../adapters/playground/played-run.ts';
 import { isRepairStep } from '../../../scenario/chaos/verbs.ts';
-import { outcomeMarks } from '../../../output/words/outcome-words.ts';
 import type { PlayAction } from '../state/actions.ts';
 import type { PlayState } from '../state/state.ts';
 import { formatStepTitle } from '../text/steps.ts';
@@ -215,7 +214,7 @@ class SeedStrip {
     if (cell === null) return;
     this.known.set(seed, summary);
     cell.className = `is-${summary.gravity}`;
-    cell.textContent = outcomeMarks[summary.kind];
+    cell.textContent = summary.mark;
     cell.title = `seed ${seed}: ${summary.words}`;
     cell.setAttribute('aria-label', cell.title);
     if (this.known.size < 2) return;

@@ -5,7 +5,6 @@ import { RunRecording } from '../../../../bench/checker/recording.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { measureLongestWait, findLongestWait } from '../../../../sim/analysis/result/waits.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
-import { classifyHeadline } from '../../../../sim/analysis/result/headlines.ts';
 import { loadFile, loadText } from '../../../simulation.ts';
 
 const unreachableNode = (step: string): string => `
@@ -183,12 +182,6 @@ chaos:
 `);
   expect(findLongestWait(result, 'delivery')?.clients).toEqual(['mailer']);
   expect(measureLongestWait(result)).toBeGreaterThan(4);
-});
-
-test('runs whose unconfirmed messages were nacked or blocked are not said to have lost them', () => {
-  const headline = { kind: 'unconfirmed_lost', gravity: 'unsure', sentence: '' } as const;
-  expect(classifyHeadline({ ...headline, level: 'unprocessed' })).toBe('refused');
-  expect(classifyHeadline({ ...headline, level: 'gone' })).toBe('unconfirmed_lost');
 });
 
 test('a mirror that crashes over the separation of two other nodes is traced to that fault', () => {

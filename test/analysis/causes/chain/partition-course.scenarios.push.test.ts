@@ -6,6 +6,7 @@ import { AnswerTrial } from '../../../../bench/laws/trial.ts';
 import { loadText, simulate } from '../../../simulation.ts';
 import { listHeadlines } from '../../problem-causes.ts';
 import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const run = (text: string) => simulate(loadText('orders.yaml', `name: orders\n${text}`)[0]!).result;
 
@@ -186,7 +187,7 @@ chaos: [{ at: 5100ms, kill: oak }, { at: 44100ms, start: oak }]
 ${more}`).answer;
 
 test('a long stall outranks a short reconnect', () => {
-  expect(listHeadlines(restart('via: oak')).map(({ kind }) => kind)).toEqual(['long_wait', 'refused']);
+  expect(listHeadlines(restart('via: oak')).map(nameHeadline)).toEqual(['long_wait', 'refused']);
 });
 
 test('a failed expectation decides what "Why" explains', () => {

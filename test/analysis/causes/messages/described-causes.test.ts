@@ -1,6 +1,7 @@
 // Promise: if several things go wrong one after the other, the result names the one that did the harm.
 import { describe, expect, test } from 'vitest';
 import { runText } from '../../../language/one-run.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const shop = 'via: [rabbit2], rate: 20/s, stop: 40s, confirms: true';
 
@@ -84,7 +85,7 @@ ${more}`).result;
     'an exclusive queue loses no message when its client leaves in order (%s)',
     (declare) => {
       const { headline, messages, by_queue: byQueue, notes } = screen(declare);
-      expect(headline.kind).toBe('nothing_lost');
+      expect(nameHeadline(headline)).toBe('nothing_lost');
       expect(notes).toEqual([]);
       expect(messages.lost_from_queue).toBe(0);
       expect(messages.purged).toBeGreaterThan(40);

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { describeAnswer } from '../../../../sim/output/document/answer.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
 import { loadText, simulate } from '../../../simulation.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 function run({ consume = '', publish = 'via: mq1', chaos = '', expected = '' }) {
   const [scenario] = loadText(
@@ -79,7 +80,7 @@ test('a client that has not recovered is on the first screen beside a worse impa
     publish: 'via: mq3, reconnect: never',
     chaos: CRASH,
   });
-  expect(headline.kind).toBe('not_published');
+  expect(nameHeadline(headline)).toBe('not_published');
   expect(JSON.stringify(answer.at_end)).toContain('agent');
 });
 

@@ -6,6 +6,7 @@ import { parse } from '../../../../sim/inputs/load.ts';
 import { simulate } from '../../../simulation.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 interface Case {
   readonly version: string;
@@ -71,7 +72,7 @@ test('a consumer gets nothing because an alarm blocks its publisher, which uses 
 test('messages that a delivery limit ends do not come repeatedly', () => {
   const consumer = 'fail: 100%, requeue: true, processing_time: 20ms';
   const { headline, answer } = run({ version: '4.3', type: 'quorum', args: 'x-delivery-limit: 3', consumer });
-  expect(headline.kind).toBe('dropped');
+  expect(nameHeadline(headline)).toBe('dropped');
   expect(answer.why).toContain('delivery limit');
 });
 
@@ -118,7 +119,7 @@ test('a publisher that was frozen and then sent everything has published everyth
     consumer: '',
     chaos: ['at: 30s, freeze_client: shop, for: 20s'],
   });
-  expect(headline.kind).toBe('long_wait');
+  expect(nameHeadline(headline)).toBe('long_wait');
 });
 
 test('a consumer that waits for the net tick and is then cancelled names the cut', () => {

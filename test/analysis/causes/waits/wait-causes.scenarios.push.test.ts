@@ -8,6 +8,7 @@ import { parse } from '../../../../sim/inputs/load.ts';
 import { simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import type { ScenarioRun } from '../../../../sim/output/scenario-run.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const three = 'nodes: [rabbit1, rabbit2, rabbit3]\n';
 const orders = 'queues: [{ name: orders, type: quorum }]\n';
@@ -213,7 +214,7 @@ workloads:
   - { name: sensors, publish: { routing_key: events, rate: 100/s, body: 10kB, stop: 60s, confirms: true } }\n`);
   const { headline } = result;
   const found = summariseWaitCauses(result);
-  expect(headline.kind).toBe('not_published');
+  expect(nameHeadline(headline)).toBe('not_published');
   expect(found[0]).toMatchObject({ until: null, hazard: 'HAZ-55' });
 });
 

@@ -170,7 +170,7 @@ workloads:
   - { name: till, publish: { routing_key: orders, messages: 7 } }
   - { name: clerk, publish: { exchange: amq.direct, routing_key: bills, messages: 3 } }
   - { name: books, consume: { queue: bills } }`);
-  expect(answer.lead).toMatchObject({ kind: 'unroutable', count: 3, of: 3 });
+  expect(answer.lead).toMatchObject({ summary: { reason: 'unroutable' }, count: 3, of: 3 });
 });
 
 test('what an upstream queue loses is also missed by the consumers of its federated queue', () => {

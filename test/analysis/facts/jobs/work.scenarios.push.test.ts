@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { listHeadlines } from '../../problem-causes.ts';
 import { run } from './run-jobs.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const shop =
   '{ name: shop, publish: { routing_key: orders, start: 100ms, rate: 10/s, messages: 100, confirms: true } }';
@@ -79,14 +80,14 @@ describe('the state of a job', () => {
     const { work, headline } = runWorker(settings, queueArguments);
     expect(work).toMatchObject({ total: 100, ...counts });
     expect(work.by_consumer['worker']).toMatchObject({ total: 100 });
-    expect(headline.kind).toBe(kind);
+    expect(nameHeadline(headline)).toBe(kind);
   });
 
   test('a backlog is green only while it drains', () => {
     const draining = runWorker('prefetch: 1, processing_time: 250ms', '', 'settle: 20s');
     expect(draining.work.waiting).toBeGreaterThan(0);
     expect(draining).toMatchObject({ work: { unfinished: 0 }, headline: { gravity: 'good' } });
-    expect(runWorker('prefetch: 1, processing_time: 2s').headline.level).toBe('delayed');
+    expect(runWorker('prefetch: 1, processing_time: 2s').headline.problem.kind).toBe('late');
     expect(runWorker('stop: 5s').work.groups).toMatchObject([{ state: 'waiting', reason: 'unattended' }]);
     const growing = run(`nodes: [mq1]
 queues: [{ name: orders }]
@@ -108,7 +109,7 @@ workloads:
   - { name: worker, consume: { queue: orders, ${consume} } }
 settle: ${settle}`);
     expect(work.groups).toMatchObject([{ state: 'waiting', reason }]);
-    expect(headline.level).toBe('unfinished');
+    expect(nameHeadline(headline)).toBe('not_consumed');
   });
 
   test('an intended loss is counted apart', () => {
@@ -140,7 +141,7 @@ workloads:
   - { name: till, publish: { routing_key: bills, messages: 5, confirms: true } }
   - { name: clerk, service: { queue: bills, publish: { routing_key: wait, confirms: true } } }`);
     expect(work).toMatchObject({ total: 5, unfinished: 5, groups: [{ reason: 'circling', queue: 'bills' }] });
-    expect(headline.level).toBe('unfinished');
+    expect(nameHeadline(headline)).toBe('not_consumed');
   });
 
   test.each([

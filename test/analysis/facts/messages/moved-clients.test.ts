@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { complaintsAbout, simulateResult } from '../../../language/one-run.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const clusters = `nodes: { blue1: { cluster: blue }, green1: { cluster: green }, green2: { cluster: green } }
 proxies: [{ name: lb, servers: [green1, green2] }]
@@ -26,7 +27,7 @@ describe('clients that move', () => {
     const result = run('  - { at: 10500ms, move_clients: { to: green } }');
     const { answer, headline, messages } = result;
     const waitCauses = summariseWaitCauses(result);
-    expect(headline.kind).toBe('left_behind');
+    expect(nameHeadline(headline)).toBe('left_behind');
     expect(waitCauses).toMatchObject([
       { kind: 'left_behind', queues: ['orders'], clients: ['till'], messages: messages.drained_deliveries },
     ]);

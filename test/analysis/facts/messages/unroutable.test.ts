@@ -1,6 +1,7 @@
 // Messages that no queue was meant to take are distinguished from lost ones.
 import { describe, expect, test } from 'vitest';
 import { simulateResult } from '../../../language/one-run.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 const events = `nodes: [rabbit1]
 exchanges: [{ name: celeryev, type: topic }]
@@ -15,7 +16,7 @@ settle: 1s
 describe('events without a subscriber', () => {
   test('events without a subscriber are not lost, and are reported with their exchange and client', () => {
     const { headline, messages, unroutable, answer, causes } = simulateResult(events);
-    expect(headline.kind).toBe('nothing_lost');
+    expect(nameHeadline(headline)).toBe('nothing_lost');
     expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0 });
     expect(unroutable).toEqual([{ exchange: 'celeryev', workload: 'worker', messages: 19, confirmed: 19 }]);
     expect(answer.sentence).toMatchInlineSnapshot(
@@ -31,7 +32,7 @@ describe('events without a subscriber', () => {
         .replace('  - { name: handler, consume: { queue: orders } }\n', '')
         .replace('settle', 'chaos: [{ at: 3s, kill: rabbit1 }, { at: 4s, start: rabbit1 }]\nsettle'),
     );
-    expect(headline.kind).toBe('confirmed_lost');
+    expect(nameHeadline(headline)).toBe('confirmed_lost');
     expect(answer.sentence).toMatch(/^19 of 38 confirmed messages were lost/);
     expect(answer.why).not.toContain('celeryev');
   });
@@ -50,7 +51,7 @@ describe('events without a subscriber', () => {
 
   test('events without a subscriber are the outcome if the run has no other impact', () => {
     const { headline, answer } = simulateResult(events.replace(/  - \{ name: shop.*\n/, ''));
-    expect(headline.kind).toBe('unroutable');
+    expect(nameHeadline(headline)).toBe('unroutable');
     expect(answer.why).toMatchInlineSnapshot(
       `"The broker found no queue for messages of publisher "worker". Client "worker" publishes to exchange "celeryev", which has no bindings."`,
     );
@@ -65,7 +66,7 @@ workloads:
   - { name: monitor, consume: { queue: monitor, stop: 1s, declare: { exclusive: true, auto_delete: true }, bind: [{ exchange: events, routing_key: "#" }] } }
 settle: 1s
 `);
-  expect(headline.kind).toBe('nothing_lost');
+  expect(nameHeadline(headline)).toBe('nothing_lost');
   // One more was routed while the subscriber was leaving.
   expect(messages).toMatchObject({ unroutable: 19, confirmed_lost: 0, unconfirmed_lost: 0 });
 });
@@ -79,7 +80,7 @@ ${chaos}settle: 1s
   const deleted = simulateResult(
     shop('orders', 'chaos: [{ at: 1s, amqp: { queue.delete: { queue: orders } } }]\n'),
   );
-  expect(deleted.headline.kind).toBe('confirmed_lost');
+  expect(nameHeadline(deleted.headline)).toBe('confirmed_lost');
   expect(simulateResult(shop('order', '')).messages).toMatchObject({ confirmed_lost: 29, unroutable: 0 });
 });
 
@@ -91,7 +92,7 @@ workloads:
 chaos: [{ at: 3s, delay: { between: [rabbit1, rabbit2], latency: 3s }, for: 4s }]
 settle: 2s
 `);
-  expect(headline.kind).toBe('duplicated');
+  expect(nameHeadline(headline)).toBe('duplicated');
   expect(messages.waiting_twice).toBeGreaterThan(10);
   expect(answer.sentence).toMatch(/are queued more than once/);
 });

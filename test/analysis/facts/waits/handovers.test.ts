@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { loadText, simulate } from '../../../simulation.ts';
 import { summariseWaitCauses } from '../../summarise-wait-causes.ts';
 import { checkOnlyWritten } from '../../../language/one-run.ts';
+import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
 
 function run(workloads: readonly object[], more: object = {}) {
   const queues = [{ name: 'orders' }, { name: 'other' }];
@@ -78,7 +79,7 @@ describe.each(['classic', 'quorum', 'stream'])('a %s queue', (type) => {
     const limits = { [workloads.includes(LEDGER) ? 'ledger' : 'green']: { unprocessed: 0 } };
     const result = run(workloads, { queues, expect: { outage: '< 2s', stuck: 0, workloads: limits } });
     expect(result.failures).toEqual([]);
-    expect(result.headline.kind).toBe('nothing_lost');
+    expect(nameHeadline(result.headline)).toBe('nothing_lost');
   });
 });
 
@@ -173,6 +174,9 @@ describe.each(['events', 'amq.topic', 'amq.direct'])('with temporary queues on e
   });
 
   test('a subscriber that leaves for good has no outage', () => {
-    expect(run([shop, blue], more)).toMatchObject({ verdict: 'passed', headline: { kind: 'nothing_lost' } });
+    expect(run([shop, blue], more)).toMatchObject({
+      verdict: 'passed',
+      headline: { problem: { kind: 'none' } },
+    });
   });
 });

@@ -1,27 +1,4 @@
-/** The kinds under which results report what happened, and their rating. Types only. */
-
-/**
- * The worst outcome of any message. `undecided`: a limit ended the run early. `confirmed_unreachable`: confirmed
- * messages are in a queue that was unavailable at the end. `held_back`: messages are in a queue that worked, but gave
- * them to no consumer. `lost_from_queue`: one of several queues lost them. `dropped`: a limit, a time to live, a
- * rejection or a purge ended them, as their queues are configured to. `missed`: a consumer of a stream skipped them,
- * although the stream still has them or others have read them. `unroutable`: nobody had subscribed to any message of
- * the run.
- */
-type OutcomeKind =
-  | 'undecided'
-  | 'confirmed_lost'
-  | 'confirmed_unreachable'
-  | 'held_back'
-  | 'unconfirmed_lost'
-  | 'lost_from_queue'
-  | 'dropped'
-  | 'missed'
-  | 'duplicated'
-  | 'unroutable'
-  | 'out_of_order'
-  | 'nothing_lost'
-  | 'nothing_published';
+/** The kinds of causes that a wait can have, and the rating of a run. Types only. */
 
 /**
  * Kinds of wait causes, from the worst down. The following kinds describe the end of the run. `cluster_down`: no node
@@ -44,12 +21,6 @@ export type WaitCauseKind =
   | 'node_down'
   | 'partitioned'
   | 'long_wait';
-
-/**
- * The worst of a run: an outcome of messages or jobs, or a wait. `parked`: jobs ended in a queue that nobody consumes.
- * `refused`: messages were returned or never sent, or calls failed.
- */
-export type HeadlineKind = OutcomeKind | WaitCauseKind | 'parked' | 'refused';
 
 /**
  * The rating of an outcome. `bad`: the broker broke a promise, or nobody can use the cluster or a queue anymore.
