@@ -7,19 +7,12 @@ import {
 } from '../../analysis/causes/evidence/reasons/reason-table.ts';
 import { nameLink, nameQueue } from '../words/names.ts';
 import { describeLastingOutages, describeOutage } from '../words/outages.ts';
-import { capitalise, chooseVerb, formatCounted, formatSubject, list, listFew } from '../../text/phrases.ts';
 import { chooseVocabulary } from '../words/vocabulary.ts';
 import { nameHost } from './client-words.ts';
 import { formatMissingRoute } from './missing-route.ts';
 import { nameNeededPeers } from './strategy-clauses.ts';
 
 const WORDS: ReasonWords = {
-  capitalise,
-  list,
-  listFew,
-  chooseVerb,
-  formatCounted,
-  formatSubject,
   nameQueue,
   nameLink,
   nameHost,

@@ -2,6 +2,7 @@
  * Consumers that get nothing. For example, a split-brain leaves a queue with two leaders. Its publishers feed one, and
  * its consumers wait at the other: `onOtherSide`.
  */
+import { capitalise, formatSubject } from '../../../../text/phrases.ts';
 import { CLIENT_HOST_PREFIX } from '../../../facts/cluster/recipients.ts';
 import type { RouteFailure } from '../missing-route.ts';
 import type { QueueWithType } from '../wait-ending.ts';
@@ -52,7 +53,7 @@ export const reasonsOfConsumers = {
   }),
   heldDeliveries: defineReason<{ queue: QueueWithType; host: string }>({
     cites: ['HAZ-45', 'NET-3'],
-    say: ({ queue: { name, type }, host }, { capitalise, nameHost, nameQueue }) =>
+    say: ({ queue: { name, type }, host }, { nameHost, nameQueue }) =>
       host.startsWith(CLIENT_HOST_PREFIX)
         ? `Consumer ${nameHost(host)} fell silent, and ${nameQueue(name, type)} requeued its unacknowledged messages only when its connection timed out`
         : `${capitalise(nameQueue(name, type))} requeued the unacknowledged messages of consumers on ${host} only when that node was declared down`,
@@ -72,7 +73,7 @@ export const reasonsOfConsumers = {
       `Queue "${queue}" had no consumer between the stop of "${stopped}" and the start of "${started}"`,
   }),
   moved: defineReason<{ clients: readonly string[] }>({
-    say: ({ clients }, { formatSubject }) =>
+    say: ({ clients }) =>
       `${formatSubject('consumer', clients)} moved to another cluster, but the remaining messages were not migrated`,
   }),
 };

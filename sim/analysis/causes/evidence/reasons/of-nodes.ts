@@ -5,8 +5,9 @@
  * A `failure` is the error of a boot. It is undefined while the node still boots.
  */
 import type { CitedHazard } from '../../../../catalog/rules/hazard-id.ts';
+import { chooseVerb, list } from '../../../../text/phrases.ts';
 import { listStoppedNodes, type NodeOutage } from '../../../result/outage.ts';
-import { defineReason, type NodeNames, type ReasonWords } from './reason-row.ts';
+import { defineReason, type NodeNames } from './reason-row.ts';
 
 /** Why a node does not fit its disk or its cluster, by the rule that keeps the node out. */
 const MISFITS: Readonly<Record<string, { readonly hazard: CitedHazard; readonly text: string }>> = {
@@ -37,13 +38,13 @@ export const reasonsOfNodes = {
   paused: defineReason<{ nodes: NodeNames; isPartial: boolean; strategy: string }>({
     cites: ({ nodes, isPartial }) =>
       isPartial || nodes.length === 1 ? ['HAZ-53', 'PAR-15'] : ['HAZ-52', 'PAR-8'],
-    say: ({ nodes, isPartial, strategy }, { chooseVerb, list, nameNeededPeers }) =>
+    say: ({ nodes, isPartial, strategy }, { nameNeededPeers }) =>
       isPartial
         ? `${list(nodes)} detected a partial partition, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can reach every node`
         : `${list(nodes)} cannot see ${nameNeededPeers(strategy)}, and ${chooseVerb(nodes, 'stays', 'stay')} paused until ${chooseVerb(nodes, 'it', 'they')} can`,
   }),
   notStarted: defineReason<{ outages: readonly NodeOutage[] }>({
-    say: ({ outages }, { describeLastingOutages, describeOutage, list }) => {
+    say: ({ outages }, { describeLastingOutages, describeOutage }) => {
       const sequel =
         listStoppedNodes(outages).length === outages.length
           ? `${outages.length === 1 ? ' and was' : ', and they were'} never restarted`
@@ -56,17 +57,16 @@ export const reasonsOfNodes = {
   }),
   healing: defineReason<{ nodes: NodeNames }>({
     cites: ['', 'PAR-24'],
-    say: ({ nodes }, { chooseVerb, list }) =>
+    say: ({ nodes }) =>
       `Autoheal stopped ${list(nodes)} and can take up to a minute to restart ${chooseVerb(nodes, 'it', 'them')}. The run ended before then`,
   }),
   tooFewStarted: defineReason<{ nodes: NodeNames; failure: string | undefined }>({
     cites: ['HAZ4-16', 'K-16'],
-    say: ({ nodes, failure }, words) =>
-      describeBootWait(words, nodes, 'a majority of the cluster to start', failure),
+    say: ({ nodes, failure }) => describeBootWait(nodes, 'a majority of the cluster to start', failure),
   }),
   unfit: defineReason<{ nodes: NodeNames; failure: string; rule: string }>({
     cites: ({ rule }) => [MISFITS[rule]?.hazard ?? '', rule],
-    say: ({ nodes, failure, rule }, { list }) => {
+    say: ({ nodes, failure, rule }) => {
       const text = MISFITS[rule]?.text ?? 'its version is incompatible';
       return `${list(nodes)} cannot start: ${text} (${failure})`;
     },
@@ -89,21 +89,15 @@ export const reasonsOfNodes = {
   /** `later` are the peers that went down after these nodes, and are still down. */
   waitsForTables: defineReason<{ nodes: NodeNames; failure: string | undefined; later: NodeNames }>({
     cites: ['HAZ-54', 'CLU-12'],
-    say: ({ nodes, failure, later }, words) => {
-      const { list } = words;
+    say: ({ nodes, failure, later }) => {
       const peers = later.length === 0 ? 'peers that are unavailable' : `${list(later)}, which stopped later`;
-      return describeBootWait(words, nodes, `Mnesia tables from ${peers}`, failure);
+      return describeBootWait(nodes, `Mnesia tables from ${peers}`, failure);
     },
   }),
 };
 
 /** A node whose boot has failed waits no longer. */
-function describeBootWait(
-  { chooseVerb, list }: ReasonWords,
-  nodes: readonly string[],
-  awaited: string,
-  failure: string | undefined,
-): string {
+function describeBootWait(nodes: readonly string[], awaited: string, failure: string | undefined): string {
   return failure === undefined
     ? `${list(nodes)} ${chooseVerb(nodes, 'is', 'are')} waiting for ${awaited}`
     : `${list(nodes)} gave up waiting for ${awaited}, and failed to boot (${failure})`;

@@ -2,6 +2,7 @@
  * Peers, disks and links that do not answer. For example, a client publishes through rabbit2, and rabbit1, which has
  * the queue's leader, freezes. The confirm waits until rabbit2 gives that node up: `waitedForPeer`.
  */
+import { capitalise, listFew } from '../../../../text/phrases.ts';
 import type { QueueTypeName } from '../../../../world/records/queue-types.ts';
 import type { QueueWithType } from '../wait-ending.ts';
 import { type Citation, defineReason, NO_CITATION, type NodeNames, type ReasonWords } from './reason-row.ts';
@@ -29,7 +30,7 @@ export const reasonsOfPeers = {
   }),
   leaderCutOff: defineReason<{ node: string; peers: NodeNames; queue: QueueRoles; wasSilent: boolean }>({
     cites: ({ wasSilent }) => citeSilence(wasSilent),
-    say: ({ node, peers, queue }, { capitalise, listFew, nameQueue }) =>
+    say: ({ node, peers, queue }, { nameQueue }) =>
       `${capitalise(nameQueue(queue.name, queue.type))} ${queue.isReplicated ? 'had its leader' : 'exists only'} on ${node}, which lost contact with ${listFew(peers, 'nodes')}`,
   }),
   outvoted: defineReason<{ queue: string; former: string }>({
@@ -56,7 +57,7 @@ export const reasonsOfPeers = {
   }),
   /** `queue` is null for a change of metadata. */
   slowDisk: defineReason<{ nodes: NodeNames; queue: QueueWithType | null }>({
-    say: ({ nodes, queue }, { capitalise, listFew, nameQueue }) =>
+    say: ({ nodes, queue }, { nameQueue }) =>
       `${queue === null ? 'A change of metadata' : capitalise(nameQueue(queue.name, queue.type))} waited for an fsync on ${listFew(nodes, 'nodes')}`,
   }),
   linkBlocked: defineReason<{ link: string | null; node: string; destination: string }>({

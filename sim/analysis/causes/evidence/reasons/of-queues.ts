@@ -2,8 +2,9 @@
  * Queues that are unavailable. For example, two of the three replicas of a quorum queue are down, so it can elect no
  * leader: `lostQuorum`.
  */
+import { capitalise, chooseVerb, formatCounted, list } from '../../../../text/phrases.ts';
 import type { QueueTypeName } from '../../../../world/records/queue-types.ts';
-import { type Citation, defineReason, type NodeNames, type ReasonWords } from './reason-row.ts';
+import { type Citation, defineReason, type NodeNames } from './reason-row.ts';
 
 /** Where replicas ran that clients could not reach. */
 export type MissingPlace = { readonly zone: string } | 'other_side';
@@ -18,13 +19,12 @@ export const reasonsOfQueues = {
   noLeader: defineReason<{ queue: string; type: QueueTypeName }>({
     cites: ({ type }) => NO_LEADER[type],
     isUnavailable: true,
-    say: ({ queue, type }, { capitalise, nameQueue }) =>
-      `${capitalise(nameQueue(queue, type))} had no leader`,
+    say: ({ queue, type }, { nameQueue }) => `${capitalise(nameQueue(queue, type))} had no leader`,
   }),
   homeDown: defineReason<{ queue: string }>({
     cites: ['HAZ-48', 'BRK-14'],
     isUnavailable: true,
-    say: ({ queue }, { capitalise, nameQueue }) =>
+    say: ({ queue }, { nameQueue }) =>
       `${capitalise(nameQueue(queue))} is an unreplicated classic queue, so it went down with its node`,
   }),
   lostQuorum: defineReason<{
@@ -36,17 +36,16 @@ export const reasonsOfQueues = {
   }>({
     cites: ({ type }) => ['HAZ-62', NO_LEADER[type][1]],
     isUnavailable: true,
-    say: ({ queue, type, members, missing, place }, words) => {
-      const { capitalise, formatCounted, list, nameQueue } = words;
+    say: ({ queue, type, members, missing, place }, { nameQueue }) => {
       const subject = capitalise(nameQueue(queue, type));
       if (members === 1)
-        return `${subject} has only one replica, on ${list(missing)}, which ${place === null ? 'was unavailable' : describeMissing(words, missing, place)}`;
+        return `${subject} has only one replica, on ${list(missing)}, which ${place === null ? 'was unavailable' : describeMissing(missing, place)}`;
       const share =
         missing.length === members
           ? 'all of its replicas'
           : `${missing.length} of its ${formatCounted(members, 'replica')} (${list(missing)})`;
       const loss = place === null ? 'lost quorum' : 'had no quorum that clients could reach';
-      return `${subject} ${loss}: ${share} ${describeMissing(words, missing, place)}`;
+      return `${subject} ${loss}: ${share} ${describeMissing(missing, place)}`;
     },
   }),
   recordWithoutProcess: defineReason<{ queue: string }>({
@@ -55,12 +54,12 @@ export const reasonsOfQueues = {
   }),
   lostSight: defineReason<{ nodes: NodeNames; home: string }>({
     cites: ['HAZ-48', 'BRK-14'],
-    say: ({ nodes, home }, { chooseVerb, list }) =>
+    say: ({ nodes, home }) =>
       `${list(nodes)} lost contact with ${home} and still ${chooseVerb(nodes, 'considers', 'consider')} its queues down`,
   }),
   notRejoined: defineReason<{ nodes: NodeNames; home: string }>({
     cites: ['HAZ-48', 'BRK-14'],
-    say: ({ nodes, home }, { chooseVerb, list }) =>
+    say: ({ nodes, home }) =>
       `${list(nodes)} ${chooseVerb(nodes, 'has', 'have')} not rejoined ${home}, and ${chooseVerb(nodes, 'considers', 'consider')} its queues down`,
   }),
   deletedOnOneSide: defineReason<{ queue: string }>({
@@ -76,11 +75,7 @@ export const reasonsOfQueues = {
   }),
 };
 
-function describeMissing(
-  { chooseVerb }: ReasonWords,
-  nodes: readonly string[],
-  place: MissingPlace | null,
-): string {
+function describeMissing(nodes: readonly string[], place: MissingPlace | null): string {
   if (place === null) return `${chooseVerb(nodes, 'was', 'were')} down`;
   const where = place === 'other_side' ? 'on the other side of the partition' : `in zone ${place.zone}`;
   return `${chooseVerb(nodes, 'runs', 'run')} ${where}`;

@@ -53,18 +53,8 @@ export function listProtocols(workloads: readonly Workload[]): ClientProtocols {
   return workloads.map(({ protocol }) => protocol?.name);
 }
 
-/** The phrases that all sentences of the output share. */
+/** What the output calls things, in all its sentences. Plain formatters, such as `list`, are in `sim/text/`. */
 export interface ReasonWords {
-  readonly capitalise: (text: string) => string;
-  /** `rabbit1, rabbit2 and rabbit3` */
-  readonly list: (names: readonly string[]) => string;
-  /** `rabbit1 and rabbit2`, or `5 nodes` */
-  readonly listFew: (names: readonly string[], plural: string) => string;
-  readonly chooseVerb: (names: readonly string[], one: string, many: string) => string;
-  /** `3 replicas` */
-  readonly formatCounted: (count: number, noun: string) => string;
-  /** `Consumer "shop"`, or `5 consumers` */
-  readonly formatSubject: (noun: string, names: readonly string[]) => string;
   /** `queue "orders"`, or `stream "events"` */
   readonly nameQueue: (name: string, type?: QueueTypeName) => string;
   /** `shovel "move"` */
