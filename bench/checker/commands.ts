@@ -2,7 +2,7 @@
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
-import { addRemedies, type RemedyOptions } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies, type RemedyOptions } from '../../sim/commands/with-remedies.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { parseOverride } from '../../sim/scenario/settings/overrides.ts';

@@ -3,7 +3,7 @@ import { simulate } from '../../sim/runner/simulate.ts';
 import type { Rounds } from '../../sim/runner/rounds.ts';
 import { planVariedRuns } from '../../sim/commands/test/varied-faults.ts';
 import type { MadeTrials } from '../../sim/fixes/trials/trials.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import { parse } from '../../sim/inputs/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import type { LengthsCase } from './draw.ts';

@@ -30,9 +30,14 @@ import { toMeasuredWaitCause } from './causes/waits/wait-causes.ts';
 import type { JudgedStep } from './setup-notes/step-outcomes.ts';
 import type { StepOutcome } from './result/step-outcome.ts';
 import { describeStep } from '../scenario/chaos/step-text.ts';
+import { findRelease } from '../scenario/series.ts';
+import { isOldRelease } from '../catalog/versions/old-releases/releases.ts';
 
 export interface ResultParts {
-  readonly scenario: Pick<Scenario, 'name' | 'matrix' | 'expect' | 'workloads' | 'rabbitmq'>;
+  readonly scenario: Pick<
+    Scenario,
+    'name' | 'matrix' | 'expect' | 'workloads' | 'rabbitmq' | 'statedRelease'
+  >;
   readonly seed: number;
   readonly metrics: LedgerMetrics;
   readonly explainer?: Explainer;
@@ -63,7 +68,9 @@ export type UnexplainedResult = Omit<AnalysedResult, 'diagnosis' | 'headline' | 
 
 export function measureResult(parts: ResultParts): UnexplainedResult {
   const { scenario, metrics, observation, judgement } = parts;
-  const failures = listFailures(parts);
+  const keyed = listFailures(parts);
+  const failures = keyed.map(({ failure }) => failure);
+  const release = findRelease(scenario);
   const verdict = decideVerdict(parts.brokenOff !== null, failures);
   const protocols = listPublisherProtocols(parts);
   const hasSurvival = scenario.expect?.survival !== undefined;
@@ -75,6 +82,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
   return {
     scenario: scenario.name,
     rabbitmq: getVersion(scenario.rabbitmq).name,
+    ...(isOldRelease(release) && { release }),
     seed: parts.seed,
     matrix: Object.fromEntries(
       Object.entries(scenario.matrix).map(([path, value]) => [
@@ -84,6 +92,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
     ),
     verdict,
     failures,
+    failure_keys: keyed.map(({ key }) => key),
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
     scorecard,
     proof: { ...parts.proof, gaps: parts.proof.gaps.map(({ statement: _, ...gap }) => gap) },
@@ -133,9 +142,27 @@ function listPublisherProtocols({ scenario, metrics, explainer }: ResultParts): 
   return isMixed ? { publisher_protocols: Object.fromEntries(protocols) } : {};
 }
 
-function listFailures({ judgement, moreFailures }: ResultParts): readonly FailureFacts[] {
-  const ofChecks = judgement.checked.filter(({ held }) => !held).map(toFailureFacts);
-  return [...ofChecks, ...moreFailures.map(locateOtherFailure)].toSorted((a, b) => a.line - b.line);
+function listFailures({
+  judgement,
+  moreFailures,
+}: ResultParts): readonly { failure: FailureFacts; key: string }[] {
+  const ofChecks = judgement.checked
+    .filter(({ held }) => !held)
+    .map((check) => ({
+      failure: toFailureFacts(check),
+      key: JSON.stringify([check.expected, check.impliedBy]),
+    }));
+  const others = moreFailures.map((each) => ({
+    failure: locateOtherFailure(each),
+    key: identifyOtherFailure(each),
+  }));
+  return [...ofChecks, ...others].toSorted((a, b) => a.failure.line - b.failure.line);
+}
+
+function identifyOtherFailure(failure: OtherFailure): string {
+  if (failure.kind === 'limit') return failure.kind;
+  const { line, action } = failure.kind === 'skipped' ? failure.step.row : failure.row;
+  return [failure.kind, line, action.verb].join();
 }
 
 function locateOtherFailure(failure: OtherFailure): FailureFacts {

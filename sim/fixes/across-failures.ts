@@ -1,6 +1,4 @@
 /** Searches for one fix of several failures, and tests which of them it and each of its steps prevent. */
-import type { RunResult } from '../analysis/result/result.ts';
-import { type Rounds, runTogether } from '../runner/rounds.ts';
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { type Change, tryIfValid } from './edits/change.ts';
@@ -9,6 +7,9 @@ import { reread } from './edits/reread.ts';
 import type { TriedRun } from './trials/trials.ts';
 import { cureFailures, type JudgedFailure } from './cure-failures.ts';
 import { seriousColumns } from '../analysis/scorecard/run-order.ts';
+import type { AnalysedResult } from '../analysis/result/result.ts';
+import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
+import { runTogether } from '../runs/run-together.ts';
 
 export interface FailureToPrevent {
   readonly kind: string;
@@ -19,16 +20,16 @@ export interface FailureToPrevent {
 }
 
 /** Stages and judges each failure, by its index, in a scenario that has a fix. The caller supplies it. */
-export interface FailureJudge {
+export interface FailureJudge<Run> {
   readonly stage: (failure: number) => Scenario;
-  readonly isPrevented: (failure: number, run: TriedRun) => boolean;
+  readonly isPrevented: (failure: number, run: Run) => boolean;
 }
 
-export interface FailureSet {
+export interface FailureSet<Run> {
   readonly scenario: Scenario;
   readonly failures: readonly FailureToPrevent[];
   /** Throws ScenarioError if the failures do not fit the changed scenario. */
-  readonly createJudge: (fixed: Scenario) => FailureJudge;
+  readonly createJudge: (fixed: Scenario) => FailureJudge<Run>;
 }
 
 export interface SharedFix {
@@ -36,16 +37,19 @@ export interface SharedFix {
   /** The indexes of the failures that it prevents. */
   readonly prevents: readonly number[];
   /** The results of the failures with the scenario's own seed. */
-  readonly results: readonly RunResult[];
+  readonly results: readonly AnalysedResult[];
 }
 
 /** The fixes that prevent at least one failure, the most effective first. */
-export function* searchAcrossFailures(failureSet: FailureSet): Rounds<readonly SharedFix[]> {
+export function* searchAcrossFailures<Run extends TriedRun>(
+  failureSet: FailureSet<Run>,
+): AnalysedRounds<readonly SharedFix[], Run> {
   const { scenario, failures, createJudge } = failureSet;
-  const judges = new Map<Scenario, FailureJudge>();
-  const getJudge = (fixed: Scenario): FailureJudge => getOrInsert(judges, fixed, () => createJudge(fixed));
+  const judges = new Map<Scenario, FailureJudge<Run>>();
+  const getJudge = (fixed: Scenario): FailureJudge<Run> =>
+    getOrInsert(judges, fixed, () => createJudge(fixed));
   const failed = failures.flatMap(({ kind, seeds }, nth) =>
-    Array.from({ length: seeds }, (_, more): JudgedFailure => ({
+    Array.from({ length: seeds }, (_, more): JudgedFailure<Run> => ({
       name: kind,
       seed: scenario.seed + more,
       stage: (fixed) => tryIfValid(() => getJudge(fixed).stage(nth)),
@@ -69,16 +73,18 @@ export function applyChanges(scenario: Scenario, changes: readonly Change[]): Sc
 }
 
 /** Runs all failures with the edits; null if they are invalid. Only failures that pass get further seeds. */
-function* testAgainstAll(
-  { scenario, failures, createJudge }: FailureSet,
+function* testAgainstAll<Run extends TriedRun>(
+  { scenario, failures, createJudge }: FailureSet<Run>,
   edits: Edits,
-): Rounds<SharedFix | null> {
+): AnalysedRounds<SharedFix | null, Run> {
   const fixed = applyChanges(scenario, listChanges(edits));
   const judge = fixed && tryIfValid(() => createJudge(fixed));
   if (judge === null) return null;
   const prevented = new Set(failures.keys());
-  const results: RunResult[] = [];
-  function* test(runs: readonly { readonly failure: number; readonly seed: number }[]): Rounds<void> {
+  const results: AnalysedResult[] = [];
+  function* test(
+    runs: readonly { readonly failure: number; readonly seed: number }[],
+  ): AnalysedRounds<void, Run> {
     if (runs.length === 0) return;
     yield {
       scenarios: runs.map(({ failure, seed }) => ({ ...judge!.stage(failure), seed })),

@@ -2,10 +2,9 @@
 import { getOrInsert } from '../kernel/get-or-insert.ts';
 import type { Advice } from '../analysis/result/answer.ts';
 import { summedKinds } from '../analysis/result/problem-order.ts';
-import type { RunResult } from '../analysis/result/result.ts';
+import type { AnalysedResult } from '../analysis/result/result.ts';
 import type { RunTotals } from '../analysis/result/totals.ts';
 import type { ScorecardColumn } from '../analysis/scorecard/scorecard.ts';
-import type { Rounds } from '../runner/rounds.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { tryIfValid } from './edits/change.ts';
 import { type Edits, identifyEdits, listChanges } from './edits/edit.ts';
@@ -30,52 +29,54 @@ import {
   type TriedRun,
   toRounds,
 } from './trials/trials.ts';
-import type { ScenarioRun } from '../output/scenario-run.ts';
 import { findProblemColumn } from '../analysis/result/problem-column.ts';
+import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
 
-export interface JudgedFailure {
+export interface JudgedFailure<Run> {
   /** A noun phrase. */
   readonly name: string;
   readonly seed: number;
   /** The failure in the setup with a fix; null if it does not fit. */
   readonly stage: (fixed: Scenario) => Scenario | null;
   /** Lists the scorecard columns in which the run fails. A null entry is a failure without a column. */
-  readonly judge: (fixed: Scenario, run: ScenarioRun) => readonly (ScorecardColumn | null)[];
+  readonly judge: (fixed: Scenario, run: Run) => readonly (ScorecardColumn | null)[];
 }
 
-export interface FailuresToCure extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
+export interface FailuresToCure<Run> extends Pick<FixSearchOptions, 'undo' | 'effort' | 'listFindings'> {
   readonly scenario: Scenario;
   /** The worst first. */
-  readonly failed: readonly JudgedFailure[];
+  readonly failed: readonly JudgedFailure<Run>[];
   /** The scenario with the worst failure as overrides. Needed if reading its staged form again loses the failure. */
   readonly withWorst?: Scenario;
   /** The failures that the setup survives already. It has to survive them with the fix too. */
-  readonly passed: readonly JudgedFailure[];
+  readonly passed: readonly JudgedFailure<Run>[];
   /** If true, values that are the user's to choose count towards passing. */
   readonly allowsChoices: boolean;
   readonly command?: ScenarioRunner['command'];
 }
 
-export interface CuredFailures {
+export interface CuredFailures<Run> {
   readonly edits: Edits;
   /** The steps that are safe by themselves. */
-  readonly listParts: () => Rounds<readonly Edits[]>;
-  readonly advise: () => Rounds<Advice | null>;
+  readonly listParts: () => AnalysedRounds<readonly Edits[], Run>;
+  readonly advise: () => AnalysedRounds<Advice | null, Run>;
 }
 
 /** Searches for one fix of all the failures. Returns null if no change helps. */
-export function* cureFailures(request: FailuresToCure): Rounds<CuredFailures | null> {
+export function* cureFailures<Run extends TriedRun>(
+  request: FailuresToCure<Run>,
+): AnalysedRounds<CuredFailures<Run> | null, Run> {
   const { scenario, failed, passed, undo = [], allowsChoices, command = () => '' } = request;
   // The whole runs are kept here, because the caller's judge reads more than a trial stores.
-  const wholeRuns = new WeakMap<RunResult, ScenarioRun>();
+  const wholeRuns = new WeakMap<AnalysedResult, Run>();
   const perform = <Result>(steps: Steps<Result>) =>
-    toRounds(steps, (run) => void wholeRuns.set(run.result, run));
+    toRounds(steps, (run: Run) => void wholeRuns.set(run.result, run));
   const worst = { ...(request.withWorst ?? failed[0]!.stage(scenario)!), seed: failed[0]!.seed };
   const run = yield* perform(runOnce(worst));
   if (run === null || run.result.verdict === 'unknown') return null;
   const trials = new Trials(worst, run, createReader(worst), request.effort);
   const fix = createFixer(scenario, trials.baseline);
-  const toCase = ({ name, seed, stage, judge }: JudgedFailure): FixCase => {
+  const toCase = ({ name, seed, stage, judge }: JudgedFailure<Run>): FixCase => {
     const measure = ({ edits, run: { result } }: Trial) =>
       measureFailed(result, judge(fix(edits)!, wholeRuns.get(result)!));
     return createCase(trials, { subject: name, traffic: 'own', judge: measure }, (_, edits) => {
@@ -153,7 +154,10 @@ function createFixer(scenario: Scenario, staged: Trial): (edits: Edits) => Scena
     );
 }
 
-function measureFailed(result: RunResult, columns: readonly (ScorecardColumn | null)[]): Required<RunTotals> {
+function measureFailed(
+  result: AnalysedResult,
+  columns: readonly (ScorecardColumn | null)[],
+): Required<RunTotals> {
   const sizes = { ...measureTotals(result), lost: result.scorecard.lost };
   const failed = summedKinds.filter(
     (kind) => sizes[kind] > 0 && columns.some((column) => column === findProblemColumn(kind)),

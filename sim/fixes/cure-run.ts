@@ -5,7 +5,7 @@ import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
 import { type Edits, createEdit } from './edits/edit.ts';
 import { adviseOnCure } from './advice/advise.ts';
-import { type CureContext, listPatchedMoves } from './advice/context.ts';
+import { type CureContext, listPatchedMoves, toWorded } from './advice/context.ts';
 import { describeVariedRuns } from './advice/varied-runs.ts';
 import { findWorseCase } from './advice/worse-run.ts';
 import { isWorseRun } from './search/compare.ts';
@@ -60,7 +60,10 @@ export function* cureRun(
   const outcome = yield* performSteps(writeOutcome(context), trials, runner);
 
   if (recovery === null) return outcome;
-  return { ...outcome, do_this: addRecovery(outcome.do_this ?? run.result.answer.do_this, recovery) };
+  return {
+    ...outcome,
+    do_this: addRecovery(outcome.do_this ?? toWorded(run.result).answer.do_this, recovery),
+  };
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */

@@ -22,10 +22,6 @@ export interface Round<Output = ScenarioRun> extends AnalysedRound<Output> {
    * on.
    */
   readonly guardStep?: SeededRunOptions['guardStep'];
-  /**
-   * The text of an experiment's file, to reproduce a failure of the engine. Absent if the scenario is a file already.
-   */
-  getText?(nth: number): string;
   /** The command that reruns an experiment, for reports of internal errors. */
   getRerun?(nth: number): Rerun;
   /**
@@ -121,33 +117,4 @@ export function* measureAll<Input, Output>(
     },
   };
   return outputs;
-}
-
-/** Runs several searches together. Their next rounds are joined, with `onRun` and `getText` only. */
-export function* runTogether<Result>(searches: readonly Rounds<Result>[]): Rounds<readonly Result[]> {
-  const results = new Map<Rounds<Result>, Result>();
-  for (;;) {
-    const rounds: Round[] = [];
-    for (const search of searches) {
-      if (results.has(search)) continue;
-      const { done, value } = search.next();
-      if (done === true) results.set(search, value);
-      else rounds.push(value);
-    }
-    if (results.size === searches.length) return searches.map((search) => results.get(search)!);
-    const places = rounds.flatMap((round) =>
-      round.scenarios.map((scenario, nth) => ({ round, nth, scenario })),
-    );
-    yield {
-      scenarios: places.map(({ scenario }) => scenario),
-      onRun: (nth, run) => {
-        const place = places[nth]!;
-        place.round.onRun(place.nth, run);
-      },
-      getText: (nth) => {
-        const { round, nth: own, scenario } = places[nth]!;
-        return round.getText?.(own) ?? scenario.source.text;
-      },
-    };
-  }
 }

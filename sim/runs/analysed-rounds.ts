@@ -13,6 +13,10 @@ export interface AnalysedRound<Output = AnalysedRun> {
   onRun(nth: number, run: Output | null): void;
   /** If true, an experiment without output ends the feature with its error. */
   readonly isRequired?: boolean;
+  /**
+   * The text of an experiment's file, to reproduce a failure of the engine. Absent if the scenario is a file already.
+   */
+  getText?(nth: number): string;
 }
 
-export type AnalysedRounds<Result> = Generator<AnalysedRound, Result, void>;
+export type AnalysedRounds<Result, Output = AnalysedRun> = Generator<AnalysedRound<Output>, Result, void>;

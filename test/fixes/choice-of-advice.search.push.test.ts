@@ -1,7 +1,7 @@
 // Advice repairs the cause that it names, and keeps no step that does damage or gains nothing.
 import { expect, test } from 'vitest';
 import type { FixSearchOptions } from '../../sim/fixes/search-request.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import { listComparedRuns } from '../../bench/checker/compared-runs.ts';
 import { loadText, simulate } from '../simulation.ts';
 

@@ -1,7 +1,7 @@
 // Promise: the search for fixes after a large run reduces the scenario, and says what it left out.
 import { expect, test } from 'vitest';
 import { parse } from '../../sim/inputs/load.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { simulate } from '../simulation.ts';
 

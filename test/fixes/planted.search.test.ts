@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { drawCase } from '../../bench/planted/cases.ts';
 import { scoreAnswer } from '../../bench/planted/score.ts';
 import { FAMILIES } from '../../bench/planted/setups.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 
 test('of one planted case from each family, at most one gets wrong advice, and none gets harmful advice', () => {
   const scores = FAMILIES.map((_, number) => {

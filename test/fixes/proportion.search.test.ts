@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { suggestUntested } from '../../sim/fixes/advice/suggest-untested.ts';
 import { describeUntested } from '../../sim/fixes/advice/untested-advice.ts';
 import type { FixSearcher } from '../../sim/fixes/search/searcher.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import { loadText, simulate } from '../simulation.ts';
 import { offerSettings } from './offered-edits.ts';
 

@@ -2,7 +2,7 @@
 import { assert, expect, test } from 'vitest';
 import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
-import { addRemedies } from '../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { type Repair, repairs } from '../../sim/catalog/rules/repairs.ts';
 import { settingRead } from '../../sim/world/records/reasons.ts';

@@ -3,21 +3,21 @@
  * other damage.
  */
 import type { CitedHazard } from '../../catalog/rules/hazard-id.ts';
-import type { WaitCause } from '../result/wait-cause.ts';
+import type { MeasuredWaitCause } from '../result/wait-cause.ts';
 import type { ScorecardColumn } from '../scorecard/scorecard.ts';
 import { outlastsClients } from '../causes/waits/client-endings.ts';
 import type { AnalysedResult } from '../result/result.ts';
 import { type UnavoidableHazardName, unavoidableHazardNames } from '../../scenario/results.ts';
-import { type RecordedProblem, listCauses, selectColumn } from './problem.ts';
+import { type AnalysedProblem, listCauses, selectColumn } from './problem.ts';
 
 interface RunWithProblems {
   readonly result: AnalysedResult;
-  readonly problems: readonly RecordedProblem[];
+  readonly problems: readonly AnalysedProblem[];
 }
 
 /** A wait cause, or the messages of a problem, with the kinds of their recorded causes. */
 interface LastingDamage {
-  readonly waitCause?: WaitCause;
+  readonly waitCause?: MeasuredWaitCause;
   readonly causeKinds: readonly string[];
   readonly isStuck?: boolean;
 }
@@ -122,7 +122,7 @@ function listLastingDamage(
   return isOfClients ? listWaitCauses(problems).filter(({ waitCause }) => outlastsClients(waitCause!)) : [];
 }
 
-function listWaitCauses(problems: readonly RecordedProblem[]): readonly LastingDamage[] {
+function listWaitCauses(problems: readonly AnalysedProblem[]): readonly LastingDamage[] {
   return problems
     .flatMap(({ evidence }) => evidence.waitCauses)
     .map((waitCause) => ({

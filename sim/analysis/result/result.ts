@@ -172,8 +172,6 @@ export type FailureFacts = Omit<Failure, 'expected' | 'observed' | 'cause'>;
 /** A result with its sentences. Nothing below sim/output reads them. */
 export interface RunResult extends AnalysedResult {
   readonly answer: Answer;
-  /** The scenario's release, if it is older than any model. The run then used the model that `rabbitmq` names. */
-  readonly release?: string;
   /** With `release`: the issue numbers of its known bugs that this run can meet. They are not simulated. */
   readonly known_bugs?: readonly string[];
   readonly failures: readonly Failure[];
@@ -193,11 +191,15 @@ export interface AnalysedResult extends RunWaitCauses {
   readonly scenario: string;
   /** The version of RabbitMQ that was simulated. Absent from results of releases that had only 3.10. */
   readonly rabbitmq?: BrokerVersion;
+  /** The scenario's release, if it is older than any model. The run then used the model that `rabbitmq` names. */
+  readonly release?: string;
   readonly seed: number;
   /** The values of the matrix cell; empty if the scenario has no matrix. */
   readonly matrix: Readonly<Record<string, Scalar>>;
   readonly verdict: Verdict;
   readonly failures: readonly FailureFacts[];
+  /** For each of `failures`, a key that is equal if another run of the scenario fails the same expectation. */
+  readonly failure_keys: readonly string[];
   readonly headline: Headline;
   readonly expectations: ExpectationCounts;
   /** The figures that tables show and `expect` checks. */

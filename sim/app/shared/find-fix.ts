@@ -1,7 +1,7 @@
 import { simulate } from '../../runner/simulate.ts';
 import { selectCritical } from '../../runs/setup-risks.ts';
 import { offerFixedRun } from '../../commands/run/fixed-run.ts';
-import { addRemedies, type RemedyOptions } from '../../fixes/with-remedies.ts';
+import { addRemedies, type RemedyOptions } from '../../commands/with-remedies.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findSetupRisks } from '../../tools/rules/setup-risks.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';

@@ -6,7 +6,7 @@ import {
   type SharedFix,
 } from '../../fixes/across-failures.ts';
 import { formatChange, type Change } from '../../fixes/edits/change.ts';
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { formatLabel, listChanges, listLines } from '../../fixes/edits/edit.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -17,7 +17,7 @@ import type { Racks } from '../../faults/racks.ts';
 import type { Rounds } from '../../runner/rounds.ts';
 import { planSingleFaults } from './space.ts';
 import { computeSettledUs, Stage } from './stage.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { RunResult, AnalysedResult } from '../../analysis/result/result.ts';
 import type { CountedProblem } from './counted-problem.ts';
 import { toTraitsKey } from '../../analysis/problems/problem-traits.ts';
 
@@ -52,7 +52,7 @@ export function* testRemedies(
     changes: unchanged.changesFor(placed),
     seeds: seeds[nth]!,
   }));
-  const createJudge = (fixed: Scenario): FailureJudge => {
+  const createJudge = (fixed: Scenario): FailureJudge<ScenarioRun> => {
     const stage = new Stage(fixed, faults);
     const filter = new ProblemFilter(fixed, options);
     return {
@@ -125,7 +125,7 @@ function isPrevented(
   { problem, placed }: SearchFinding,
   beside: readonly CountedProblem[],
   filter: ProblemFilter,
-  run: TriedRun,
+  run: ScenarioRun,
 ): boolean {
   const left = filter.select(run, placed);
   return (
@@ -142,11 +142,11 @@ function isLike(a: CountedProblem, b: CountedProblem): boolean {
   return toTraitsKey(a) === toTraitsKey(b) && isSameQueue;
 }
 
-function findLongestOutage(results: readonly RunResult[]): number {
+function findLongestOutage(results: readonly AnalysedResult[]): number {
   return Math.max(0, ...results.map(({ scorecard }) => scorecard.outage.seconds));
 }
 
-function countDuplicated(results: readonly RunResult[]): number {
+function countDuplicated(results: readonly AnalysedResult[]): number {
   return results.reduce((sum, { messages }) => sum + messages.duplicated, 0);
 }
 

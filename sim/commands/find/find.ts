@@ -20,7 +20,7 @@ import { expandResult, expandFinding } from './result-for-all.ts';
 import { runWithin } from './run-within.ts';
 import { findData } from './data.ts';
 import { formatChange, tryIfValid } from '../../fixes/edits/change.ts';
-import { answerWithRemedies } from '../../fixes/remedy-probe.ts';
+import { answerWithRemedies } from '../remedy-probe.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { type SearchRequest, planSearch, type SearchHooks, type SearchPlan } from './search-plan.ts';
 import {

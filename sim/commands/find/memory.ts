@@ -1,5 +1,5 @@
 /** Results of experiments as plain data, which can be stored in a file. */
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { CountedProblem } from './counted-problem.ts';
 
 export interface ExperimentResult {
@@ -10,7 +10,7 @@ export interface ExperimentResult {
 }
 
 /** Rules that processes applied in a run, and kinds of events of its nodes, queues and clients. */
-export function listReached({ result }: TriedRun): readonly string[] {
+export function listReached({ result }: ScenarioRun): readonly string[] {
   return [...new Set([...result.rules, ...result.timeline.map(({ event }) => event)])];
 }
 

@@ -26,7 +26,7 @@ import {
 } from '../../analysis/result/wait-cause.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import { findGroupColumn } from '../../analysis/scorecard/scorecard.ts';
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import type { HandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -56,7 +56,7 @@ export class ProblemFilter {
   /** The publishers that never learn of a loss. */
   private readonly unaware: ReadonlySet<string>;
   /** What also happens without a fault does not count against other runs. */
-  private usual: TriedRun | null = null;
+  private usual: ScenarioRun | null = null;
 
   constructor(
     private readonly scenario: Scenario,
@@ -66,12 +66,12 @@ export class ProblemFilter {
     this.unaware = findUnawarePublishers(scenario.workloads);
   }
 
-  setBaseline(run: TriedRun): void {
+  setBaseline(run: ScenarioRun): void {
     this.usual = run;
   }
 
   /** Worst first, one for each finding. `placed` are the faults of the run. */
-  select(run: TriedRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
+  select(run: ScenarioRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
     if (run.result.verdict === 'unknown') return [];
     const { maxOutage, duplicates } = this.options;
     const columns = judgeDamage(run.result, {
@@ -114,7 +114,7 @@ export class ProblemFilter {
   }
 
   /** The recorded causes of lost, stranded or duplicated messages. */
-  private selectCauses(problem: RecordedProblem, { result }: TriedRun): readonly CountedProblem[] {
+  private selectCauses(problem: RecordedProblem, { result }: ScenarioRun): readonly CountedProblem[] {
     const { kind } = problem;
     return this.listOwnCauses(problem).map((cause) => {
       // A message that never reached a queue has an empty queue name.
@@ -155,7 +155,7 @@ export class ProblemFilter {
   }
 
   /** The messages of a problem for which neither a cause nor an endless wait stands, by their reason and queue. */
-  private selectUnexplained(problem: RecordedProblem, run: TriedRun): readonly CountedProblem[] {
+  private selectUnexplained(problem: RecordedProblem, run: ScenarioRun): readonly CountedProblem[] {
     const { kind, evidence } = problem;
     const explained = this.listOwnCauses(problem).flatMap(({ queues }) => queues);
     const traced = run.result.diagnosis.problems.find(({ key }) => key === problem.key)?.causes ?? [];
@@ -194,7 +194,7 @@ export class ProblemFilter {
   }
 
   /** True if an endless wait stands for these messages, or if their consumers do not keep up without a fault either. */
-  private isExcusedBacklog({ reason, queue }: JobGroup, { problems }: TriedRun): boolean {
+  private isExcusedBacklog({ reason, queue }: JobGroup, { problems }: ScenarioRun): boolean {
     const isHeldUp = [...mapEndlessWaits(problems).keys()].some(
       ({ queues }) => queues.length === 0 || queues.includes(queue),
     );
@@ -204,7 +204,7 @@ export class ProblemFilter {
   }
 
   /** If a fault has removed nodes for good, their own clients may wait for ever. */
-  private selectEndlessWaits(run: TriedRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
+  private selectEndlessWaits(run: ScenarioRun, placed: readonly TimedFault[]): readonly CountedProblem[] {
     const { result, problems } = run;
     const gone = new Set(placed.flatMap(({ fault }) => fault.gone));
     const frozen = new Set(placed.flatMap(({ fault }) => (fault.isStalled ? fault.nodes : [])));
@@ -309,7 +309,7 @@ function mapEndlessWaits(problems: readonly RecordedProblem[]): ReadonlyMap<Wait
  * The longest wait of a publisher and of a subscriber, if it is over the limit. The outage of a run also counts the
  * time before a client's next message was due, so it can be over the limit although no wait is.
  */
-function selectLongWaits({ problems, result }: TriedRun, maxOutage: number): readonly CountedProblem[] {
+function selectLongWaits({ problems, result }: ScenarioRun, maxOutage: number): readonly CountedProblem[] {
   const waits = problems.filter(({ kind }) => kind === 'wait').toSorted((a, b) => b.size - a.size);
   const count = (problem: RecordedProblem | undefined, awaited: string, seconds: number): CountedProblem => ({
     kind: 'wait',

@@ -1,6 +1,6 @@
 /** Groups the problems of all experiments into findings, each with the simplest experiment that reproduces it. */
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { ProblemFilter } from './problem-filter.ts';
 import type { TimedFault } from './stage.ts';
 import { type CountedProblem, toFindingKey } from './counted-problem.ts';
@@ -36,7 +36,7 @@ export class SearchFindings {
     return this.occurrences.size;
   }
 
-  see(placed: readonly TimedFault[], run: TriedRun): readonly CountedProblem[] {
+  see(placed: readonly TimedFault[], run: ScenarioRun): readonly CountedProblem[] {
     return this.filter.select(run, placed);
   }
 

@@ -4,7 +4,7 @@
  */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { Journal } from '../../kernel/journal.ts';
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { DataMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import {
@@ -23,7 +23,7 @@ import { Instants } from './instants.ts';
 import { OWN_FAULTS, placeOwnFaults } from './own-faults.ts';
 import { createQueueClassifier } from './queue-classes.ts';
 import type { Racks } from '../../faults/racks.ts';
-import { type Rounds, runTogether, runUntil } from '../../runner/rounds.ts';
+import { type Rounds, runUntil } from '../../runner/rounds.ts';
 import { listReached } from './memory.ts';
 import { loadScenario, shrink, type Reproduction } from './shrink.ts';
 import { planAfterRestarts, planPairs, planSingleFaults, planSuddenFaults } from './space.ts';
@@ -34,6 +34,7 @@ import { Supports } from './supports.ts';
 import { type SearchCoverage, type Effort, type Lab, type SearchPart, toUntried, tryAll } from './try-all.ts';
 import { redactScenarioText } from '../../scenario/redaction/scenario-text.ts';
 import { type CountedProblem, isContainedIn } from './counted-problem.ts';
+import { runTogether } from '../../runs/run-together.ts';
 
 export interface SearchOptions extends FilterOptions, Effort {
   /** Nodes that fail together. If absent or null, the racks are taken from the scenario. */
@@ -43,7 +44,7 @@ export interface SearchOptions extends FilterOptions, Effort {
   /** True once this share of the time for the work on findings is used up. Without it, that work has no limit. */
   readonly isLate?: (share: number) => boolean;
   /** Runs a scenario at once, with a listener on its journal. Null if the run does not fit into the time budget. */
-  readonly listen: (scenario: Scenario, onJournal: (journal: Journal) => void) => TriedRun | null;
+  readonly listen: (scenario: Scenario, onJournal: (journal: Journal) => void) => ScenarioRun | null;
 }
 
 /** A finding with its file and its fault map. */

@@ -3,7 +3,7 @@
  * simplified, as long as the run shows the weakness. Each step first removes all parts of a kind at once, then tries
  * each part alone, and then removes together all parts that are not needed.
  */
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import { loadText } from '../../scenario/load.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -127,7 +127,7 @@ class Shrinker {
     });
   }
 
-  private shownBy(scenario: Scenario, run: TriedRun): CountedProblem | null {
+  private shownBy(scenario: Scenario, run: ScenarioRun): CountedProblem | null {
     const problems = new ProblemFilter(scenario, this.options).select(run, this.placed);
     if (problems.some((each) => this.isNewLoss(each))) return null;
     return problems.find((each) => isContainedIn(each, this.problem)) ?? null;

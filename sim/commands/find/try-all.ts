@@ -2,7 +2,7 @@
  * Runs the experiments of a search within its budget: first the parts that are known beforehand, then experiments that
  * are chosen by the results so far.
  */
-import type { TriedRun } from '../../fixes/trials/trials.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 import type { SearchFindings } from './search-findings.ts';
 import { Frontier, toExperimentKey } from './frontier.ts';
 import type { ExperimentResult, FaultTimes, Memory } from './memory.ts';
@@ -44,7 +44,7 @@ export interface Lab {
   readonly stage: Stage;
   readonly findings: SearchFindings;
   readonly options: Effort;
-  readonly see: (placed: FaultPlan, run: TriedRun) => ExperimentResult;
+  readonly see: (placed: FaultPlan, run: ScenarioRun) => ExperimentResult;
 }
 
 export interface SearchPart {

@@ -60,10 +60,16 @@ export function waiveAcceptedHazards(
   const isInForce = ({ expected }: { readonly expected: string }): boolean =>
     !waived.some((each) => each.expected === expected);
   const failures = result.failures.filter(isInForce);
+  const keys = result.failure_keys.filter((_, nth) => isInForce(result.failures[nth]!));
   return {
     run: {
       ...run,
-      result: { ...result, failures, verdict: failures.length === 0 ? 'passed' : 'failed' },
+      result: {
+        ...result,
+        failures,
+        failure_keys: keys,
+        verdict: failures.length === 0 ? 'passed' : 'failed',
+      },
       judgement: {
         ...judgement,
         checked: judgement.checked.filter(isInForce),

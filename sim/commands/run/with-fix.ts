@@ -25,7 +25,7 @@ export async function addFix(
   const { [ENGINE]: engine, loadRules, interruptibly, trackProgress } = session;
   const simulate = await engine.load();
   // Loaded on demand, because sweeps and passing tests do not need it.
-  const { addRemediesInSteps } = await import('../../fixes/with-remedies.ts');
+  const { addRemediesInSteps } = await import('../with-remedies.ts');
   const { awaitTrial } = await import('../../fixes/trials/perform-steps.ts');
   const { offerFixedRun } = await import('./fixed-run.ts');
   const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;

@@ -8,8 +8,9 @@ import { formatFaultId } from '../../faults/selections/survives.ts';
 import type { FailuresToCure, JudgedFailure } from '../../fixes/cure-failures.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findWorstFailure } from './failure-order.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
-export interface GridSearchOptions extends Pick<FailuresToCure, 'undo' | 'effort'> {
+export interface GridSearchOptions extends Pick<FailuresToCure<ScenarioRun>, 'undo' | 'effort'> {
   readonly findRisks: RiskFinder | undefined;
 }
 
@@ -17,7 +18,7 @@ export function listGridFailures(
   check: SurvivalCheck,
   failed: readonly GridCell[],
   { findRisks, ...options }: GridSearchOptions,
-): FailuresToCure {
+): FailuresToCure<ScenarioRun> {
   const { plan, coverage } = check;
   const { file, scenario, firstSeed } = plan;
   const checks = new Map([[scenario, check]]);
@@ -25,7 +26,7 @@ export function listGridFailures(
     getOrInsert(checks, fixed, () =>
       Object.assign(new SurvivalCheck({ ...plan, scenario: fixed }), { coverage }),
     );
-  const toFailure = ({ added, failures }: GridCell): JudgedFailure => {
+  const toFailure = ({ added, failures }: GridCell): JudgedFailure<ScenarioRun> => {
     const id = formatFaultId(added);
     const findCell = (fixed: Scenario) =>
       getCheck(fixed).cells.find((cell) => formatFaultId(cell.added) === id);

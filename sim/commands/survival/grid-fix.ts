@@ -41,7 +41,7 @@ const NONE_FOUND = 'No change was found with which a failed cell passes.';
 export async function* findGridFix(
   check: SurvivalCheck,
   options: GridSearchOptions,
-  others: readonly JudgedFailure[] = [],
+  others: readonly JudgedFailure<ScenarioRun>[] = [],
 ): AsyncFeature<Advice | null> {
   const avoidable = check.failedCells.filter(({ failures }) =>
     failures.some(({ hazards }) => hazards.length === 0),
@@ -57,7 +57,7 @@ export async function* findGridFix(
 }
 
 /** A value that is the user's to choose is named with the change, because the cells only pass with both. */
-function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures | null): Rounds<Advice> {
+function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures<ScenarioRun> | null): Rounds<Advice> {
   const advice = cured && (yield* cured.advise());
   const judged = advice && (yield* judgeFix(check, { ...advice, ...advice.choice }));
   if (advice === null || judged === null || judged.remaining.length === check.failedCells.length)
@@ -99,7 +99,10 @@ export async function* extendFixToGrid(
   return run && judgeAsWritten(left.scenario, run).length === 0 ? wider! : judgement;
 }
 
-function judgeAsWritten(_: Scenario, { judgement }: ScenarioRun): ReturnType<JudgedFailure['judge']> {
+function judgeAsWritten(
+  _: Scenario,
+  { judgement }: ScenarioRun,
+): ReturnType<JudgedFailure<ScenarioRun>['judge']> {
   return judgement.checked
     .filter(({ held }) => !held)
     .map(listCheckedColumns)

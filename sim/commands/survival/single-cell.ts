@@ -41,6 +41,10 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
     ...run.result,
     verdict: failures.length === 0 ? 'passed' : 'failed',
     failures,
+    failure_keys: [
+      ...run.result.failure_keys.filter((_, nth) => isInForce(run.result.failures[nth]!)),
+      ...further.map(({ expected }) => expected),
+    ],
     expectations: { ...expectations, failed: failures.length },
   };
   const judgement = { ...run.judgement, checked, failures };

@@ -10,7 +10,7 @@ import type { Claim } from '../../analysis/result/claim.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { translateTestedLines } from '../edits/for-release.ts';
 import type { FixCase } from '../search/fix-case.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult, RunResult } from '../../analysis/result/result.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
 import { isSerious } from '../../analysis/scorecard/run-order.ts';
 import { formatCounted, list } from '../../text/phrases.ts';
@@ -53,7 +53,14 @@ import { compareFixed } from './fixed-problems.ts';
 import { measureSteps } from './step-effects.ts';
 import type { WorseCase } from './worse-run.ts';
 import { describeReplay } from './parked.ts';
-import { type CureContext, extendEdits, formatEdits, joinSentences, listPatchedMoves } from './context.ts';
+import {
+  type CureContext,
+  extendEdits,
+  formatEdits,
+  joinSentences,
+  listPatchedMoves,
+  toWorded,
+} from './context.ts';
 import { type CureRow, arrangeRows } from './rows.ts';
 import { describeGain, labelLines, tabulateRows } from './tables.ts';
 import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
@@ -167,7 +174,7 @@ function* describeFix(
         : '',
       unproven ? 'No other run of the fix could be made to its end.' : '',
       ...(onlyMoves ? describeUnsafe(searcher.refused) : []),
-      describeUnmet(run.result, after.run.result),
+      describeUnmet(toWorded(run.result), toWorded(after.run.result)),
       describeUntested(searcher, patch),
       searcher.gate.isAudited(patch) ? '' : 'The change could not be checked for new audit findings.',
     ].filter((text) => text !== ''),
@@ -176,9 +183,12 @@ function* describeFix(
 }
 
 /** The damage that the fix is for: the headline's if a step addresses it, or else the first step's. */
-function findMainDamage({ steps, limits }: FoundCure, { answer }: RunResult): DamageLimit | undefined {
+function findMainDamage(
+  { steps, limits }: FoundCure,
+  { diagnosis }: AnalysedResult,
+): DamageLimit | undefined {
   const kinds = steps.flatMap(({ need }) => need?.kind ?? []);
-  const explained = answer.lead?.column;
+  const explained = diagnosis.lead?.column;
   const main = kinds.find((kind) => explained && findProblemColumn(kind) === explained) ?? kinds[0];
   return limits.find(({ kind }) => kind === main);
 }
@@ -203,7 +213,7 @@ function* listRemains(context: CureContext, compared: readonly PairedRuns[]): St
 }
 
 /** True if `settle` cut the run short with a bad ending. Its nodes may just have had no time to rejoin. */
-function isCutOff({ unsettled, scorecard }: RunResult): boolean {
+function isCutOff({ unsettled, scorecard }: AnalysedResult): boolean {
   return unsettled?.ended_by === 'settle' && scorecard.ends.length > 0;
 }
 
@@ -245,7 +255,10 @@ function describePatch(context: CureContext, patch: Edits, fixed: Scenario) {
 }
 
 /** Describes what the fix makes worse in the user's run, as a clause; empty if nothing. */
-function describeOwnPrice({ scorecard: before }: RunResult, { scorecard: after }: RunResult): string {
+function describeOwnPrice(
+  { scorecard: before }: AnalysedResult,
+  { scorecard: after }: AnalysedResult,
+): string {
   const { worse } = compareScorecards([before], [after]);
   const metrics = list(worse.map((column) => contrastScorecards([before], [after], [column])));
   return metrics && `${metrics} in this run`;
@@ -290,7 +303,7 @@ function describeNoFix(context: CureContext, choice: Advice['choice']): Advice {
     `None of ${formatCounted(count, 'tested change')} helped.`;
   const caveats = describeUnsafe(searcher.refused);
   // Advice from a note of the run wins over the catalog's, because it is more specific.
-  const { do_this: ofNote } = run.result.answer;
+  const { do_this: ofNote } = toWorded(run.result).answer;
   if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats };
   const sentence = joinSentences(describeUntested(searcher), procedure || describeOpenFactor(run.result));
   const isMinor =

@@ -1,10 +1,10 @@
 /** Lists the timeouts that runs assumed, because a real application needs them to get the same results. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { ASSUMED_CONNECTION_TIMEOUT } from '../../scenario/schema/workloads/client.ts';
 
 /** `results`: the runs with the fix whose figures are shown. */
-export function listAssumedLines(results: readonly RunResult[]): readonly AdviceLine[] {
+export function listAssumedLines(results: readonly AnalysedResult[]): readonly AdviceLine[] {
   const workloads = new Set(results.flatMap((result) => result.assumed_timeouts ?? []));
   return [...workloads].map((name) => ({
     place: 'clients',

@@ -14,7 +14,14 @@ import { DETECTED_OUTAGE_S } from '../measures/run-metrics.ts';
 import type { DamageLimit } from '../search/goals.ts';
 import { findCauseKind } from '../search/sizes.ts';
 import type { Steps, TriedRun } from '../trials/trials.ts';
-import { type CureContext, joinSentences, listPatchedMoves, recordRun, toStepMeasure } from './context.ts';
+import {
+  type CureContext,
+  joinSentences,
+  listPatchedMoves,
+  recordRun,
+  toStepMeasure,
+  toWorded,
+} from './context.ts';
 import type { PairedRuns } from './evidence.ts';
 import { nameStillHit } from './still-hit.ts';
 import { nameAmount } from '../../output/scorecard/scorecard-table.ts';
@@ -131,13 +138,14 @@ function findWayOut(run: TriedRun, measure: ClaimedMeasure): string {
   const ofHazards = findColumnHazards(run, measure).map((name) =>
     describeWayOut(name, run.result.release ?? run.result.rabbitmq),
   );
-  const kind = findMainCause(run.result.answer, measure)?.kind;
+  const kind = findMainCause(run.result.diagnosis, measure)?.kind;
   return ofHazards.join(' ') || (remainingCauses[kind ?? ''] ?? '');
 }
 
 /** The recorded cause, if it takes one short sentence. */
 function quoteCause({ result }: TriedRun, measure: ClaimedMeasure): string {
-  const { text = '' } = (measure === 'at_stake' ? undefined : findMainCause(result.answer, measure)) ?? {};
+  const { text = '' } =
+    (measure === 'at_stake' ? undefined : findMainCause(toWorded(result).answer, measure)) ?? {};
   return text.length <= CAUSE_CHARACTERS_MAX ? text : '';
 }
 

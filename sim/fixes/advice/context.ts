@@ -15,6 +15,7 @@ import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
 import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import type { AnalysedResult, RunResult } from '../../analysis/result/result.ts';
 
 /** A change as the arguments of `--set`, and as the command that runs it. */
 interface FormattedEdits {
@@ -114,4 +115,9 @@ function formatChanges(
     set: changes.map(formatChange),
     command: command(toRereadOptions(whole?.scenario ?? scenario, changes)),
   };
+}
+
+/** The result with its sentences. */
+export function toWorded(result: AnalysedResult): RunResult {
+  return result as RunResult;
 }

@@ -52,7 +52,7 @@ export function tabulateEvidence(
 }
 
 function backsOff({ run }: Trial): boolean {
-  const { parts = [], end } = findLongestWaitProblem(run.result.answer.problems ?? []) ?? {};
+  const { parts = [], end } = findLongestWaitProblem(run.result.diagnosis.problems) ?? {};
   return end === undefined && parts.length > 0 && parts.every(({ kind }) => kind === 'retry_delay');
 }
 

@@ -7,7 +7,7 @@ import {
   needsAttention,
   type RunProblem,
 } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import {
   compareProblems,
@@ -19,19 +19,20 @@ import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { Trial } from '../trials/trials.ts';
+import { toWorded } from './context.ts';
 
 /**
  * Compares the problems of the run as written with those after the fix. With `listsFixed`, the fixed ones are listed
  * too, for a fix whose steps have no figures at the user's traffic.
  */
 export function compareFixed(
-  written: RunResult,
+  written: AnalysedResult,
   { scenario, run: { result: fixed } }: Pick<Trial, 'scenario' | 'run'>,
   patch: Edits,
   claims: readonly Claim[],
   listsFixed: boolean,
 ): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
-  const [before, after] = [written.answer.problems, fixed.answer.problems];
+  const [before, after] = [toWorded(written).answer.problems, toWorded(fixed).answer.problems];
   if (before === undefined || after === undefined || !isQuotable(fixed)) return {};
   const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
   const remaining = listRemainingProblems(before, after);

@@ -67,7 +67,7 @@ function* measureWorse(
   const isWorse = ({ kind }: Pick<ProblemMetrics, 'kind'>): boolean =>
     run.problems.some((problem) => problem.kind === kind);
   const trial = yield* each.run(before);
-  if (!trial?.run.result.answer.problems?.some((problem) => problem.substantial && isWorse(problem)))
+  if (!trial?.run.result.diagnosis.problems.some((problem) => problem.substantial && isWorse(problem)))
     return undefined;
   const effect = yield* measureCase(context, each, [before, after]);
   return effect?.gains.some(isWorse) ? effect : undefined;
@@ -117,7 +117,7 @@ export function compareRuns(
   includesMinor = false,
 ): StepEffect | undefined {
   if (before === null || after === null || !isQuotable(after.run.result)) return undefined;
-  const [from, to] = [before, after].map(({ run }) => run.result.answer.problems ?? []);
+  const [from, to] = [before, after].map(({ run }) => run.result.diagnosis.problems);
   const record = (trial: MadeRun) => {
     const { seed, command } = recordRun(context, trial);
     return { seed, command };

@@ -15,7 +15,7 @@ import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
 import { findProblemLink } from '../../analysis/causes/chain/shorten.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listPreventions } from '../candidates/own-preventions.ts';
@@ -39,15 +39,15 @@ export function describeUntested({ untested: all, trials }: FixSearcher, patch: 
 }
 
 /** Finds the hazard that "Why" explains. If a setting dropped the messages, only the problem has it. */
-export function findExplainedHazard({ result: { answer }, problems }: TriedRun): string {
-  const lead = problems.find(({ key }) => key === answer.lead?.problem);
-  return answer.hazard || (lead?.evidence.hazard ?? '');
+export function findExplainedHazard({ result: { diagnosis }, problems }: TriedRun): string {
+  const lead = problems.find(({ key }) => key === diagnosis.lead?.problem);
+  return diagnosis.hazard || (lead?.evidence.hazard ?? '');
 }
 
 /** The reason and the scorecard column of the problem that "Why" explains. */
 function listExplainedOutcomes({
   result: {
-    answer: { lead },
+    diagnosis: { lead },
   },
 }: TriedRun): readonly string[] {
   return [lead?.groups?.[0]?.reason, lead?.column].filter((outcome) => outcome !== undefined);
@@ -55,7 +55,7 @@ function listExplainedOutcomes({
 
 /** The instruction for the link with which "Why" reaches the problem, marked as untested. Empty if none applies. */
 export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecovery = false): string {
-  const { chain } = run.result.answer;
+  const { chain } = run.result.diagnosis;
   const hazard = findExplainedHazard(run);
   const instruction = [
     ...(linkInstructions[findProblemLink(chain?.links ?? [])?.kind ?? ''] ?? []),
@@ -68,17 +68,17 @@ export function describeInstruction(scenario: Scenario, run: TriedRun, hasRecove
 }
 
 /** Returns the instruction for the first factor of `before` that still does damage in `after`; empty if none. */
-export function describeOpenFactor(before: RunResult, after = before): string {
+export function describeOpenFactor(before: AnalysedResult, after = before): string {
   const isOpen = (kind: string): boolean =>
-    after.answer.chain?.factors?.some((factor) => factor.kind === kind) === true ||
+    after.diagnosis.chain?.factors?.some((factor) => factor.kind === kind) === true ||
     (kind === 'no_dead_letter_exchange' &&
       after.scorecard.dropped > 0 &&
       after.messages.dead_lettered === 0) ||
     (kind === 'shutdown' &&
-      after.answer.problems?.some((problem) => problem.kind === 'interrupted') === true);
+      after.diagnosis.problems.some((problem) => problem.kind === 'interrupted') === true);
   // A graceful shutdown is not advised against a wait. Handlers that finish on SIGTERM save work, but shorten no wait.
-  const isAboutWait = before.answer.lead?.column === 'outage';
-  const factor = before.answer.chain?.factors?.find(
+  const isAboutWait = before.diagnosis.lead?.column === 'outage';
+  const factor = before.diagnosis.chain?.factors?.find(
     ({ kind }) => kind in factorInstructions && isOpen(kind) && !(kind === 'shutdown' && isAboutWait),
   );
   return factor === undefined ? '' : `${factorInstructions[factor.kind]} (not tested).`;
@@ -89,15 +89,15 @@ export function prefersProcedure(scenario: Scenario, hazard: string): boolean {
   return listPreventions(scenario, hazard)[0]?.kind === null;
 }
 
-function applies(when: InstructionCondition, { chaos }: Scenario, result: RunResult): boolean {
-  const { answer, causes } = result;
+function applies(when: InstructionCondition, { chaos }: Scenario, result: AnalysedResult): boolean {
+  const { diagnosis, causes } = result;
   const waitCauses = listWaitCauses(result);
   if (when === 'always') return true;
   if (when === 'unresolved')
     return [...waitCauses.filter(lastsToEnd), ...causes.filter(({ outcome }) => outcome === 'stuck')].some(
-      ({ hazard }) => hazard === answer.hazard,
+      ({ hazard }) => hazard === diagnosis.hazard,
     );
-  const links = answer.chain?.links.filter(({ key }) => key) ?? [];
+  const links = diagnosis.chain?.links.filter(({ key }) => key) ?? [];
   if ('link' in when) return links.some(({ kind }) => kind === when.link);
   return chaos
     .filter(({ line }) => links.some(({ fault }) => fault?.line === line))

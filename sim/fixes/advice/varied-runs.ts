@@ -9,7 +9,7 @@ import { createClaim } from '../../analysis/scorecard/claims.ts';
 import { isResized, markMoreTraffic } from '../../runs/fault-lengths.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import type { Steps } from '../trials/trials.ts';
-import { type CureContext, recordRun } from './context.ts';
+import { type CureContext, recordRun, toWorded } from './context.ts';
 
 export function* describeVariedRuns(
   context: CureContext,
@@ -26,7 +26,7 @@ export function* describeVariedRuns(
   const worse = findWorseClaim(all);
   const claims = [
     ...describeStakes(result.at_stake ?? [])
-      .filter((text) => result.answer.caveats.includes(text))
+      .filter((text) => toWorded(result).answer.caveats.includes(text))
       .map((text) => createClaim('could_lose', text, 'at_stake', [userRun])),
     ...(worse === null ? [] : [worse]),
   ];

@@ -1,14 +1,14 @@
 /** Finds the other run of the user's fault that ends worst, and sizes its problems at the user's traffic. */
 import type { WorseRun } from '../../analysis/result/other-runs.ts';
 import { needsAttention, rankProblem, type RunProblem } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { findWorseKind } from '../../analysis/scorecard/claims.ts';
 import { findPublisherWords, storeVocabulary } from '../../output/words/vocabulary.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
-import { type CureContext, recordRun } from './context.ts';
+import { type CureContext, recordRun, toWorded } from './context.ts';
 
 export interface WorseCase {
   readonly each: FixCase;
@@ -82,12 +82,12 @@ export function hasLightTraffic({ reduced }: CureContext, { traffic }: FixCase):
 }
 
 /** The problems of a worse kind than any that the user's run has. */
-function listWorseProblems(trial: Trial | null, own: RunResult): readonly RunProblem[] {
+function listWorseProblems(trial: Trial | null, own: AnalysedResult): readonly RunProblem[] {
   if (trial === null) return [];
   const { result } = trial.run;
   if (!isQuotable(result) || findWorseKind(result.scorecard, own.scorecard) === undefined) return [];
-  const ranks = (own.answer.problems ?? []).filter(needsAttention).map(rankProblem);
-  return (result.answer.problems ?? [])
+  const ranks = own.diagnosis.problems.filter(needsAttention).map(rankProblem);
+  return (toWorded(result).answer.problems ?? [])
     .filter((problem) => needsAttention(problem) && ranks.every((rank) => rankProblem(problem) < rank))
     .slice(0, PROBLEMS_MAX);
 }

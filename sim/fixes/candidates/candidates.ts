@@ -64,7 +64,7 @@ export function listCandidates(scenario: Scenario, run: TriedRun): Candidates {
   const edits = [...cited, ...others].filter(({ isFirstChoice }) => isFirstChoice).map(({ edit }) => edit);
   // More capacity is not offered against a leak or a purge, where it would only hide the problem.
   const mayNeedRoom =
-    !hasLeak(run.result) && !run.result.answer.lead?.groups?.some(({ reason }) => reason === 'purged');
+    !hasLeak(run.result) && !run.result.diagnosis.lead?.groups?.some(({ reason }) => reason === 'purged');
   const isRealFix = ([edit]: Edits): boolean =>
     (mayNeedRoom || edit!.purpose !== 'room') && !isBypass(scenario, run, edit!);
   return {

@@ -3,7 +3,6 @@
  * shows come first.
  */
 import { beyondSettings, leaks } from '../../catalog/rules/cause-traits.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
 import type { ChainLink } from '../../analysis/result/chain.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { type ProblemCause, dependsOnTraffic, doesDamage } from '../../analysis/result/problems.ts';
@@ -13,36 +12,40 @@ import { isSerious } from '../../analysis/scorecard/run-order.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { SECOND_US } from '../../time.ts';
 import { listShortages } from '../trials/affected.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
+import type { RunDiagnosis } from '../../analysis/result/diagnosis.ts';
+import type { Unworded } from '../../analysis/result/unworded.ts';
 
 /** The nearest to the worst problem first. */
-function listLinks({ answer }: RunResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {
-  return [...(answer.chain?.links ?? []).toReversed(), ...listProblemCauses(answer)];
+function listLinks({
+  diagnosis,
+}: AnalysedResult): readonly Pick<ChainLink, 'kind' | 'settings' | 'timers'>[] {
+  return [...(diagnosis.chain?.links ?? []).toReversed(), ...listProblemCauses(diagnosis)];
 }
 
 /** The main cause of each column, and the further causes of damage to messages. */
-export function listProblemCauses(answer: Answer): readonly ProblemCause[] {
-  const further = (answer.problems ?? []).filter(({ kind }) => dependsOnTraffic(kind) && doesDamage(kind));
+export function listProblemCauses(diagnosis: RunDiagnosis): readonly ProblemCause<Unworded>[] {
+  const further = diagnosis.problems.filter(({ kind }) => dependsOnTraffic(kind) && doesDamage(kind));
   return [
-    ...scorecardColumns.flatMap((column) => findMainCause(answer, column) ?? []),
+    ...scorecardColumns.flatMap((column) => findMainCause(diagnosis, column) ?? []),
     ...further.flatMap(({ causes }) => causes),
   ];
 }
 
-export function listCitedPaths(result: RunResult): readonly string[] {
+export function listCitedPaths(result: AnalysedResult): readonly string[] {
   return [
     ...listLinks(result).flatMap(({ settings, timers = [] }) => [...timers, ...settings]),
-    ...(result.answer.chain?.factors ?? []).flatMap(({ settings }) => settings),
+    ...(result.diagnosis.chain?.factors ?? []).flatMap(({ settings }) => settings),
   ].flatMap(({ path }) => path ?? []);
 }
 
-export function listLinkKinds(result: RunResult): readonly string[] {
+export function listLinkKinds(result: AnalysedResult): readonly string[] {
   return listLinks(result).map(({ kind }) => kind);
 }
 
 /** What became of the messages, in the words of the `outcomes` of the catalog's practices. */
-export function listOutcomes(result: RunResult): readonly string[] {
+export function listOutcomes(result: AnalysedResult): readonly string[] {
   const [latencyS, longS] = [measureLatency(result), LONG_DELAY_US / SECOND_US];
   const scorecard = measureScorecard(result);
   return [
@@ -59,10 +62,10 @@ export function listOutcomes(result: RunResult): readonly string[] {
   ];
 }
 
-export function hasLeak(result: RunResult): boolean {
+export function hasLeak(result: AnalysedResult): boolean {
   return listLinkKinds(result).some((kind) => leaks.has(kind));
 }
 
-export function isBeyondSettings({ answer: { chain } }: RunResult): boolean {
+export function isBeyondSettings({ diagnosis: { chain } }: AnalysedResult): boolean {
   return chain?.links.some(({ kind }) => beyondSettings.has(kind)) ?? false;
 }

@@ -1,6 +1,6 @@
 /** Counts the handlers of a workload, and detects edits that would add more than is plausible. */
 import { SECOND_US } from '../../time.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Workload } from '../../scenario/workload-model.ts';
 import { computeLongestWorkUs, isOriginator } from '../../scenario/workload-roles.ts';
@@ -21,7 +21,7 @@ export function hasExcessHandlers(
   edit: Edit,
   scenario: Scenario,
   asWritten: Scenario,
-  result: RunResult,
+  result: AnalysedResult,
 ): boolean {
   const [workload, written] = [scenario, asWritten].map(({ workloads }) =>
     workloads.find(({ name }) => name === edit.entryName),
@@ -38,7 +38,7 @@ export function hasExcessHandlers(
 }
 
 /** True if the edit adds handlers to a workload that has enough for its steady traffic. */
-export function addsSpareHandlers(edit: Edit, scenario: Scenario, result: RunResult): boolean {
+export function addsSpareHandlers(edit: Edit, scenario: Scenario, result: AnalysedResult): boolean {
   const workload = scenario.workloads.find(({ name }) => name === edit.entryName);
   return (
     addsHandlers(edit) &&
@@ -52,7 +52,7 @@ function countHandlers(workload: Partial<Record<(typeof HANDLER_KEYS)[number], n
 }
 
 /** Applies Little's law to the workload's share of the steady traffic. Bursts have no rate, and are ignored. */
-function estimateBusyHandlers({ workloads }: Scenario, workload: Workload, result: RunResult): number {
+function estimateBusyHandlers({ workloads }: Scenario, workload: Workload, result: AnalysedResult): number {
   const perSecond = workloads
     .filter(isOriginator)
     .reduce((sum, { ratePerSecond, count }) => sum + (ratePerSecond ?? 0) * count, 0);

@@ -1,7 +1,7 @@
 /** Builds the changes that keep one instance of a consumer at work: a rolling deployment, and a second instance. */
 import { SECOND_US } from '../../time.ts';
 import { measureProblem, needsAttention } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { Scenario, Workload } from '../../scenario/model.ts';
 import { type DataMap, toList, toMap } from '../../scenario/text/document.ts';
 import { formatTime } from '../../scenario/units.ts';
@@ -75,10 +75,10 @@ function sharesQueues({ topology }: Scenario, workload: Workload): boolean {
 }
 
 /** Gives each consumer that waited, and that has no competitor, an instance where the fault does not reach it. */
-export function addSecondInstances(scenario: Scenario, { answer }: RunResult): Edits {
+export function addSecondInstances(scenario: Scenario, { diagnosis }: AnalysedResult): Edits {
   const written = toList(toWrittenForm(scenario)['workloads']).map(toMap);
   // A service that already has several workloads never matches below, because it is not named after any one of them.
-  const waiting = (answer.problems ?? [])
+  const waiting = diagnosis.problems
     .filter((each) => each.kind === 'wait' && needsAttention(each) && !each.planned)
     .filter((each) => measureProblem(each) >= LONG_WAIT_S)
     .map(({ service }) => service);

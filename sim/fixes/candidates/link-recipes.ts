@@ -1,7 +1,7 @@
 /** Builds the edits for the queues from which shovels and federation links consume. */
 import { toQueueKey } from '../../world/records/queue-key.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
@@ -14,7 +14,7 @@ import { createEdit, type Edits } from '../edits/edit.ts';
 import { changePolicy, locate } from '../edits/policies.ts';
 
 /** Lifts the default delivery limit of queues that dropped messages. A limit that the user set is kept. */
-export function liftDeliveryLimits(scenario: Scenario, { work }: RunResult): Edits {
+export function liftDeliveryLimits(scenario: Scenario, { work }: AnalysedResult): Edits {
   const dropping = work.groups.flatMap(({ reason, queue }) =>
     reason === 'dropped_by_delivery_limit' ? queue : [],
   );

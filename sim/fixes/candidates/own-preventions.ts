@@ -21,7 +21,6 @@ import { findVersionHazard, hazards, listValidVersions } from '../../catalog/rul
 import { getVersion } from '../../catalog/versions/versions.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Edit, Edits } from '../edits/edit.ts';
-import { listCausesToRemedy } from './causes-to-remedy.ts';
 import { onlyLacksDurability } from './denied-features.ts';
 import { applyRecipe, type Ingredients } from './recipes.ts';
 import type { TriedRun } from '../trials/trials.ts';
@@ -31,10 +30,15 @@ const HAZARDS_MAX = 3;
 
 /** Lists the IDs of the run's worst preventable hazards, beginning with the hazard behind the headline. */
 function listHazards(scenario: Scenario, run: TriedRun): readonly string[] {
-  const { answer } = run.result;
+  const { diagnosis } = run.result;
   const waitCauses = listWaitCauses(run.result);
-
-  const cited = [answer, ...listCausesToRemedy(run), ...waitCauses, ...listProblemCauses(answer)].map(
+  // If a setting dropped the messages, the problem has no cause, and names the hazard itself.
+  const ofProblems = run.problems
+    .filter(({ evidence }) => evidence.weight !== 'slight')
+    .flatMap<{ readonly hazard: string }>(({ evidence }) =>
+      evidence.causes.length === 0 ? evidence : evidence.causes,
+    );
+  const cited = [diagnosis, ...ofProblems, ...run.causes, ...waitCauses, ...listProblemCauses(diagnosis)].map(
     ({ hazard = '' }) => hazard,
   );
   return [...new Set(cited)].filter((id) => listPreventions(scenario, id).length > 0).slice(0, HAZARDS_MAX);

@@ -1,5 +1,5 @@
 /** Adds prefetch limits to a fix. Without one, a consumer holds its whole queue, and a failure redelivers it all. */
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Edits, listChanges, sets } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
@@ -21,7 +21,7 @@ export function listPrefetchLimits(trials: Trials, edits: Edits): Edits {
 }
 
 /** Lists the consumers without a prefetch limit that got many redeliveries. */
-export function listGreedyConsumers({ workloads }: Scenario, result: RunResult): readonly string[] {
+export function listGreedyConsumers({ workloads }: Scenario, result: AnalysedResult): readonly string[] {
   return workloads
     .filter((each) => 'prefetch' in each && each.prefetch === 0)
     .map(({ name }) => name)

@@ -1,7 +1,7 @@
 /** Finds a metric outside the scorecard that a change affects: memory, disk, split-brain, latency or expectations. */
 import { compareSizes, getTimingNoise } from '../../analysis/result/compare-sizes.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
@@ -16,7 +16,7 @@ export interface OtherMetric {
   /** The metric's remark without and with the change; both are empty if no such metric was found. */
   readonly remarks: readonly [before: MetricRemark, after: MetricRemark];
   /** The same figure of any run; absent if there is none. */
-  readonly read?: (run: RunResult) => MetricRemark;
+  readonly read?: (run: AnalysedResult) => MetricRemark;
 }
 
 const LONG_DELAY_S = LONG_DELAY_US / SECOND_US;
@@ -24,18 +24,18 @@ const LONG_DELAY_S = LONG_DELAY_US / SECOND_US;
 const SHORTAGES = ['OOM kill', 'full disk', 'alarm'];
 
 /** `isTie` is true if no column differs, so that a smaller difference is worth a row too. */
-export function findOtherMetric(before: RunResult, after: RunResult, isTie: boolean): OtherMetric {
+export function findOtherMetric(before: AnalysedResult, after: AnalysedResult, isTie: boolean): OtherMetric {
   const [had, has] = [countShortages(before), countShortages(after)];
   if (has.some((count, nth) => count !== had[nth]))
     return {
       remarks: [remarkOnShortages(had), remarkOnShortages(has)],
       read: (run) => remarkOnShortages(countShortages(run)),
     };
-  const state = (name: string, read: (run: RunResult) => number, format: (value: number) => string) => ({
+  const state = (name: string, read: (run: AnalysedResult) => number, format: (value: number) => string) => ({
     remarks: [remarkOnMetric(name, read(before), format), remarkOnMetric(name, read(after), format)] as const,
-    read: (run: RunResult) => remarkOnMetric(name, read(run), format),
+    read: (run: AnalysedResult) => remarkOnMetric(name, read(run), format),
   });
-  const breaksTie = (read: (run: RunResult) => number): boolean =>
+  const breaksTie = (read: (run: AnalysedResult) => number): boolean =>
     isTie && compareSizes([read(before)], [read(after)], getTimingNoise('late')) < 0;
   const { lost, outage } = measureScorecard(before);
   if (before.at_stake !== undefined && lost === 0)
@@ -55,11 +55,11 @@ export function findOtherMetric(before: RunResult, after: RunResult, isTie: bool
   return { remarks: [{ remark: '' }, { remark: '' }] };
 }
 
-function countRedeliveries({ messages }: RunResult): number {
+function countRedeliveries({ messages }: AnalysedResult): number {
   return messages.redelivered;
 }
 
-function countShortages({ resources = {} }: RunResult): readonly number[] {
+function countShortages({ resources = {} }: AnalysedResult): readonly number[] {
   const nodes = Object.values(resources);
   return [
     nodes.reduce((sum, node) => sum + node.oom_kills, 0),

@@ -4,7 +4,7 @@ import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { SECOND_US } from '../../time.ts';
 import { listShortages } from '../trials/affected.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { TriedRun } from '../trials/trials.ts';
@@ -28,9 +28,9 @@ export function isLargeRun({ events }: TriedRun): boolean {
   return events > LARGE_RUN_EVENTS;
 }
 
-export function needsFix(result: RunResult): boolean {
-  const { headline, answer, at_stake: atStake } = result;
-  const isGreen = headline.gravity === 'good' && answer.gravity === 'good';
+export function needsFix(result: AnalysedResult): boolean {
+  const { headline, diagnosis, at_stake: atStake } = result;
+  const isGreen = headline.gravity === 'good' && diagnosis.gravity === 'good';
   return !isGreen || atStake !== undefined || listShortages(result).length > 0;
 }
 

@@ -3,7 +3,7 @@
  * that only looks like an improvement, for example because fewer messages were published.
  */
 import { QUICK_FAILOVER_SECONDS } from '../../analysis/result/problems.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { findLongestWait, measureSeconds } from '../../analysis/result/waits.ts';
 import { countDueJobs } from '../../analysis/result/work-done.ts';
 import type { JobReason } from '../../analysis/result/work.ts';
@@ -18,12 +18,12 @@ export const DETECTED_OUTAGE_S = 30;
 const NOISE_SHARES = { jobs: 0.01, early: 0.1 };
 
 /** Counts the jobs that ended for any of these reasons, such as `lost`. */
-export function countJobs({ work }: RunResult, ...reasons: readonly JobReason[]): number {
+export function countJobs({ work }: AnalysedResult, ...reasons: readonly JobReason[]): number {
   return work.groups.reduce((sum, { reason, jobs }) => sum + (reasons.includes(reason) ? jobs : 0), 0);
 }
 
 /** Returns the longest wait of any publisher for a confirm, in seconds. */
-export function measureConfirmWait(result: RunResult): number {
+export function measureConfirmWait(result: AnalysedResult): number {
   return measureSeconds(findLongestWait(result, 'confirm'));
 }
 
@@ -32,7 +32,7 @@ export function measureConfirmWait(result: RunResult): number {
  * acknowledges more of them before processing, or discards more on purpose. If the change cannot make consumers
  * acknowledge earlier, pass false for `mayAckEarlier`: more early acknowledgements then only mean more arrivals.
  */
-export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarlier = true): number {
+export function countEvaded(result: AnalysedResult, asWritten: AnalysedResult, mayAckEarlier = true): number {
   return (
     countUnpublished(result, asWritten) +
     (mayAckEarlier ? countExtraEarlyAcks(result, asWritten) : 0) +
@@ -41,7 +41,7 @@ export function countEvaded(result: RunResult, asWritten: RunResult, mayAckEarli
 }
 
 /** Counts how many fewer jobs the changed run has, unless timing alone can explain the difference. */
-function countUnpublished(result: RunResult, asWritten: RunResult): number {
+function countUnpublished(result: AnalysedResult, asWritten: AnalysedResult): number {
   // A shorter run is not blamed for fewer jobs: a cluster that recovers ends the run, and its publishers, sooner.
   if (result.duration < asWritten.duration) return 0;
   const fewer = countDueJobs(asWritten) - countDueJobs(result);
@@ -49,7 +49,7 @@ function countUnpublished(result: RunResult, asWritten: RunResult): number {
 }
 
 /** Counts the acknowledgements before processing that exceed their share in the run as written. */
-function countExtraEarlyAcks(result: RunResult, asWritten: RunResult): number {
+function countExtraEarlyAcks(result: AnalysedResult, asWritten: AnalysedResult): number {
   const [after, before] = [result.work, asWritten.work];
   // Shares are compared instead of counts, because there are more acknowledgements once more messages arrive.
   const missed = before.refused + before.waiting + countJobs(asWritten, 'lost', 'unroutable');
@@ -62,6 +62,6 @@ function countExtraEarlyAcks(result: RunResult, asWritten: RunResult): number {
 }
 
 /** Counts the jobs that a setting or a consumer discarded, as a TTL or a rejection does. */
-function countDiscarded(result: RunResult): number {
+function countDiscarded(result: AnalysedResult): number {
   return result.work.gone - countJobs(result, 'lost', 'unroutable');
 }

@@ -3,7 +3,7 @@
  * so a copy of it, a probe, shows whether it would work after the recovery.
  */
 import { SECOND_US } from '../../time.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { FieldTable, Scenario, Workload } from '../../scenario/model.ts';
 import { findLastTurnUs } from '../../scenario/queries/planned-size.ts';
 import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
@@ -28,7 +28,7 @@ export class ClientCopies {
   private readonly written: ReadonlyMap<unknown, Draft>;
   private readonly headers: ReadHeaders;
 
-  constructor(scenario: Scenario, { duration, work, clients = {} }: RunResult) {
+  constructor(scenario: Scenario, { duration, work, clients = {} }: AnalysedResult) {
     const rows = readRows(toWrittenForm(scenario), 'workloads').map(toMap);
     this.written = new Map(rows.map((row) => [row['name'], row]));
     this.headers = new ReadHeaders(scenario.source);

@@ -1,8 +1,8 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
-import { type WaitCause, listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
+import { listWaitCauses, lastsToEnd, type MeasuredWaitCause } from '../../analysis/result/wait-cause.ts';
 import { formatNounWithNames } from '../../text/phrases.ts';
-import type { NodeState, RunResult, WaitCauseKind } from '../../analysis/result/result.ts';
+import type { NodeState, AnalysedResult, WaitCauseKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { findClusterKey } from '../../scenario/clusters.ts';
@@ -12,7 +12,7 @@ import type { ClientCopies } from './client-copies.ts';
 export interface EndState {
   /** With the moves so far. */
   readonly scenario: Scenario;
-  readonly result: RunResult;
+  readonly result: AnalysedResult;
   readonly inventory: ClusterInventory;
   readonly replicaGaps: readonly ReplicaGap[];
   readonly clients: ClientCopies;
@@ -31,13 +31,13 @@ export interface ReplicaGap {
   readonly nodes: readonly string[];
 }
 
-export function needsRecovery({ verdict, scorecard }: RunResult): boolean {
+export function needsRecovery({ verdict, scorecard }: AnalysedResult): boolean {
   const { ends, not_recovered: unrecovered, outage } = scorecard;
   return verdict !== 'unknown' && (ends.length > 0 || unrecovered > 0 || outage.end === 'never');
 }
 
 /** True if messages lost their route. That makes no client wait, so only a probe shows whether it is still missing. */
-export function hasLostRoute({ verdict, work }: RunResult): boolean {
+export function hasLostRoute({ verdict, work }: AnalysedResult): boolean {
   return verdict !== 'unknown' && work.groups.some((group) => group.had_route);
 }
 
@@ -63,7 +63,10 @@ export function listNodesApart(state: EndState): readonly string[] {
   );
 }
 
-export function listLastingWaitCauses({ result }: EndState, ...kinds: WaitCauseKind[]): readonly WaitCause[] {
+export function listLastingWaitCauses(
+  { result }: EndState,
+  ...kinds: WaitCauseKind[]
+): readonly MeasuredWaitCause[] {
   return listWaitCauses(result).filter(
     (waitCause) => lastsToEnd(waitCause) && kinds.includes(waitCause.kind),
   );
@@ -88,7 +91,7 @@ export function listOtherSides(state: EndState): readonly (readonly string[])[] 
 }
 
 /** The running nodes that a peer has removed from the cluster without their knowing. */
-export function listForgottenNodes({ members }: RunResult): readonly string[] {
+export function listForgottenNodes({ members }: AnalysedResult): readonly string[] {
   return Object.keys(members).filter((node) =>
     members[node]!.some((peer) => members[peer]?.includes(node) === false && members[peer].length > 1),
   );

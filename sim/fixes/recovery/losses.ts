@@ -1,7 +1,7 @@
 /** Measures what a recovery plan gives up, by comparing what the cluster holds before it and after it. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import type { DiscardedDefinition } from '../../analysis/result/recovery.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { ClientCopies } from './client-copies.ts';
 import type { EndState, ReplicaGap } from './end-state.ts';
 
@@ -60,7 +60,7 @@ function listReplicaGaps(before: ClusterInventory, after: ClusterInventory): rea
  * Counts lost and dropped jobs by queue, because the scorecard counts a message only once, however many queues lose it.
  * Messages that handlers reject or discard are left out, because the plan does not cause that.
  */
-function countGone({ work }: RunResult, { probed }: ClientCopies): ReadonlyMap<string, number> {
+function countGone({ work }: AnalysedResult, { probed }: ClientCopies): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { state, reason, queue, jobs, publishers } of work.groups) {
     const isOfProbes = publishers.length > 0 && publishers.every((name) => probed.has(name));

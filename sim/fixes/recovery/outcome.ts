@@ -1,6 +1,6 @@
 /** Words what the runs of a recovery plan, and of a tempting mistake, have shown. */
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { formatDefinitions } from '../../output/words/definitions.ts';
 import { formatCounted, formatNounWithNames, formatNumber, list } from '../../text/phrases.ts';
 import { isOriginator } from '../../scenario/workload-roles.ts';
@@ -10,7 +10,7 @@ import type { FoundRecovery, TemptingMistake } from './search.ts';
 /** `least` and `most` are the runs without probes that lost the fewest and the most messages. */
 export function describePlanOutcome(
   { runs }: FoundRecovery,
-  written: RunResult,
+  written: AnalysedResult,
   { discards = [], missing_replicas: gaps = [] }: Pick<RecoveryPlan, 'discards' | 'missing_replicas'>,
   [least, most]: readonly [PlanRun, PlanRun],
   isAssumed: boolean,

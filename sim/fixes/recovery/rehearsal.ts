@@ -1,7 +1,7 @@
 /** Runs a recovery plan after the end of the user's run, and measures what it leaves. */
 import { SECOND_US } from '../../time.ts';
 import { LONG_WAIT_US } from '../../analysis/facts/messages/accounts.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { completeTimes } from '../../engine/run/rehearsal/stages.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { RehearsalOutcome, RehearsalStage } from '../../scenario/rehearsal.ts';
@@ -159,7 +159,7 @@ export class Rehearsals {
     ];
   }
 
-  private measure(plan: PacedPlan, scenario: Scenario, result: RunResult, probes: Probes): PlanRun {
+  private measure(plan: PacedPlan, scenario: Scenario, result: AnalysedResult, probes: Probes): PlanRun {
     const { clients, trials, written } = this;
     const { moves, inventory, timesUs } = plan;
     const before = trials.baseline.run.result;

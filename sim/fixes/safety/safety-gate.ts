@@ -1,5 +1,5 @@
 /** Refuses changes that make the cluster less safe. */
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../world/records/observation.ts';
@@ -117,7 +117,7 @@ function isSplit({ result }: TriedRun): boolean {
   return result.scorecard.ends.includes('partitioned');
 }
 
-function findThinnedQueue(before: RunResult, after: RunResult): string | null {
+function findThinnedQueue(before: AnalysedResult, after: AnalysedResult): string | null {
   const countReplicas = (queue: ObservedQueue): number =>
     Math.min(SAFE_REPLICAS, queue.type === 'classic' ? 1 + queue.mirrors.length : queue.members.length);
   const [name = null] =

@@ -1,6 +1,5 @@
 /** Decides which kinds of damage a fix has to remove from a run, and how much of each it may leave. */
 import { SECOND_US } from '../../time.ts';
-import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type SummedKind, failureKinds, summedKinds } from '../../analysis/result/problem-order.ts';
 import { hasBacklog } from '../../analysis/result/problems.ts';
 import { isSubstantial } from '../../analysis/result/substantial.ts';
@@ -17,6 +16,7 @@ import type { TriedRun } from '../trials/trials.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureTotals } from './sizes.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import type { JudgedRun } from '../../analysis/checks/expectations.ts';
 
 /** `expectations`: only what fails one. `damage`: every substantial damage. `hardening`: other faults too. */
 export type SearchGoalName = 'expectations' | 'damage' | 'hardening';
@@ -36,7 +36,7 @@ export interface DamageLimit extends DamageGoal {
 }
 
 export type CheckedRun = TriedRun & {
-  readonly judgement?: { readonly checked: readonly CheckedExpectation[] };
+  readonly judgement?: JudgedRun;
 };
 
 /**
@@ -73,7 +73,7 @@ export function listDamageLimits(
   // Latency is not searched in a large green run, because advice on a mere backlog is not worth the time.
   const isLargeAndGreen = isLargeRun(run) && !needsFix(result) && !hasFailure;
   // A planned retry delay is not lateness. It is not subtracted from a backlog, which makes first attempts late too.
-  const plannedS = hasBacklog(result.answer) ? 0 : measurePlannedRetries(scenario);
+  const plannedS = hasBacklog(result.diagnosis) ? 0 : measurePlannedRetries(scenario);
   const isLate =
     sizes.late > 2 * measureDependencyDowntime(scenario) &&
     // Lateness that no service shows only counts without a loss. Beside one, the backlog just sets up the incident.

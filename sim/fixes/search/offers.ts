@@ -172,7 +172,7 @@ function listCalledMoves({ trials }: FixSearcher, { edits: taken, run }: Trial, 
       : [];
   // Lateness gets its steps last, but a mistake that its chain cites may have caused this damage too.
   const ofLateness =
-    kind !== 'late' && run.result.answer.problems?.some((each) => each.kind === 'late' && each.in_chain)
+    kind !== 'late' && run.result.diagnosis.problems.some((each) => each.kind === 'late' && each.in_chain)
       ? listCandidates(scenario, run).cited.filter(([edit]) => isCorrection(edit!) && !edit!.isScaled)
       : [];
   const all = [
@@ -219,12 +219,12 @@ function focusOnDamage(run: TriedRun, kind: SummedKind): TriedRun {
   const column = findProblemColumn(kind);
   if (column === undefined) return run;
   const { result } = run;
-  const { chain: _chain, lead: _lead, ...unexplained } = result.answer;
+  const { chain: _chain, lead: _lead, ...unexplained } = result.diagnosis;
   const problems = selectColumn(run.problems, column);
-  const main = findMainCause(result.answer, column);
-  const own = (result.answer.problems ?? []).filter((each) => findProblemColumn(each.kind) === column);
-  const answer = {
-    ...(result.answer.lead?.column === column ? result.answer : { ...unexplained, hazard: '' }),
+  const main = findMainCause(result.diagnosis, column);
+  const own = result.diagnosis.problems.filter((each) => findProblemColumn(each.kind) === column);
+  const diagnosis = {
+    ...(result.diagnosis.lead?.column === column ? result.diagnosis : { ...unexplained, hazard: '' }),
     // A wait that the chain explains has no cause of its own.
     problems: own.map((problem) =>
       main && problem.causes.length === 0 ? { ...problem, causes: [main] } : problem,
@@ -236,7 +236,7 @@ function focusOnDamage(run: TriedRun, kind: SummedKind): TriedRun {
     causes: [...listCauses(problems), ...run.causes.filter(({ outcome }) => outcome === column)],
     result: {
       ...result,
-      answer,
+      diagnosis,
       ...divideWaitCauses(problems.flatMap(({ evidence }) => evidence.waitCauses)),
     },
   };

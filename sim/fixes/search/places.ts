@@ -1,7 +1,7 @@
 /** Reads from the service graph at which service some damage began, and how large it is there. */
 import { type JobOutcome, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { type OwnDamage, type ServiceNode, sumDamage } from '../../analysis/result/services.ts';
 import { getColumn } from '../../analysis/scorecard/scorecard.ts';
 import type { DamageGoal } from './goals.ts';
@@ -9,7 +9,7 @@ import { measureOwnLateness, measureWait } from './sizes.ts';
 
 /** The services at which more of a damage began than is tolerated, the worst first. */
 export function listHitServices(
-  result: RunResult,
+  result: AnalysedResult,
   { kind, isTolerated }: DamageGoal,
 ): readonly ServiceNode[] {
   const size = (node: ServiceNode): number => measureNode(result, node, kind);
@@ -19,14 +19,14 @@ export function listHitServices(
 }
 
 /** The sum over those services. Unlike the longest wait of a run, it shrinks with each wait that ends. */
-export function sumOverServices(result: RunResult, damage: DamageGoal): number {
+export function sumOverServices(result: AnalysedResult, damage: DamageGoal): number {
   return listHitServices(result, damage).reduce(
     (sum, node) => sum + measureNode(result, node, damage.kind),
     0,
   );
 }
 
-function measureNode(result: RunResult, node: ServiceNode, kind: SummedKind): number {
+function measureNode(result: AnalysedResult, node: ServiceNode, kind: SummedKind): number {
   if (kind === 'wait') return measureWait(node.wait);
   if (kind === 'late') return measureOwnLateness(node, result.services!.nodes);
   if (kind !== 'not_recovered') return sumDamage(listOwnDamage(node, kind));

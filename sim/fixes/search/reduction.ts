@@ -5,7 +5,7 @@
 import { SECOND_US } from '../../time.ts';
 import { isUnfinished } from '../../analysis/result/ordering.ts';
 import { type SummedKind, failureKinds } from '../../analysis/result/problem-order.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import { formatCounted, formatNumber } from '../../text/phrases.ts';
@@ -148,7 +148,11 @@ function describeRate(scenario: Scenario): string {
 }
 
 /** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */
-function showsSameDamage(whole: RunResult, small: RunResult, kinds: readonly SummedKind[]): boolean {
+function showsSameDamage(
+  whole: AnalysedResult,
+  small: AnalysedResult,
+  kinds: readonly SummedKind[],
+): boolean {
   const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   const share = small.work.total / Math.max(1, whole.work.total);
   return kinds.every((kind, nth) => {
@@ -161,8 +165,8 @@ function showsSameDamage(whole: RunResult, small: RunResult, kinds: readonly Sum
 /** Scales the limits to the reduced run's counts. Expectations are dropped, because they only fit the full run. */
 export function scaleLimits(
   limits: readonly DamageLimit[],
-  whole: RunResult,
-  small: RunResult,
+  whole: AnalysedResult,
+  small: AnalysedResult,
 ): readonly DamageLimit[] {
   const [all, part] = [measureTotals(whole), measureTotals(small, whole)];
   return limits
@@ -183,7 +187,7 @@ function isCount(kind: SummedKind): boolean {
 }
 
 /** True if an operator would find the same state, with messages in the same queues. One plan then recovers both. */
-export function endsAlike(whole: RunResult, small: RunResult): boolean {
+export function endsAlike(whole: AnalysedResult, small: AnalysedResult): boolean {
   const describe = ({
     nodes,
     members,
@@ -193,7 +197,7 @@ export function endsAlike(whole: RunResult, small: RunResult): boolean {
     scorecard,
     work,
     at_stake: stakes = [],
-  }: RunResult): string =>
+  }: AnalysedResult): string =>
     JSON.stringify(
       [
         nodes,

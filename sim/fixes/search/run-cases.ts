@@ -25,7 +25,7 @@ import { findBlamedLine, listVariations, moveToOtherNodes } from '../trials/vari
 import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
 import { aimInstants } from '../../runs/aim-instants.ts';
-import type { Round } from '../../runner/rounds.ts';
+import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -130,7 +130,7 @@ function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
   return [...variations.slice(0, count), ...instants.slice(0, count)];
 }
 
-function* runPilots<Result>(trials: Trials, rounds: Generator<Round<TriedRun>, Result, void>): Steps<Result> {
+function* runPilots<Result>(trials: Trials, rounds: AnalysedRounds<Result, TriedRun>): Steps<Result> {
   let round = rounds.next();
   for (; round.done !== true; round = rounds.next()) {
     const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, '', null)));

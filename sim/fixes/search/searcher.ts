@@ -102,7 +102,7 @@ export class FixSearcher {
     if (before === null || after === null) return null;
     const isLuck = hasLostRace(before.run) || hasLostRace(after.run);
     const select = ({ run }: Trial) =>
-      (run.result.answer.problems ?? []).filter(
+      run.result.diagnosis.problems.filter(
         ({ kind }) => !isLuck || kind === 'lost' || kind === 'partitioned',
       );
     const { gains, costs } = compareProblems(select(before), select(after));

@@ -1,7 +1,7 @@
 /** Reads the totals of a run as far as a fix can change them, including those that the scorecard leaves out. */
 import { type SummedKind, summedKinds } from '../../analysis/result/problem-order.ts';
 import { measureProblem, type ProblemSize } from '../../analysis/result/problems.ts';
-import type { Failure, RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult, FailureFacts } from '../../analysis/result/result.ts';
 import type { ServiceNode } from '../../analysis/result/services.ts';
 import { sumScorecard, type RunTotals } from '../../analysis/result/totals.ts';
 import { measureLatency } from '../../analysis/result/work-done.ts';
@@ -14,7 +14,7 @@ import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 const ENDLESS_S = 1e9;
 
 /** A scenario that demonstrates a loss expects it, so only the expectations that fail in `asWritten` count. */
-export function measureTotals(result: RunResult, asWritten = result): Required<RunTotals> {
+export function measureTotals(result: AnalysedResult, asWritten = result): Required<RunTotals> {
   const { scorecard, work, failures, messages, resources = {} } = result;
   const { lost, atStake = 0, stuck, outage } = scorecard;
   const totals = sumScorecard(scorecard);
@@ -33,8 +33,10 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
     shortage: listShortages(result).length + Number(crashes),
     // A failed expectation counts once for each origin of its damage, because each may need its own change.
     expectations: failures
-      .filter(needsOwnSearch)
-      .filter(({ expected }) => asWritten.failures.some((own) => own.expected === expected))
+      .filter(
+        (failure, nth) =>
+          needsOwnSearch(failure) && asWritten.failure_keys.includes(result.failure_keys[nth]!),
+      )
       .reduce((sum, { origins }) => sum + (origins?.length ?? 1), 0),
     wait: Math.min(totals.wait, ENDLESS_S),
     // The outage is subtracted, so that a message that waits it out does not also count as late.
@@ -48,7 +50,7 @@ export function measureTotals(result: RunResult, asWritten = result): Required<R
  * False for a gap of the scenario, such as a missing version, which no change of the setup closes. Also false for
  * damage that only fails by default, since its own total is searched anyway.
  */
-function needsOwnSearch({ gap, by_default: isByDefault, columns }: Failure): boolean {
+function needsOwnSearch({ gap, by_default: isByDefault, columns }: FailureFacts): boolean {
   return gap === undefined && !(isByDefault && columns !== undefined);
 }
 
@@ -76,7 +78,7 @@ export function measureOwnLateness(node: ServiceNode, nodes: readonly ServiceNod
 }
 
 /** Returns the greatest substantial lateness of any service, however long other services have waited. */
-function measureLateness({ services }: RunResult): number {
+function measureLateness({ services }: AnalysedResult): number {
   const { nodes = [] } = services ?? {};
   return nodes
     .filter(({ lateness }) => lateness?.substantial === true)
@@ -84,9 +86,9 @@ function measureLateness({ services }: RunResult): number {
 }
 
 /** The kind of the main cause of a damage; undefined if no record shows one. */
-export function findCauseKind({ answer }: RunResult, kind: SummedKind): string | undefined {
+export function findCauseKind({ diagnosis }: AnalysedResult, kind: SummedKind): string | undefined {
   const column = findProblemColumn(kind);
-  return column && findMainCause(answer, column)?.kind;
+  return column && findMainCause(diagnosis, column)?.kind;
 }
 
 export const NO_PROBLEMS = Object.fromEntries(summedKinds.map((kind) => [kind, 0])) as Required<RunTotals>;

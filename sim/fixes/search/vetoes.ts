@@ -1,7 +1,7 @@
 /** Lists the vetoes, which refuse changes that improve a number without fixing the problem. */
 import type { BeforeAndAfter } from '../../analysis/result/claim.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { readMeasure } from '../../analysis/scorecard/claims.ts';
 import { listFaults } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -40,7 +40,7 @@ export interface OfferedMove {
   readonly hasChoice: boolean;
 }
 
-interface TriedMove extends BeforeAndAfter<RunResult> {
+interface TriedMove extends BeforeAndAfter<AnalysedResult> {
   readonly edits: Edits;
   readonly scenario: Scenario;
   /** The scenario without `edits`. */
@@ -253,6 +253,6 @@ function listAcknowledgingEarly({ workloads }: Scenario): readonly string[] {
     .map(({ name }) => name);
 }
 
-function hasGrowingOutbox({ outbox_waits: waits = [] }: RunResult): boolean {
+function hasGrowingOutbox({ outbox_waits: waits = [] }: AnalysedResult): boolean {
   return waits.some(({ growing }) => growing);
 }

@@ -1,5 +1,5 @@
 /** Finds the parts of a scenario that the damage of a run involves: queues, clients, nodes and resources. */
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { compilePattern } from '../../rabbitmq/broker/amqp/pattern.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -20,7 +20,7 @@ export function findAffected(scenario: Scenario, run: TriedRun): ReadonlySet<str
     ...selectAdverse(run.problems)
       .flatMap(({ evidence: { queues, clients } }) => [...queues, ...clients])
       .flatMap((name) => [name, name.replace(/^.*[/:]/, '')]),
-    ...(run.result.answer.chain?.links ?? []).map(({ actor }) => actor),
+    ...(run.result.diagnosis.chain?.links ?? []).map(({ actor }) => actor),
   ]);
   const used = new Map(workloads.map((workload) => [workload, listUsedQueues(scenario, workload)]));
   const suffering = workloads.filter((workload) =>
@@ -121,7 +121,7 @@ export function listIdleQueues(scenario: Scenario, { result }: TriedRun): Readon
 }
 
 /** Lists the resources, memory or disk, that the workload used up on some node. */
-export function listShortages({ resources = {} }: RunResult): SettingContext['shortages'] {
+export function listShortages({ resources = {} }: AnalysedResult): SettingContext['shortages'] {
   const shortages = Object.values(resources).flatMap(({ alarms, oom, disk_full: full }) => [
     ...alarms.filter(({ cause }) => cause !== null).map(({ resource }) => resource),
     ...(oom === 'reached' ? ['memory' as const] : []),

@@ -4,16 +4,11 @@
  * trials.
  */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
-import type { RecordedProblem } from '../../analysis/problems/problem.ts';
-import type { DescribedCause } from '../../analysis/causes/chain/cause-list.ts';
 import { LIMIT_SHARE } from '../../engine/run/experiment.ts';
 import { RATE_PER_SECOND_MIN, lowerRates } from '../../runs/lower-rates.ts';
-import type { Rounds } from '../../runner/rounds.ts';
 import { hashText } from '../../kernel/digest.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { RehearsalOutcome } from '../../scenario/rehearsal.ts';
 import { countPlannedMessages } from '../../scenario/queries/planned-size.ts';
 import {
   type Change,
@@ -24,17 +19,16 @@ import {
 } from '../edits/change.ts';
 import { type Edits, formatLabel, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
-import type { PilotStages } from '../../analysis/result/message-stage.ts';
-import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { AnalysedRun } from '../../engine/scenario-run.ts';
+import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
 
 /** The parts of a run that the search uses. */
-export interface TriedRun {
-  readonly result: RunResult;
-  readonly causes: readonly DescribedCause[];
-  readonly problems: readonly RecordedProblem[];
-  readonly events: number;
-  readonly rehearsal?: RehearsalOutcome;
-  readonly stages?: PilotStages;
+export interface TriedRun extends Pick<
+  AnalysedRun,
+  'result' | 'causes' | 'problems' | 'events' | 'rehearsal' | 'stages'
+> {
+  /** What the maker of the run has added for readers. The search only carries it along, so that advice can quote it. */
+  readonly narration?: unknown;
 }
 
 /** Keeps only those parts, so that the rest of the run, such as its history, can be freed. */
@@ -45,6 +39,7 @@ export function toTriedRun(run: TriedRun | null): TriedRun | null {
       causes: run.causes,
       problems: run.problems,
       events: run.events,
+      ...(run.narration !== undefined && { narration: run.narration }),
       ...(run.rehearsal && { rehearsal: run.rehearsal }),
       ...(run.stages && { stages: run.stages }),
     }
@@ -103,10 +98,13 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
 }
 
 /** Converts steps into rounds, for a feature whose runner makes the runs. `onRun` gets each complete run. */
-export function* toRounds<Result>(steps: Steps<Result>, onRun?: (run: ScenarioRun) => void): Rounds<Result> {
+export function* toRounds<Result, Run extends TriedRun = AnalysedRun>(
+  steps: Steps<Result>,
+  onRun?: (run: Run) => void,
+): AnalysedRounds<Result, Run> {
   let step = steps.next();
   while (step.done !== true) {
-    const runs: (ScenarioRun | null)[] = [];
+    const runs: (Run | null)[] = [];
     const scenarios = step.value.scenarios.map((each) => (onRun ? { ...each, stopsAt: undefined } : each));
     yield { scenarios, onRun: (_, run) => void runs.push(run) };
     for (const run of runs) if (run !== null) onRun?.(run);

@@ -5,7 +5,7 @@ import { formatReplayCommand } from '../../engine/replay.ts';
 import { aimVariations, type VariationBudget } from '../../runs/aim-variations.ts';
 import { type FaultVariation, markMoreTraffic } from '../../runs/fault-lengths.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { RunResult } from '../../analysis/result/result.ts';
+import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { toRereadOptions, tryIfValid } from '../edits/change.ts';
 import { reread } from '../edits/reread.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -28,7 +28,7 @@ export function applyVariation(scenario: Scenario, { seed, changes }: FaultVaria
 export function recordVariation(
   { scenario, file }: { readonly scenario: Scenario; readonly file: string },
   { seed, fault, faultSeconds, changes }: FaultVariation,
-  result: RunResult,
+  result: AnalysedResult,
 ): TriedVariation {
   const { allowUnmodelled = false } = scenario.source;
   return {

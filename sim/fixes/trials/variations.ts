@@ -47,7 +47,7 @@ export function listVariations(scenario: Scenario, blamedLine: number | undefine
 
 /** The line of the step that a run's problem comes from. */
 export function findBlamedLine({ result, causes }: TriedRun): number | undefined {
-  const onChain = result.answer.chain?.links.findLast(({ fault }) => fault)?.fault;
+  const onChain = result.diagnosis.chain?.links.findLast(({ fault }) => fault)?.fault;
   return (onChain ?? causes[0]?.fault ?? listWaitCauses(result)[0]?.fault)?.line;
 }
 

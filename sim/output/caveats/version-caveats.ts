@@ -126,11 +126,11 @@ function describeUse(
 /** The fields of a result that only an old release has. */
 export function describeOldRelease(
   ...[scenario, ...run]: Parameters<typeof describeUse>
-): Pick<RunResult, 'release' | 'known_bugs'> {
+): Pick<RunResult, 'known_bugs'> {
   const release = findRelease(scenario);
   if (!isOldRelease(release)) return {};
   const bugs = findRelevantBugs(toFirstRelease(release), describeUse(scenario, ...run));
-  return { release, known_bugs: bugs.map(({ reference }) => reference) };
+  return { known_bugs: bugs.map(({ reference }) => reference) };
 }
 
 /** For an answer about many runs. `triesAllFaults`: they also have faults that the scenario does not list. */

@@ -3,7 +3,7 @@ import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import { measureAll, type Rounds } from '../../runner/rounds.ts';
 import { requireHeap } from '../../engine/heap-check.ts';
 import { loadText } from '../../scenario/load.ts';
-import { answerWithRemedies } from '../../fixes/remedy-probe.ts';
+import { answerWithRemedies } from '../../commands/remedy-probe.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Advice, Answer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { rankFindings, createSkippedFinding } from '../../../sim/analysis/result/finding.ts';
 import { countDropped } from '../../../sim/analysis/result/counts.ts';
-import { listCausesToRemedy } from '../../../sim/fixes/candidates/causes-to-remedy.ts';
 import { simulate } from '../../simulation.ts';
 import { parseScenario } from './sample-runs.ts';
 import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
@@ -33,9 +32,10 @@ workloads:
   const run = simulate(scenario);
   expect([countDropped(run.result.messages), run.result.messages.dead_lettered]).toEqual([3, 9]);
   expect(run.problems[0]).toMatchObject({ kind: 'dropped', size: 3, evidence: { queues: ['orders'] } });
-  expect(listCausesToRemedy(run)).toMatchObject([
-    { fate: 'dropped_by_limit', hazard: 'HAZ-26', messages: 3 },
-  ]);
+  expect(run.problems[0]!.evidence).toMatchObject({
+    hazard: 'HAZ-26',
+    groups: [{ reason: 'dropped_by_limit' }],
+  });
 });
 
 test('a skipped check ranks below every failure and above every pass', () => {

@@ -5,7 +5,7 @@ import { parse } from '../../../sim/inputs/load.ts';
 import { groupQueues } from '../../../sim/fixes/large-clusters/groups.ts';
 import { expandChanges, expandQueues } from '../../../sim/fixes/edits/representatives.ts';
 import { ProblemFilter } from '../../../sim/commands/find/problem-filter.ts';
-import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { changePolicy } from '../../../sim/fixes/edits/policies.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import type { SearchFinding } from '../../../sim/commands/find/search-findings.ts';

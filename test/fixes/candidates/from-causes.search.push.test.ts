@@ -4,7 +4,7 @@ import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
 import { countEvaded } from '../../../sim/fixes/measures/run-metrics.ts';
-import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 

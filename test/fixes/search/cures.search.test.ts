@@ -7,7 +7,7 @@ import type { Advice } from '../../../sim/analysis/result/answer.ts';
 import { planRuns } from '../../../sim/runner/plan.ts';
 import { findGridFix, SurvivalCheck } from '../../../sim/commands/survival/index.ts';
 import { listEarlierValues } from '../../../sim/commands/test/settings.ts';
-import type { RemedyOptions } from '../../../sim/fixes/with-remedies.ts';
+import type { RemedyOptions } from '../../../sim/commands/with-remedies.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import { loadText, simulate } from '../../simulation.ts';
 

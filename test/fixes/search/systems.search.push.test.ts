@@ -1,6 +1,6 @@
 // Advice for systems of several services: a setting covers everyone who is exposed, and code goes where damage began.
 import { expect, test } from 'vitest';
-import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { loadFile, loadText, simulate } from '../../simulation.ts';
 
 function advise(text: string) {

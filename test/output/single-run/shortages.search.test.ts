@@ -1,7 +1,7 @@
 /** The answers of runs in which the workload fills a node's memory or disk, and the fixes that are found for them. */
 import { describe, expect, test } from 'vitest';
 import type { Answer } from '../../../sim/analysis/result/answer.ts';
-import { addRemedies } from '../../../sim/fixes/with-remedies.ts';
+import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { checkAnswer, checkRun } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
 import { loadFile, loadText, simulate } from '../../simulation.ts';

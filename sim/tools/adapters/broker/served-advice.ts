@@ -1,5 +1,5 @@
 /** The advice after a served run, which cannot be repeated: real clients and steps by hand are not in its scenario. */
-import { addRemedies } from '../../../fixes/with-remedies.ts';
+import { addRemedies } from '../../../commands/with-remedies.ts';
 import { simulate } from '../../../runner/simulate.ts';
 import { reread } from '../../../fixes/edits/reread.ts';
 import { suggestUntested } from '../../../fixes/advice/suggest-untested.ts';

@@ -11,7 +11,7 @@ import { DEFAULT_VERSION, getVersion, versions as allVersions } from '../../../c
 import type { RunReport } from '../../../output/report-data/format/run-report.ts';
 import { toOverrides } from '../../../fixes/edits/change.ts';
 import { cureRun } from '../../../fixes/cure-run.ts';
-import type { ScenarioRunner, TriedRun } from '../../../fixes/trials/trials.ts';
+import type { ScenarioRunner } from '../../../fixes/trials/trials.ts';
 import { findEndings } from '../../../scenario/chaos/endings.ts';
 import { listWrittenRows } from '../../../scenario/chaos/repeats.ts';
 import { describeStep } from '../../../scenario/chaos/step-text.ts';
@@ -20,8 +20,8 @@ import { getVerb } from '../../../scenario/chaos/verbs.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
-import type { Narration } from '../../../output/single-run/narration.ts';
 import { buildRunAnswer } from '../../../output/describe-run.ts';
+import type { ScenarioRun } from '../../../output/scenario-run.ts';
 
 /** A step of `chaos`, with its place in the file and its time. */
 export interface ChaosStep {
@@ -66,8 +66,7 @@ export interface PlayedDetails extends LiveDetails {
 
 interface PlayedRunData {
   readonly experiment: PlayExperiment;
-  readonly run: TriedRun;
-  readonly narration: Narration;
+  readonly run: Pick<ScenarioRun, 'result' | 'narration' | 'causes' | 'problems' | 'events'>;
   readonly report: RunReport;
   /** Runs a changed scenario with the seed of this run. */
   readonly runVariant: ScenarioRunner['run'];
@@ -106,7 +105,7 @@ export class PlayedRun {
    * in between. It returns null until the search ends, and then the outcome's `reasons` with the advice.
    */
   startFixSearch(): () => string | null {
-    const { experiment, run, narration, report, runVariant } = this.kept;
+    const { experiment, run, report, runVariant } = this.kept;
     const runner: ScenarioRunner = {
       read: (reading) => loadAllCells(experiment, toOverrides(reading)),
       run: runVariant,
@@ -121,7 +120,7 @@ export class PlayedRun {
           ...report,
           result: {
             ...report.result,
-            answer: buildRunAnswer(run.result.diagnosis, narration, { search: step.value }),
+            answer: buildRunAnswer(run.result.diagnosis, run.narration, { search: step.value }),
           },
         },
         isChanged(experiment),

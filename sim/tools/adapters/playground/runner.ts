@@ -26,8 +26,7 @@ export class PlayRunner {
     const { result, narration, causes, problems, events, report } = this.simulate(scenario, experiment, true);
     return new PlayedRun(scenario, {
       experiment,
-      run: { result, causes, problems, events },
-      narration,
+      run: { result, narration, causes, problems, events },
       report: report!(''),
       runVariant: (variant, seed = result.seed) => this.simulate(variant, { ...experiment, seed }, false),
     });

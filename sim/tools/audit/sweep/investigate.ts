@@ -3,7 +3,7 @@ import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { AuditGrid } from '../../adapters/audit/audit-grid.ts';
 import type { CellDamage } from '../../adapters/audit/cell-damage.ts';
 import { type Rounds, runAll } from '../../../runner/rounds.ts';
-import { answerWithRemedies } from '../../../fixes/remedy-probe.ts';
+import { answerWithRemedies } from '../../../commands/remedy-probe.ts';
 import { formatDraft, setKeys } from '../../../fixes/edits/draft.ts';
 import { reread, toScenarioData } from '../../../fixes/edits/reread.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';

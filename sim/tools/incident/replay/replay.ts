@@ -3,7 +3,7 @@
  */
 import { type Rounds, runAll } from '../../../runner/rounds.ts';
 import { loadText } from '../../../scenario/load.ts';
-import { answerWithRemedies } from '../../../fixes/remedy-probe.ts';
+import { answerWithRemedies } from '../../../commands/remedy-probe.ts';
 import { planAssumedRecovery } from '../../../fixes/recovery/assumed-recovery.ts';
 import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
 import { type Override, parseOverride } from '../../../scenario/settings/overrides.ts';

@@ -4,12 +4,12 @@ import { measureAll, type Rounds } from '../runner/rounds.ts';
 import type { Answer } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
-import type { Representatives } from './edits/representatives.ts';
-import { needsFix } from './measures/needs-fix.ts';
-import { awaitTrial } from './trials/perform-steps.ts';
-import { toEffort, type TriedRun } from './trials/trials.ts';
+import type { Representatives } from '../fixes/edits/representatives.ts';
+import { needsFix } from '../fixes/measures/needs-fix.ts';
+import { awaitTrial } from '../fixes/trials/perform-steps.ts';
+import { toEffort, type TriedRun } from '../fixes/trials/trials.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
-import type { FixSearchOptions } from './search-request.ts';
+import type { FixSearchOptions } from '../fixes/search-request.ts';
 
 interface RemedyRequest extends FixSearchOptions {
   readonly seed: number;

@@ -1,15 +1,15 @@
 /** Searches for the changes that would have prevented the problem of a run, and tests them with the same seed. */
-import type { RereadOptions } from './edits/change.ts';
-import { createReader } from './edits/reread.ts';
+import type { RereadOptions } from '../fixes/edits/change.ts';
+import { createReader } from '../fixes/edits/reread.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../runner/simulate.ts';
-import type { Representatives } from './edits/representatives.ts';
-import { cureRun } from './cure-run.ts';
-import type { ScenarioRunner } from './trials/trials.ts';
-import type { Pausing } from './trials/perform-steps.ts';
-import type { FixSearchOptions } from './search-request.ts';
-import { keepOneOfEachClass } from './large-clusters/groups.ts';
+import type { Representatives } from '../fixes/edits/representatives.ts';
+import { cureRun } from '../fixes/cure-run.ts';
+import type { ScenarioRunner } from '../fixes/trials/trials.ts';
+import type { Pausing } from '../fixes/trials/perform-steps.ts';
+import type { FixSearchOptions } from '../fixes/search-request.ts';
+import { keepOneOfEachClass } from '../fixes/large-clusters/groups.ts';
 import type { ScenarioRun } from '../output/scenario-run.ts';
 import { describeRun } from '../output/describe-run.ts';
 
