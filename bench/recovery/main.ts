@@ -19,6 +19,7 @@ import { planRecovery, RECOVERY_EFFORT } from '../../sim/fixes/recovery/recover.
 import type { PlanRun, Rehearsals } from '../../sim/fixes/recovery/rehearsal.ts';
 import { hasRecovered, RecoverySearch, TIMINGS } from '../../sim/fixes/recovery/search.ts';
 import { Trials } from '../../sim/fixes/trials/trials.ts';
+import { describeRecoveryPlan } from '../../sim/output/recovery/describe-plan.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
 import { openRehearsals, performTrials } from './rehearse.ts';
@@ -45,7 +46,7 @@ if (![seed, count, ...(chosen ?? [])].every(Number.isInteger)) {
 }
 
 const formatMoves = (moves: readonly RecoveryMove[]): string =>
-  moves.map(({ instruction }) => `${instruction}.`).join(' ');
+  moves.map(({ kind, subjects }) => `${kind} ${JSON.stringify(subjects ?? {})}.`).join(' ');
 
 function printRun({ moves, timing, progress, lost, problems, hasFailedStep, result }: PlanRun): void {
   const failure = hasFailedStep
@@ -96,10 +97,11 @@ function judgePlanted(index: number, scenario: Scenario): string | null {
   const run = simulate(scenario);
   if (!needsRecovery(run.result)) return null;
   const trials = new Trials(scenario, run, createReader(scenario), RECOVERY_EFFORT);
-  const plan = performTrials(planRecovery(trials, () => '', 'nothing')).repair?.first_step;
+  const planned = performTrials(planRecovery(trials, () => '', 'nothing')).plan;
+  const plan = planned && describeRecoveryPlan(planned);
   const audit = plan && auditPlan(scenario, run.result, plan);
   let verdict = 'no plan';
-  if (audit !== undefined) verdict = audit.unsaid.length + audit.kept.length > 0 ? 'fails' : 'holds';
+  if (audit !== null) verdict = audit.unsaid.length + audit.kept.length > 0 ? 'fails' : 'holds';
   const outcome = plan
     ? `${plan.sentence} ${plan.outcome} ${JSON.stringify({ ...audit, gone: audit!.gone.length })}`
     : '';

@@ -25,12 +25,15 @@ import { createExtender } from './large-clusters/extend-edits.ts';
 import { hasLostRace } from './measures/lost-race.ts';
 import { isLargeRun } from './measures/needs-fix.ts';
 import { hasLostRoute, needsRecovery } from './recovery/end-state.ts';
-import { RECOVERY_EFFORT, addRecovery, planRecovery, type RecoveryOutcome } from './recovery/recover.ts';
+import type { RecoveryOutcome } from './recovery/plan.ts';
+import { RECOVERY_EFFORT, planRecovery } from './recovery/recover.ts';
 import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
 import type { SearchOutcome } from '../output/describe-run.ts';
+import { addRecovery } from '../output/recovery/add-recovery.ts';
+import { describeRecoveryPlan } from '../output/recovery/describe-plan.ts';
 
 type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
@@ -51,8 +54,8 @@ export function* cureRun(
   );
   const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, present, tools);
   const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
-  if (recovery?.repair) options.onRecovery?.(recovery.repair.first_step);
-  const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.repair) } };
+  if (recovery?.plan) options.onRecovery?.(describeRecoveryPlan(recovery.plan));
+  const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.plan) } };
   const context = reduction
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
@@ -81,24 +84,9 @@ export function* recoverRun(
   const trials = new Trials(scenario, run, runner.read, RECOVERY_EFFORT * effort, madeTrials);
   const steps = planRecovery(trials, runner.command, hasOwnGuesses(scenario) ? 'traffic' : 'nothing');
   const planned = yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined });
-  if (reduced === null || planned.repair === null) return planned;
-  const { first_step: plan } = planned.repair;
-  const outcome = `${plan.outcome} It was rehearsed ${reduced.words}.`;
-  const set = [...reduced.changes!.map(formatChange), ...plan.set];
-  // The sentence names the reduction, because its count understates what the mistake costs at full size.
-  const avoid = plan.avoid && {
-    ...plan.avoid,
-    sentence: `${plan.avoid.sentence} That run was ${reduced.words}.`,
-  };
-  return {
-    ...planned,
-    repair: {
-      ...planned.repair,
-      gain: outcome,
-      set,
-      first_step: { ...plan, outcome, set, ...(avoid && { avoid }) },
-    },
-  };
+  if (reduced === null || planned.plan === null) return planned;
+  const set = [...reduced.changes!.map(formatChange), ...planned.plan.set];
+  return { plan: { ...planned.plan, set, reduction: reduced.words } };
 }
 
 function* searchAsWritten(

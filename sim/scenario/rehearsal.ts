@@ -3,11 +3,13 @@
  */
 import type { ClusterInventory, HeldDefinition } from '../world/records/inventory.ts';
 
-/** A "Done when". `engine/run/rehearsal/conditions.ts` evaluates it, and `fixes/recovery/done-when.ts` prints it. */
+/** A "Done when". `engine/run/rehearsal/conditions.ts` evaluates it, and `output/recovery/describe-step.ts` words it. */
 export type DoneWhen =
   | { readonly kind: 'succeeded' }
   /** Outside RabbitMQ, and at once in a simulation. */
-  | { readonly kind: 'external'; readonly text: string }
+  | { readonly kind: 'external'; readonly awaits: 'response' | 'listener' }
+  | {
+ readonly kind: 'external'; readonly awaits: 'no_publishers' | 'empty_classic_queues'; readonly nodes: readonly string[] }
   | { readonly kind: 'running'; readonly nodes: readonly string[] }
   | { readonly kind: 'store_started'; readonly node: string }
   | { readonly kind: 'joined' | 'forgotten'; readonly node: string; readonly peers: readonly string[] }

@@ -1,7 +1,6 @@
 /** Reads the state that an operator finds at the end of a run: nodes, partitions, leaders and lasting faults. */
 import type { ClusterInventory } from '../../world/records/inventory.ts';
 import { listWaitCauses, lastsToEnd, type MeasuredWaitCause } from '../../analysis/result/wait-cause.ts';
-import { formatNounWithNames } from '../../text/phrases.ts';
 import type { NodeState, AnalysedResult, WaitCauseKind } from '../../analysis/result/result.ts';
 import { EVERY_LINK, isLink } from '../../scenario/chaos/verb.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
@@ -101,11 +100,8 @@ export function hasClassicQueues({ inventory }: EndState): boolean {
   return inventory.queues.some(({ seen }) => seen.type === 'classic');
 }
 
-export function nameQueues(queues: readonly Pick<KeyedQueue, 'key'>[], noun = 'queue'): string {
-  return formatNounWithNames(
-    noun,
-    queues.map(({ key }) => key),
-  );
+export function listKeys(queues: readonly KeyedQueue[]): readonly string[] {
+  return queues.map(({ key }) => key);
 }
 
 /** The running nodes that take themselves for the leader of a queue. A split-brain has several. */

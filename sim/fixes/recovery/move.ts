@@ -8,45 +8,8 @@ import type { FieldTable, FieldValue } from '../../scenario/model.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import { formatTime } from '../../scenario/units.ts';
 import type { Change } from '../edits/change.ts';
+import type { MoveStatement } from './move-kinds.ts';
 import { formatPrintedLine, formatSimulatedLine, QUEUE } from './shell.ts';
-
-export const MOVE_NAMES = [
-  'wait',
-  'heal',
-  'resume',
-  'restore_dependency',
-  'resume_client',
-  'free',
-  'set_vm_memory_high_watermark',
-  'set_disk_free_limit',
-  'revive',
-  'resume_listeners',
-  'export_definitions',
-  'copy_data_directory',
-  'start',
-  'uncordon',
-  'kill_and_start',
-  'restart',
-  'restart_in_turn',
-  'recreate_stateful_set',
-  'force_boot',
-  'force_standalone',
-  'forget_cluster_node',
-  'empty_data_directory',
-  'join_cluster',
-  'grow',
-  'add_member',
-  'add_replica',
-  'sync_queue',
-  'force_shrink',
-  'declare',
-  'delete_queue',
-  'restart_client',
-  'move_publishers',
-  'consume',
-  'consume_rest',
-  'shovel',
-] as const;
 
 /** One thing that the operator does. The next one follows when it has returned. */
 export interface OperatorAct {
@@ -59,20 +22,17 @@ export interface OperatorAct {
   readonly isInBackground?: boolean;
 }
 
-export interface RecoveryMove {
-  readonly name: (typeof MOVE_NAMES)[number];
-  /** An imperative sentence without its full stop. */
-  readonly instruction: string;
+export type RecoveryMove = MoveStatement & MoveProcedure;
+
+/** How a move is carried out. */
+export interface MoveProcedure {
   readonly acts: readonly OperatorAct[];
   readonly doneWhen: DoneWhen;
   /** The steps that always come before it, for what a real cluster holds beyond its scenario. */
   readonly precautions?: readonly RecoveryMove[];
-  /** What to know before typing its commands, as sentences. */
-  readonly notes?: readonly string[];
   readonly isIrreversible?: true;
   /** True if it only does what a client could, so that no node, link or replica changes its state. */
   readonly sparesNodes?: true;
-  readonly restartedClients?: readonly string[];
 }
 
 /** Moves that only make sense together. */
@@ -82,8 +42,6 @@ export interface RecoveryOffer {
   readonly endangers?: readonly string[];
   /** True if the offer only ends a fault, and does not itself stop any of the nodes in `endangers`. */
   readonly onlyEndsFault?: true;
-  /** Set if operators tend to try this first. It is the subject of a sentence: `Restarting mq1 at once`. */
-  readonly temptation?: string;
 }
 
 type CommandWords = readonly [tool: string, ...FieldValue[]];
@@ -96,10 +54,10 @@ export function listPlanSteps(moves: readonly RecoveryMove[]): readonly Recovery
   return moves.flatMap((move) => [...(move.precautions ?? []), move]);
 }
 
-/** Returns a key that ignores wording. The key of a plan begins with the key of its first moves. */
+/** Returns a key for what the moves do. The key of a plan begins with the key of its first moves. */
 export function identifyMoves(moves: readonly RecoveryMove[]): string {
   return listPlanSteps(moves)
-    .map(({ name, acts }) => JSON.stringify([name, acts.map((act) => [act.toChanges(0, 0), act.commands])]))
+    .map(({ kind, acts }) => JSON.stringify([kind, acts.map((act) => [act.toChanges(0, 0), act.commands])]))
     .join('');
 }
 

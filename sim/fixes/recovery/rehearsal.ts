@@ -164,7 +164,7 @@ export class Rehearsals {
     const { moves, inventory, timesUs } = plan;
     const before = trials.baseline.run.result;
     const { scorecard, work, steps = [] } = result;
-    const restarted = moves.flatMap(({ restartedClients = [] }) => restartedClients);
+    const restarted = moves.flatMap((move) => (move.kind === 'restart_client' ? move.subjects.clients : []));
     // A stopped client keeps its last state, so it is not counted once the plan restarts it. Its probe is judged.
     const waitingClients = clients.all.flatMap((workload) =>
       getWorkloadClients(workload)

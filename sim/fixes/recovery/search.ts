@@ -7,10 +7,12 @@ import { isOriginator } from '../../scenario/workload-roles.ts';
 import type { Steps } from '../trials/trials.ts';
 import { listPrerequisites, listRecoveryOffers } from './catalog.ts';
 import { needsRecovery } from './end-state.ts';
+import { isTempting, type MoveStatement, type TemptingKind, toMoveStatement } from './move-kinds.ts';
 import { identifyMoves, type RecoveryMove, type RecoveryOffer } from './move.ts';
 import { reverseCommands } from './moves/faults.ts';
 import { restoreReplicas } from './moves/replicas.ts';
 import { listRescues, type RecoveryGuess } from './moves/rescues.ts';
+import type { MistakeCost } from './plan.ts';
 import type { PlanRun, Rehearsals } from './rehearsal.ts';
 
 export const TIMINGS = 4;
@@ -27,12 +29,12 @@ export interface FoundRecovery {
 }
 
 export interface TemptingMistake {
-  readonly temptation: string;
+  readonly move: MoveStatement<TemptingKind>;
   readonly run: PlanRun;
-  readonly cost: 'messages' | 'definitions' | 'partition';
+  readonly cost: MistakeCost;
 }
 
-const MISTAKES = new Map<TemptingMistake['cost'], (run: PlanRun, plan: PlanRun, before: PlanRun) => boolean>([
+const MISTAKES = new Map<MistakeCost, (run: PlanRun, plan: PlanRun, before: PlanRun) => boolean>([
   ['messages', (run, plan) => run.lost > plan.lost && run.losingQueues.length > 0],
   ['definitions', (run, plan) => run.discarded.length > plan.discarded.length],
   ['partition', (run, _, before) => [before, run].every(({ problems }) => problems.includes('partitioned'))],
@@ -66,15 +68,16 @@ export class RecoverySearch {
   *findMistake({ path }: FoundRecovery, plan: PlanRun): Steps<TemptingMistake | null> {
     for (const [cost, applies] of MISTAKES)
       for (const state of path)
-        for (const { moves, temptation } of listRecoveryOffers(state)) {
+        for (const { moves } of listRecoveryOffers(state)) {
+          const move = toMoveStatement(moves[0]!);
           const tempting = [...state.moves, ...moves];
-          if (temptation === undefined || identifyMoves(plan.moves).startsWith(identifyMoves(tempting)))
+          if (!isTempting(move) || identifyMoves(plan.moves).startsWith(identifyMoves(tempting)))
             continue;
           const isProof = (run: PlanRun | null): run is PlanRun =>
             run !== null && run.progress !== 'abandoned' && !run.hasFailedStep && applies(run, plan, state);
           const paced = yield* this.rehearsals.run(tempting, 0);
           const run = isProof(paced) ? yield* this.rehearsals.replay(paced) : null;
-          if (isProof(run) && !run.result.unsettled) return { temptation, run, cost };
+          if (isProof(run) && !run.result.unsettled) return { move, run, cost };
         }
     return null;
   }
@@ -109,7 +112,7 @@ export class RecoverySearch {
     for (let nth = path.length - 1; nth > 0; nth -= 1) {
       const stage = path[nth]!.moves.slice(path[nth - 1]!.moves.length);
       // A wait is never dropped: time passes in every rehearsal, so the next move would seem to do its work.
-      if (stage.some(({ name }) => name === 'wait')) continue;
+      if (stage.some(({ kind }) => kind === 'wait')) continue;
       const moves = this.best!.worst.moves.filter((move) => !stage.includes(move));
       const run = yield* this.rehearsals.run(moves, worst.timing);
       if (run !== null && hasRecovered(run)) yield* this.confirm(run, path.slice(0, nth));

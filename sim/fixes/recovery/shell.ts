@@ -1,8 +1,9 @@
 /** Formats command lines for a real cluster, with placeholders for what only its operator knows. */
 import { lacks } from '../../catalog/versions/old-releases/additions.ts';
 import { CLI_SYNTAX } from '../../catalog/versions/old-releases/cli-syntax.ts';
-import { toFirstRelease } from '../../catalog/versions/old-releases/releases.ts';
+import { isOldRelease, toFirstRelease } from '../../catalog/versions/old-releases/releases.ts';
 import type { FieldValue } from '../../scenario/model.ts';
+import { findRelease } from '../../scenario/series.ts';
 import { toFullNodeName, toWord } from '../../scenario/settings/shell-commands.ts';
 import { quoteShellWord } from '../../scenario/text/shell-words.ts';
 import type { EndState } from './end-state.ts';
@@ -40,24 +41,14 @@ export function nameNode(state: EndState, node: string): string {
   return toFullNodeName(nameHost(state, node));
 }
 
-/** Returns the note for a move whose commands use `nameHost` or `nameNode`. */
-export function explainNames({ scenario }: EndState): readonly string[] {
-  return scenario.statefulSet === undefined
-    ? []
-    : ['Set POD_DOMAIN first: "rabbitmqctl cluster_status" names each node rabbit@POD.POD_DOMAIN.'];
+/** The scenario's release, if it is older than any model. Its tools can lack some of today's syntax. */
+export function findOldRelease({ scenario }: EndState): string | undefined {
+  const release = findRelease(scenario);
+  return isOldRelease(release) ? release : undefined;
 }
 
-export function hasSyntax({ result: { release = '' } }: EndState, syntax: keyof typeof CLI_SYNTAX): boolean {
-  return !lacks(toFirstRelease(release), CLI_SYNTAX[syntax]);
-}
-
-/** Returns the note for a move that exports or imports definitions. */
-export function explainDefinitionsTool(state: EndState): readonly string[] {
-  return hasSyntax(state, 'definitions')
-    ? []
-    : [
-        'rabbitmqadmin needs the management plugin, which serves the script at /cli, and the login of an administrator: add -u USER -p PASSWORD.',
-      ];
+export function hasSyntax(state: EndState, syntax: keyof typeof CLI_SYNTAX): boolean {
+  return !lacks(toFirstRelease(findOldRelease(state) ?? ''), CLI_SYNTAX[syntax]);
 }
 
 /** The arguments of `list_queues` for the queues of one node. Without `--local`, the column `pid` names the node. */

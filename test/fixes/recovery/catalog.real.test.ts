@@ -3,12 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { EndState } from '../../../sim/fixes/recovery/end-state.ts';
-import {
-  listPlanSteps,
-  MOVE_NAMES,
-  type RecoveryMove,
-  type RecoveryOffer,
-} from '../../../sim/fixes/recovery/move.ts';
+import type { MoveKind } from '../../../sim/fixes/recovery/move-kinds.ts';
+import { listPlanSteps, type RecoveryMove, type RecoveryOffer } from '../../../sim/fixes/recovery/move.ts';
 import * as faults from '../../../sim/fixes/recovery/moves/faults.ts';
 import { forceBoot, forceStandalone, rejoinNode } from '../../../sim/fixes/recovery/moves/membership.ts';
 import {
@@ -24,20 +20,23 @@ import {
   synchronise,
 } from '../../../sim/fixes/recovery/moves/replicas.ts';
 import { listRescues } from '../../../sim/fixes/recovery/moves/rescues.ts';
-import { toRecoveryStep } from '../../../sim/fixes/recovery/recover.ts';
+import { readSite, toPlannedMove } from '../../../sim/fixes/recovery/recover.ts';
+import { describeRecoveryStep } from '../../../sim/output/recovery/describe-step.ts';
+import { MOVE_WORDS } from '../../../sim/output/recovery/moves.ts';
 import { noteMissing } from '../../real-pair.ts';
 import { NODES, prepareOperator, shareShells, showsDone, VHOST } from './real-operator.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
 import { loadText } from '../../simulation.ts';
 
+const MOVE_KINDS = Object.keys(MOVE_WORDS) as MoveKind[];
 /** By release, the moves that do not apply to it. */
-const RELEASES: Readonly<Record<string, readonly RecoveryMove['name'][]>> = {
+const RELEASES: Readonly<Record<string, readonly MoveKind[]>> = {
   '3.8.19': ['force_standalone', 'force_shrink', 'add_replica'],
   '3.13.7': ['force_standalone'],
   '4.2.5': ['force_boot', 'sync_queue'],
 };
 /** These need Kubernetes, so only simulated runs take them. */
-const OF_KUBERNETES: readonly RecoveryMove['name'][] = ['recreate_stateful_set', 'uncordon'];
+const OF_KUBERNETES: readonly MoveKind[] = ['recreate_stateful_set', 'uncordon'];
 /** What a move only prints in some states, and a move that applies to the same releases. */
 const VARIANTS = [
   ['force_reset', 'force_boot'],
@@ -56,7 +55,7 @@ const evaluate = (expression: string): string => `rabbitmqctl eval '${expression
 const takeFirst = (offers: readonly RecoveryOffer[]) => offers[0]!.moves;
 
 /** Simulates each breakage, and returns the moves that the catalog offers for it. */
-function listDrills(release: string, applies: (name: RecoveryMove['name']) => boolean) {
+function listDrills(release: string, applies: (name: MoveKind) => boolean) {
   const queues = [
     ...CLASSIC.map((name) => ({ name })),
     { name: 'jobs', type: 'quorum' },
@@ -170,7 +169,7 @@ function listDrills(release: string, applies: (name: RecoveryMove['name']) => bo
     ],
     start: offer(startHosts, { rabbitmqctl: 'stop_app', on: 'c' }),
     kill: offer(killHungNodes, { freeze: 'c' }),
-    rescue: [...byShovel!, ...byConsumer!.filter(({ name }) => name === 'consume')],
+    rescue: [...byShovel!, ...byConsumer!.filter(({ kind }) => kind === 'consume')],
     rejoinEmptied: rejoin(emptied),
     rejoinDead: rejoin(open([{ kill: 'c' }], {}, [{ name: 'single', type: 'quorum', members: ['a'] }])),
     force: applies('force_boot')
@@ -187,7 +186,7 @@ for (const [release, exempt] of Object.entries(RELEASES))
     `every move on ${release}${noteMissing(release)}`,
     { timeout: TIMEOUT_MS },
     async () => {
-      const applies = (name: RecoveryMove['name']): boolean => !exempt.includes(name);
+      const applies = (name: MoveKind): boolean => !exempt.includes(name);
       const drills = listDrills(release, applies);
       const { type, watch, useChannel, ...hosts } = await prepareOperator(release);
       const typed = new Set<string>();
@@ -195,8 +194,8 @@ for (const [release, exempt] of Object.entries(RELEASES))
       const follow = async (moves: readonly RecoveryMove[]): Promise<void> => {
         for (const move of listPlanSteps(moves)) {
           // It changes nothing, and its lines are always the same.
-          if (move.name === 'export_definitions' && typed.has(move.name)) continue;
-          const step = toRecoveryStep(move, drills.state);
+          if (move.kind === 'export_definitions' && typed.has(move.kind)) continue;
+          const step = describeRecoveryStep(toPlannedMove(move, drills.state), readSite(drills.state));
           let output = '';
           for (const { node, text } of shareShells(step.commands)) output += await type(node, text);
           // The same check on further nodes would show nothing new.
@@ -204,8 +203,8 @@ for (const [release, exempt] of Object.entries(RELEASES))
           // Each look starts an Erlang VM, which slows down the boot that it waits for.
           if (move.doneWhen.kind === 'running') await hosts.awaitBoot(checks[0]!.node);
           if (checks.length > 0) await watch(checks, (shown) => showsDone(move.doneWhen, shown));
-          if (move.name === 'export_definitions') expect.soft(output).toMatch(/^old mail\tclassic\t1$/m);
-          typed.add(move.name);
+          if (move.kind === 'export_definitions') expect.soft(output).toMatch(/^old mail\tclassic\t1$/m);
+          typed.add(move.kind);
           lines.push(...step.commands.map(({ text }) => text));
         }
       };
@@ -289,6 +288,6 @@ for (const [release, exempt] of Object.entries(RELEASES))
       for (const [variant, move] of VARIANTS) if (applies(move)) expect.soft(lines.join()).toContain(variant);
       expect
         .soft(typed)
-        .toEqual(new Set(MOVE_NAMES.filter((name) => applies(name) && !OF_KUBERNETES.includes(name))));
+        .toEqual(new Set(MOVE_KINDS.filter((name) => applies(name) && !OF_KUBERNETES.includes(name))));
     },
   );

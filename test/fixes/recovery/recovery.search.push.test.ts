@@ -13,11 +13,13 @@ import { shortenTexts } from '../../../reports/data/short-names.ts';
 import { recoverRun } from '../../../sim/fixes/cure-run.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../bench/recovery/oracle.ts';
-import { addRecovery, listSacrifices, planRecovery } from '../../../sim/fixes/recovery/recover.ts';
+import { listSacrifices, planRecovery } from '../../../sim/fixes/recovery/recover.ts';
 import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { describeRun } from '../../../sim/output/describe-run.ts';
+import { addRecovery } from '../../../sim/output/recovery/add-recovery.ts';
+import { describeRecoveryPlan } from '../../../sim/output/recovery/describe-plan.ts';
 
 const read = (text: string, version = '3.13') =>
   loadText('a.yaml', `name: a\nrabbitmq: "${version}"\nnet_ticktime: 8s\n${text}`)[0]!;
@@ -339,7 +341,7 @@ test.each([false, true])(
     const scenario = plantDefinitions(written, simulate(written).result, isDown);
     const run = simulate(scenario);
     const trials = new Trials(scenario, run, createReader(scenario));
-    const plan = performTrials(planRecovery(trials, () => '', 'nothing')).repair!.first_step;
+    const plan = describeRecoveryPlan(performTrials(planRecovery(trials, () => '', 'nothing')).plan!);
     expect(auditPlan(scenario, run.result, plan)).toMatchObject({ unsaid: [], kept: [] });
     expect(new Set(plan.discards!.map(({ kind }) => kind)).size).toBe(8);
     expect(auditPlan(scenario, run.result, { ...plan, discards: [], lost: 0 }).unsaid).toHaveLength(9);
@@ -419,7 +421,7 @@ test('a step lasts until it is done', () => {
   expect(slow).toBeGreaterThan(150);
 });
 
-test('a step that is never done ends the rehearsal, and wording does not identify a plan', () => {
+test('a step that is never done ends the rehearsal, and a plan is identified by its acts', () => {
   const rehearsals = openRehearsals(read('nodes: [n1, n2]\nchaos: [{ at: 3s, kill: n1 }]'));
   const start = startHosts(rehearsals.start)[0]!.moves[0]!;
   const idle = { ...start, acts: [{ toChanges: () => [], commands: [] }] };
@@ -428,7 +430,8 @@ test('a step that is never done ends the rehearsal, and wording does not identif
     result: { nodes: { n1: { state: 'down' } } },
   });
   expect(identifyMoves([idle])).not.toBe(identifyMoves([start]));
-  expect(identifyMoves([{ ...start, instruction: 'Boot it' }])).toBe(identifyMoves([start]));
+  const renamed: RecoveryMove = { ...start, kind: 'start', subjects: { what: 'zone', zone: 'a' } };
+  expect(identifyMoves([renamed])).toBe(identifyMoves([start]));
 });
 
 test('the cost of a mistake has no message of a probe', () => {

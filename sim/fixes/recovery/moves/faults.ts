@@ -1,5 +1,4 @@
 /** Offers the recovery moves that end a fault which a step of the scenario has left in force. */
-import { list, quoteFew } from '../../../text/phrases.ts';
 import type { ChaosAction } from '../../../scenario/chaos/actions.ts';
 import { isLink, toProcessKeys } from '../../../scenario/chaos/verb.ts';
 import { formatTime } from '../../../scenario/units.ts';
@@ -9,8 +8,10 @@ import type { NodeSpec } from '../../../scenario/model.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import type { DoneWhen } from '../../../scenario/rehearsal.ts';
 import { type EndState, listBrokenParts, listNodes, listOtherSides } from '../end-state.ts';
+import type { MoveStatement } from '../move-kinds.ts';
 import {
   addStep,
+  type MoveProcedure,
   offerMove,
   printOnly,
   type RecoveryMove,
@@ -45,8 +46,8 @@ export function mayRejoinAlone(state: EndState): boolean {
 export function wait(state: EndState): readonly RecoveryOffer[] {
   if (state.result.unsettled?.ended_by !== 'settle' && !mayRejoinAlone(state)) return [];
   return offerMove({
-    name: 'wait',
-    instruction: 'Wait: "settle" ended the run while it was still recovering',
+    kind: 'wait',
+    subjects: { until: 'recovered' },
     acts: [printOnly()],
     doneWhen: expectSteadyCluster(state),
   });
@@ -56,17 +57,13 @@ export function healLinks(state: EndState): readonly RecoveryOffer[] {
   if (!listBrokenParts(state.scenario).some(isLink)) return [];
   return offerMove(
     {
-      name: 'heal',
-      instruction: 'Restore the network',
+      kind: 'heal',
+      subjects: null,
       acts: [addStep({ heal: 'all' })],
       precautions: exportAllSides(state),
       doneWhen: expectSteadyCluster(state),
     },
-    {
-      endangers: listNodes(state, 'running'),
-      onlyEndsFault: true,
-      temptation: 'Restoring the network straight away',
-    },
+    { endangers: listNodes(state, 'running'), onlyEndsFault: true },
   );
 }
 
@@ -77,8 +74,8 @@ export function resumeHosts(state: EndState): readonly RecoveryOffer[] {
   if (frozen.length === 0) return [];
   return offerMove(
     {
-      name: 'resume',
-      instruction: `Resume the frozen process or virtual machine of ${list(frozen)}`,
+      kind: 'resume',
+      subjects: { hosts: frozen },
       acts: [addStep({ unfreeze: frozen })],
       precautions: exportAllSides(state),
       doneWhen: expectSteadyCluster(state),
@@ -87,24 +84,24 @@ export function resumeHosts(state: EndState): readonly RecoveryOffer[] {
   );
 }
 
-function describeEnding(action: ChaosAction): Omit<RecoveryMove, 'acts'> | null {
+function findEnding(action: ChaosAction): (MoveStatement & Pick<MoveProcedure, 'doneWhen'>) | null {
   if (action.verb === 'dependency_down')
     return {
-      name: 'restore_dependency',
-      instruction: `Restore the dependency of ${quoteFew(action.workloads, 'clients')}`,
-      doneWhen: { kind: 'external', text: 'it responds again' },
+      kind: 'restore_dependency',
+      subjects: { clients: action.workloads },
+      doneWhen: { kind: 'external', awaits: 'response' },
     };
   if (action.verb === 'freeze_client')
     return {
-      name: 'resume_client',
-      instruction: `Resume the frozen process of ${quoteFew(action.workloads, 'clients')}`,
-      doneWhen: { kind: 'external', text: 'it responds again' },
+      kind: 'resume_client',
+      subjects: { clients: action.workloads },
+      doneWhen: { kind: 'external', awaits: 'response' },
     };
   if (action.verb !== 'fill_disk' && action.verb !== 'fill_memory') return null;
   const resource = action.verb === 'fill_disk' ? 'disk' : 'memory';
   return {
-    name: 'free',
-    instruction: `Free up ${resource === 'disk' ? 'disk space' : resource} on ${list(action.nodes)}`,
+    kind: 'free',
+    subjects: { resource, nodes: action.nodes },
     doneWhen: { kind: 'no_alarm', nodes: action.nodes, resource },
   };
 }
@@ -112,7 +109,7 @@ function describeEnding(action: ChaosAction): Omit<RecoveryMove, 'acts'> | null 
 /** Ends outages of dependencies, client freezes and shortages by giving their steps a `for`. No step ends them. */
 export function endShortages({ scenario, result }: EndState): readonly RecoveryOffer[] {
   const moves = scenario.chaos.flatMap(({ action, forUs, index, line, when }) => {
-    const ending = forUs === null ? describeEnding(action) : null;
+    const ending = forUs === null ? findEnding(action) : null;
     const step = result.steps?.find((each) => each.line === line);
     if (ending === null || step === undefined) return [];
     const beganUs = when.kind === 'at' ? when.atUs : Math.round(step.time * SECOND_US);
@@ -125,9 +122,8 @@ export function endShortages({ scenario, result }: EndState): readonly RecoveryO
 }
 
 interface Reversal {
-  /** The name of the move that undoes the operator's command. */
-  readonly name: RecoveryMove['name'];
-  readonly aim: string;
+  /** The move that undoes the operator's command. It is named after the command that it types. */
+  readonly kind: 'set_vm_memory_high_watermark' | 'set_disk_free_limit' | 'revive' | 'resume_listeners';
   readonly listArguments?: (config: NodeSpec['config']) => readonly string[];
   readonly resource?: 'memory' | 'disk';
 }
@@ -146,36 +142,34 @@ function formatLimit(
 
 const REVERSALS: Readonly<Record<string, Reversal>> = {
   set_vm_memory_high_watermark: {
-    name: 'set_vm_memory_high_watermark',
-    aim: 'Restore the configured vm_memory_high_watermark',
+    kind: 'set_vm_memory_high_watermark',
     listArguments: (config) => formatLimit(config.vmMemoryHighWatermark, { absolute: ['absolute'] }),
     resource: 'memory',
   },
   set_disk_free_limit: {
-    name: 'set_disk_free_limit',
-    aim: 'Restore the configured disk_free_limit',
+    kind: 'set_disk_free_limit',
     listArguments: (config) => formatLimit(config.diskFreeLimit, { relative: ['mem_relative'] }),
     resource: 'disk',
   },
-  drain: { name: 'revive', aim: 'End maintenance mode' },
-  suspend_listeners: { name: 'resume_listeners', aim: 'Resume the listeners' },
+  drain: { kind: 'revive' },
+  suspend_listeners: { kind: 'resume_listeners' },
 };
 
 export function reverseCommands(state: EndState): readonly RecoveryOffer[] {
   const typed = state.scenario.chaos.flatMap(({ action }) => ('words' in action ? action : []));
   const running = state.scenario.nodes.filter(({ name }) => listNodes(state, 'running').includes(name));
   const moves = Object.entries(REVERSALS).flatMap(
-    ([command, { name, aim, listArguments, resource }]): RecoveryMove[] => {
+    ([command, { kind, listArguments, resource }]): RecoveryMove[] => {
       const acts = running.flatMap(({ name: node, config }) => {
-        const last = typed.findLast((each) => each.on === node && [command, name].includes(each.words[0]!));
-        const words = [name, ...(listArguments?.(config) ?? [])];
+        const last = typed.findLast((each) => each.on === node && [command, kind].includes(each.words[0]!));
+        const words = [kind, ...(listArguments?.(config) ?? [])];
         return last === undefined || last.words.join() === words.join()
           ? []
           : buildCommandAct(node, [last.verb, ...words]);
       });
       const nodes = acts.map(({ commands }) => commands[0]!.node);
       const doneWhen: DoneWhen = resource === undefined ? SUCCEEDED : { kind: 'no_alarm', nodes, resource };
-      return acts.length === 0 ? [] : [{ name, instruction: `${aim} on ${list(nodes)}`, acts, doneWhen }];
+      return acts.length === 0 ? [] : [{ kind, subjects: { nodes }, acts, doneWhen }];
     },
   );
   // Each reversal is also offered alone, because a limit that the operator set may not be behind the outage.

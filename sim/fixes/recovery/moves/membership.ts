@@ -1,6 +1,5 @@
 /** Offers the recovery moves that overrule a node's peers, or erase a node. None can be undone. */
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { chooseVerb, list } from '../../../text/phrases.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import {
   type EndState,
@@ -19,9 +18,9 @@ import {
   type RecoveryOffer,
   buildCommandAct,
 } from '../move.ts';
-import { explainNames, formatPrintedLine, nameNode } from '../shell.ts';
+import { formatPrintedLine, nameNode } from '../shell.ts';
 import { killVm, startApp, startHost, stopApp } from './nodes.ts';
-import { copyDataDirectories, DATA_AND_BACKUP, DATA_DIR_NOTE, exportDefinitions } from './precautions.ts';
+import { copyDataDirectories, DATA_AND_BACKUP, exportDefinitions } from './precautions.ts';
 
 /** True if all of `kept` were erased later than `node`, which may then have the only copy of real data. */
 function hasOlderData(
@@ -43,16 +42,14 @@ export function forceBoot(state: EndState): readonly RecoveryOffer[] {
     const overruled = listNodes(state, 'down', 'stopped').filter(
       (peer) => peers.includes(peer) && !hasOlderData(state, node, [peer]),
     );
-    return offerMove(
-      {
-        name: 'force_boot',
-        instruction: `Force ${node} to boot, which discards what its peers did after it stopped`,
+    return offerMove({
+        kind: 'force_boot',
+        subjects: { node },
         precautions: copyDataDirectories(state, overruled),
         acts: [buildCommandAct(node, ['rabbitmqctl', 'force_boot']), startHost(state, node)],
         doneWhen: { kind: 'running', nodes: [node] },
         isIrreversible: true,
       },
-      { temptation: `Starting ${node} with force_boot` },
     );
   });
 }
@@ -67,15 +64,15 @@ export function forceStandalone(state: EndState): readonly RecoveryOffer[] {
   const { members } = state.result;
   if (members[node]?.length === 1 || erased.some((peer) => members[peer]?.includes(node))) return [];
   const start: RecoveryMove = {
-    name: 'start',
-    instruction: `Start ${node}, and wait until its metadata store runs`,
+    kind: 'start',
+    subjects: { what: 'metadata_store', node },
     precautions: copyDataDirectories(state, [node]),
     acts: [...(listNodes(state, 'stopped').includes(node) ? [killVm(node)] : []), startHost(state, node)],
     doneWhen: { kind: 'store_started', node },
   };
   const force: RecoveryMove = {
-    name: 'force_standalone',
-    instruction: `Force ${node} to run without its former peers`,
+    kind: 'force_standalone',
+    subjects: { node },
     precautions: exportDefinitions(state, [node]),
     acts: [buildCommandAct(node, ['rabbitmqctl', 'force_standalone_khepri_boot'])],
     doneWhen: { kind: 'running', nodes: [node] },
@@ -94,16 +91,12 @@ function eraseAndJoin(
   stale: readonly string[],
 ): readonly RecoveryMove[] {
   const forget: RecoveryMove = {
-    name: 'forget_cluster_node',
-    instruction: `Remove ${list(stale)} from the cluster, with ${chooseVerb(stale, 'its', 'their')} queues and replicas`,
+    kind: 'forget_cluster_node',
+    subjects: { nodes: stale },
     acts: stale.map((node) =>
       buildCommandAct(peer, ['rabbitmqctl', 'forget_cluster_node', nameNode(state, node)]),
     ),
     doneWhen: { kind: 'forgotten', node: peer, peers: stale },
-    notes: [
-      'If a queue has lost quorum, the command can report "failed to shrink". The node is still removed.',
-      ...explainNames(state),
-    ],
     isIrreversible: true,
   };
   const [first, ...rest] = [...(stale.length > 0 ? [forget] : []), ...joinEmpty(state, nodes, peer)];
@@ -136,8 +129,8 @@ function joinEmpty(state: EndState, nodes: readonly string[], peer: string): rea
       { node, text: formatPrintedLine('rabbitmqctl', '-n', nameNode(state, peer), 'list_vhosts') },
     );
   const empty = (node: string): RecoveryMove => ({
-    name: 'empty_data_directory',
-    instruction: `Move the data directory of ${node} aside, and start it empty`,
+    kind: 'empty_data_directory',
+    subjects: { node },
     acts: chainActs(
       node,
       checkPeer(node),
@@ -145,11 +138,10 @@ function joinEmpty(state: EndState, nodes: readonly string[], peer: string): rea
       startHost(state, node),
     ),
     doneWhen: { kind: 'running', nodes: [node] },
-    notes: [DATA_DIR_NOTE],
   });
   const join: RecoveryMove = {
-    name: 'join_cluster',
-    instruction: `Join ${nodes.join(', then ')} to ${peer}, which erases the data of ${list(nodes)}`,
+    kind: 'join_cluster',
+    subjects: { nodes, peer },
     acts: nodes.flatMap((node) =>
       chainActs(
         node,
@@ -161,7 +153,6 @@ function joinEmpty(state: EndState, nodes: readonly string[], peer: string): rea
       ),
     ),
     doneWhen: { kind: 'joined', node: nodes[0]!, peers: [peer, ...nodes.slice(1)] },
-    notes: explainNames(state),
     isIrreversible: true,
   };
   return [...down.map(empty), join];

@@ -1,6 +1,5 @@
 /** Offers the recovery moves that start and restart nodes. */
 import { listTaskMachines } from '../../../kubernetes/kubectl-task.ts';
-import { list } from '../../../text/phrases.ts';
 import { toApplicationKey, toHostKeys } from '../../../scenario/chaos/verb.ts';
 import { chooseMetadataStore } from '../../../scenario/predictions/metadata-store.ts';
 import type { DoneWhen } from '../../../scenario/rehearsal.ts';
@@ -28,8 +27,6 @@ import { copyDataDirectories, exportDefinitions } from './precautions.ts';
 
 // A scenario has no namespace, and the current one may have another pod of the same name.
 const IN_NAMESPACE = '-n "${NAMESPACE:?}"';
-const KUBECTL_NOTE = 'Type kubectl outside the pod, and set NAMESPACE first.';
-const WITHOUT_WAITING = ', without waiting for a boot to finish';
 
 export const stopApp = (node: string): OperatorAct => buildCommandAct(node, ['rabbitmqctl', 'stop_app']);
 export const startApp = (node: string): OperatorAct => buildCommandAct(node, ['rabbitmqctl', 'start_app']);
@@ -76,12 +73,12 @@ function startInOrder(state: EndState, hosts: readonly string[]): RecoveryMove {
   );
   const nodes = hosts.filter((host) => host in state.result.nodes);
   return {
-    name: 'start',
-    instruction: `Start ${hosts.join(', then ')}${hosts.length > 1 ? WITHOUT_WAITING : ''}`,
+    kind: 'start',
+    subjects: { what: 'hosts', hosts },
     precautions: copyDivergedData(state, nodes),
     acts: acts.map((act) => ({ ...act, isInBackground: true })),
     doneWhen:
-      nodes.length > 0 ? { kind: 'running', nodes } : { kind: 'external', text: 'it accepts connections' },
+      nodes.length > 0 ? { kind: 'running', nodes } : { kind: 'external', awaits: 'listener' },
   };
 }
 
@@ -100,8 +97,8 @@ export function powerZones(state: EndState): readonly RecoveryOffer[] {
     const zone = action.verb === 'power_off' ? action.zone : undefined;
     if (zone === undefined || !toHostKeys(zone.hosts).every((host) => broken.includes(host))) return [];
     return offerMove({
-      name: 'start',
-      instruction: `Start the hosts of zone ${zone.name}`,
+      kind: 'start',
+      subjects: { what: 'zone', zone: zone.name },
       acts: [addStep({ start: { zone: zone.name } })],
       doneWhen: expectSteadyCluster(state),
     });
@@ -117,21 +114,18 @@ function expectRejoin(state: EndState, node: string): DoneWhen {
 }
 
 function restartTogether(state: EndState, nodes: readonly string[]): RecoveryOffer {
-  const isOne = nodes.length === 1;
   // With Khepri, the starts do not wait for each other, because a boot waits for a majority.
   const isInBackground = chooseMetadataStore(state.scenario) === 'khepri';
   const move: RecoveryMove = {
-    name: 'restart',
-    instruction: isOne
-      ? `Restart RabbitMQ on ${list(nodes)}`
-      : `Stop RabbitMQ on ${list(nodes)}, and only then start it on each, in reverse order${isInBackground ? WITHOUT_WAITING : ''}`,
+    kind: 'restart',
+    subjects: { nodes, isInBackground },
     precautions: exportDefinitions(state, nodes),
-    acts: isOne
+    acts: nodes.length === 1
       ? nodes.flatMap(restartApp)
       : [...nodes.map(stopApp), ...nodes.toReversed().map((node) => ({ ...startApp(node), isInBackground }))],
     doneWhen: expectRejoin(state, nodes[0]!),
   };
-  return { moves: [move], endangers: nodes, temptation: `Restarting ${list(nodes)} straight away` };
+  return { moves: [move], endangers: nodes };
 }
 
 export function restartSide(state: EndState): readonly RecoveryOffer[] {
@@ -151,13 +145,13 @@ export function restartSideInTurn(state: EndState): readonly RecoveryOffer[] {
     .flatMap((nodes) =>
       offerMove(
         {
-          name: 'restart_in_turn',
-          instruction: `Restart RabbitMQ on ${list(nodes)}, one at a time`,
+          kind: 'restart_in_turn',
+          subjects: { nodes },
           precautions: exportDefinitions(state, nodes),
           acts: nodes.flatMap(restartApp),
           doneWhen: expectRejoin(state, nodes[0]!),
         },
-        { endangers: nodes, temptation: `Restarting ${list(nodes)} one at a time` },
+        { endangers: nodes },
       ),
     );
 }
@@ -196,13 +190,10 @@ export function killHungNodes(state: EndState): readonly RecoveryOffer[] {
         )
       : killVm(node);
   return offerMove({
-    name: 'kill_and_start',
-    instruction: hasPods
-      ? `Delete the pod of ${list(hung)}`
-      : `Kill the Erlang VM on ${list(hung)}, and start it again`,
+    kind: 'kill_and_start',
+    subjects: { nodes: hung },
     acts: [...hung.map(kill), ...(hasPods ? [] : hung.map((node) => startHost(state, node)))],
     doneWhen: { kind: 'running', nodes: hung },
-    notes: hasPods ? [KUBECTL_NOTE] : [],
   });
 }
 
@@ -215,16 +206,11 @@ export function recreateStatefulSet(state: EndState): readonly RecoveryOffer[] {
   const [node] = listNodes(state, 'booting');
   if (set?.podManagementPolicy !== 'OrderedReady' || node === undefined) return [];
   const orphan = { node, text: `kubectl delete statefulset ${set.name} --cascade=orphan ${IN_NAMESPACE}` };
-  const place =
-    set.builtBy?.kind === 'operator'
-      ? "the RabbitmqCluster's StatefulSet override"
-      : 'the manifest or its values';
   return offerMove({
-    name: 'recreate_stateful_set',
-    instruction: `Delete StatefulSet ${set.name} with --cascade=orphan, and create it again with podManagementPolicy: Parallel`,
+    kind: 'recreate_stateful_set',
+    subjects: { name: set.name, isOfOperator: set.builtBy?.kind === 'operator' },
     acts: [addStep({ apply: { podManagementPolicy: 'Parallel' } }, orphan)],
     doneWhen: { kind: 'running', nodes: nodes.map(({ name }) => name) },
-    notes: [KUBECTL_NOTE, `Set the policy in ${place}, and apply that after the command.`],
   });
 }
 
@@ -241,8 +227,8 @@ export function uncordonWorkers(state: EndState): readonly RecoveryOffer[] {
   const nodes = listNodes(state, 'down');
   if (nodes.length === 0) return [];
   return offerMove({
-    name: 'uncordon',
-    instruction: `Uncordon ${list([...cordoned])}, so that ${list(nodes)} can be scheduled`,
+    kind: 'uncordon',
+    subjects: { workers: [...cordoned], nodes },
     acts: [...cordoned].map((machine) =>
       addStep(
         { kubectl: `uncordon ${machine}` },
@@ -250,6 +236,5 @@ export function uncordonWorkers(state: EndState): readonly RecoveryOffer[] {
       ),
     ),
     doneWhen: { kind: 'running', nodes },
-    notes: ['Type kubectl outside the pod, once the maintenance of the worker node is over.'],
   });
 }

@@ -1,13 +1,10 @@
 /** Builds the steps that back up definitions and data, because a real cluster holds more than its scenario. */
-import { list } from '../../../text/phrases.ts';
 import { type EndState, listNodes, hasClassicQueues } from '../end-state.ts';
 import { chainActs, printOnly, type RecoveryMove, SUCCEEDED, buildCommandAct } from '../move.ts';
-import { explainDefinitionsTool, formatQueueListing, hasSyntax } from '../shell.ts';
+import { formatQueueListing, hasSyntax } from '../shell.ts';
 
 /** The arguments of `cp` and `mv`. With the time in its name, a second attempt does not overwrite the first. */
 export const DATA_AND_BACKUP = '"${DATA_DIR:?}" "${DATA_DIR%/}.$(date +%s)"';
-export const DATA_DIR_NOTE =
-  'Set DATA_DIR first, to the data directory of the node: usually /var/lib/rabbitmq/mnesia/NODE_NAME.';
 
 /** Exports the definitions on the endangered nodes that run. The others cannot answer. */
 export function exportDefinitions(state: EndState, endangered: readonly string[]): readonly RecoveryMove[] {
@@ -20,16 +17,10 @@ export function exportDefinitions(state: EndState, endangered: readonly string[]
   const lines = [`(umask 077 && ${tool} ~/definitions-$(date +%s).json)`, formatQueueListing(state)];
   return [
     {
-      name: 'export_definitions',
-      instruction: `Export the definitions on ${list(nodes)}, and check all queues there for messages`,
+      kind: 'export_definitions',
+      subjects: { nodes, hasClassicQueues: hasClassicQueues(state) },
       acts: [printOnly(...nodes.flatMap((node) => lines.map((text) => ({ node, text }))))],
       doneWhen: SUCCEEDED,
-      notes: [
-        ...explainDefinitionsTool(state),
-        hasClassicQueues(state)
-          ? 'The export has no messages. Consume or shovel those of classic queues that the scenario lacks.'
-          : 'The export has no messages.',
-      ],
     },
   ];
 }
@@ -40,11 +31,8 @@ export function copyDataDirectories(state: EndState, nodes: readonly string[]): 
   if (nodes.length === 0) return [];
   return [
     {
-      name: 'copy_data_directory',
-      instruction:
-        running.length === 0
-          ? `Copy the data directory of ${list(nodes)}`
-          : `Stop RabbitMQ on ${list(nodes)}, and copy the data directory there`,
+      kind: 'copy_data_directory',
+      subjects: { nodes, stopsFirst: running.length > 0 },
       acts: nodes.flatMap((node) =>
         chainActs(
           node,
@@ -54,7 +42,6 @@ export function copyDataDirectories(state: EndState, nodes: readonly string[]): 
         ),
       ),
       doneWhen: SUCCEEDED,
-      notes: [DATA_DIR_NOTE, 'Its volume needs room for the copy.'],
     },
   ];
 }

@@ -3,7 +3,6 @@ import { formatBindingName } from '../../../rabbitmq/node/holdings.ts';
 import type { DefinitionKind } from '../../../world/records/inventory.ts';
 import { toQueueKey } from '../../../world/records/queue-key.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
-import { formatNounWithNames, quoteFew } from '../../../text/phrases.ts';
 import { findClusterKey } from '../../../scenario/clusters.ts';
 import type { Binding, Exchange, FieldTable, Queue } from '../../../scenario/model.ts';
 import { formatShellCommand, selectVhost } from '../../../scenario/settings/shell-commands.ts';
@@ -16,7 +15,6 @@ import {
   SUCCEEDED,
   buildQueueCommands,
 } from '../move.ts';
-import { explainDefinitionsTool } from '../shell.ts';
 import { exportDefinitions } from './precautions.ts';
 
 const NOT_FOUND = 404;
@@ -26,11 +24,10 @@ export function restartClients(state: EndState): readonly RecoveryOffer[] {
   const [node] = listNodes(state, 'running');
   if (clients.length === 0 || node === undefined) return [];
   return offerMove({
-    name: 'restart_client',
-    instruction: `Restart ${quoteFew(clients, 'clients')}`,
+    kind: 'restart_client',
+    subjects: { clients },
     acts: [addStep({ restart_client: clients })],
     doneWhen: { kind: 'connected', node, clients, forSeconds: 10 },
-    restartedClients: clients,
     sparesNodes: true,
   });
 }
@@ -108,18 +105,10 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
     `${formatShellCommand('printf', '%s', definitions)} > "$DEFINITIONS"`,
     'rabbitmqctl import_definitions "$DEFINITIONS" && rm "$DEFINITIONS"',
   ].map((text) => ({ node, text }));
-  const names = isAll
-    ? formatNounWithNames('exchange', [
-        ...new Set([...exchanges.map(({ name }) => name), ...bindings.map(({ source }) => source)]),
-      ])
-    : formatNounWithNames('queue', queues.map(toKey));
   return {
-    name: 'declare',
-    // The instruction covers exchanges too, because a lost route does not show whether its exchange is gone.
-    instruction:
-      isAll && bindings.length > 0
-        ? `Restore the bindings of ${names}, and any missing exchange`
-        : `Declare ${names} again${bindings.length > 0 ? ', and restore the bindings' : ''}`,
+    kind: 'declare',
+    subjects: {
+ queues: queues.map(toKey), exchanges: [...new Set([...exchanges.map(({ name }) => name), ...bindings.map(({ source }) => source)])], hasBindings: bindings.length > 0 },
     acts: [declarations, binds]
       .filter(({ length }) => length > 0)
       .map((acts, nth) => ({
@@ -138,7 +127,6 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
         ),
       ],
     },
-    notes: explainDefinitionsTool(state),
     sparesNodes: true,
   };
 }
@@ -168,10 +156,9 @@ export function replaceQueues(state: EndState): readonly RecoveryOffer[] {
       (queue) => (queue.cluster ?? '') === cluster && down.includes(toKey(queue)),
     );
     if (queues.length === 0) return [];
-    const names = formatNounWithNames('queue', queues.map(toKey));
     const remove: RecoveryMove = {
-      name: 'delete_queue',
-      instruction: `Delete ${names}, with any messages`,
+      kind: 'delete_queue',
+      subjects: { queues: queues.map(toKey) },
       precautions: exportDefinitions(state, [node]),
       acts: buildQueueCommands(node, queues, ({ vhost, name }) => [
         'rabbitmqctl',
@@ -182,6 +169,6 @@ export function replaceQueues(state: EndState): readonly RecoveryOffer[] {
       doneWhen: SUCCEEDED,
       isIrreversible: true,
     };
-    return { moves: [remove, declare(state, node, queues)], temptation: `Deleting ${names}` };
+    return { moves: [remove, declare(state, node, queues)] };
   });
 }

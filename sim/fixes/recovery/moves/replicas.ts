@@ -8,9 +8,9 @@ import {
   type EndState,
   type InventoryQueue,
   type KeyedQueue,
+  listKeys,
   listLastingWaitCauses,
   listNodes,
-  nameQueues,
 } from '../end-state.ts';
 import {
   printOnly,
@@ -20,12 +20,12 @@ import {
   buildCommandAct,
   buildQueueCommands,
 } from '../move.ts';
-import { explainNames, nameNode } from '../shell.ts';
+import { nameNode } from '../shell.ts';
 import { expectSteadyCluster } from './faults.ts';
 
 const TOOLS = {
-  quorum: { tool: 'rabbitmq-queues', add: 'add_member', remove: 'delete_member', noun: 'queue' },
-  stream: { tool: 'rabbitmq-streams', add: 'add_replica', remove: 'delete_replica', noun: 'stream' },
+  quorum: { tool: 'rabbitmq-queues', add: 'add_member', remove: 'delete_member' },
+  stream: { tool: 'rabbitmq-streams', add: 'add_replica', remove: 'delete_replica' },
 } as const;
 
 /** Up to this size, a quorum queue has a replica on every node by default. */
@@ -41,7 +41,7 @@ function addReplicas(
   queues: readonly InventoryQueue[],
 ): readonly RecoveryMove[] {
   if (queues.length === 0) return [];
-  const { tool, add, remove, noun } = TOOLS[type];
+  const { tool, add, remove } = TOOLS[type];
   const target = nameNode(state, node);
   const change = (command: string, own: readonly InventoryQueue[]) =>
     buildQueueCommands(node, own, ({ vhost, name }) => [tool, command, ...selectVhost(vhost), name, target]);
@@ -52,15 +52,14 @@ function addReplicas(
     state.inventory.queues.every((queue) => queue.seen.type !== type || queues.includes(queue));
   // The plan waits first, because add_replica does nothing until the old replica has been removed.
   const waitForRemoval: RecoveryMove = {
-    name: 'wait',
-    instruction: `Give the cluster a minute to remove the old stream replicas of ${node}`,
+    kind: 'wait',
+    subjects: { until: 'replicas_removed', node },
     acts: [printOnly()],
     doneWhen: expectSteadyCluster(state),
   };
   return [
     {
-      name: growsAll ? 'grow' : add,
-      instruction: `Give ${growsAll ? 'the quorum queues' : nameQueues(queues, noun)} a replica on ${node}`,
+      ...(growsAll ? { kind: 'grow', subjects: { node } } : { kind: add, subjects: { node, queues: listKeys(queues) } }),
       precautions: type === 'stream' && state.inventory.erasedNodes.includes(node) ? [waitForRemoval] : [],
       acts: [
         // A member that is offline on a running node has no data, so it is removed before it is added again.
@@ -76,15 +75,14 @@ function addReplicas(
         type,
         queues: queues.map(({ key, vhost, name }) => ({ key, vhost, name })),
       },
-      notes: explainNames(state),
     },
   ];
 }
 
 export function synchronise(node: string, queues: readonly KeyedQueue[]): RecoveryMove {
   return {
-    name: 'sync_queue',
-    instruction: `Synchronise the mirrors of ${nameQueues(queues)}`,
+    kind: 'sync_queue',
+    subjects: { queues: listKeys(queues) },
     acts: buildQueueCommands(node, queues, ({ vhost, name }) => [
       'rabbitmqctl',
       'sync_queue',
@@ -92,7 +90,6 @@ export function synchronise(node: string, queues: readonly KeyedQueue[]): Recove
       name,
     ]),
     doneWhen: { kind: 'synchronised', node, queues: queues.map(({ key, vhost }) => ({ key, vhost })) },
-    notes: ['A queue serves no client while it synchronises.'],
   };
 }
 
@@ -154,15 +151,14 @@ export function shrinkToSurvivor(state: EndState): readonly RecoveryOffer[] {
     if (queues.length === 0) return [];
     return [
       {
-        name: 'force_shrink',
-        instruction: `Force ${nameQueues(queues)} to run on ${node} alone`,
+        kind: 'force_shrink',
+        subjects: { node, queues: listKeys(queues) },
         acts: buildQueueCommands(node, queues, ({ vhost, name }) => [
           'rabbitmqctl',
           'eval',
           `rabbit_quorum_queue:force_shrink_member_to_current_member(<<"${vhost}">>, <<"${name}">>).`,
         ]),
         doneWhen: SUCCEEDED,
-        notes: ['Repeat this for any other quorum queue whose only remaining replica is there.'],
         isIrreversible: true,
       },
     ];

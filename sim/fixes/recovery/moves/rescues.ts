@@ -1,7 +1,6 @@
 /** Offers the recovery moves that save the messages of some nodes, before another move discards them. */
 import { DEFAULT_VHOST } from '../../../world/records/resource-name.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
-import { list, quoteFew } from '../../../text/phrases.ts';
 import type { Workload } from '../../../scenario/model.ts';
 import { selectVhost } from '../../../scenario/settings/shell-commands.ts';
 import { formatTime } from '../../../scenario/units.ts';
@@ -10,14 +9,14 @@ import {
   type EndState,
   type InventoryQueue,
   type KeyedQueue,
+  listKeys,
   listLeaders,
   listNodes,
   listRunningPeers,
-  nameQueues,
   hasClassicQueues,
 } from '../end-state.ts';
 import { addStep, printOnly, type RecoveryMove, type RecoveryOffer, buildQueueCommands } from '../move.ts';
-import { explainNames, formatQueueListing, hasSyntax, LOGIN, nameHost } from '../shell.ts';
+import { formatQueueListing, hasSyntax, LOGIN, nameHost } from '../shell.ts';
 import { synchronise } from './replicas.ts';
 
 interface EndangeredQueue extends InventoryQueue {
@@ -103,10 +102,10 @@ function movePublishers(
   if (to.length === 0 || clients.length === 0) return [];
   return [
     {
-      name: 'move_publishers',
-      instruction: `Connect ${isAssumed ? 'all publishers' : quoteFew(clients, 'publishers')} only to ${list(to)}`,
+      kind: 'move_publishers',
+      subjects: { publishers: isAssumed ? null : clients, to },
       acts: [addStep({ move_clients: { to, clients } })],
-      doneWhen: { kind: 'external', text: `no publisher is connected to ${list(nodes)}` },
+      doneWhen: { kind: 'external', awaits: 'no_publishers', nodes },
     },
   ];
 }
@@ -130,15 +129,9 @@ function consume(
           stop: formatTime(nextUs),
         }),
       );
-    const who = isAssumed
-      ? 'a consumer'
-      : `an instance of ${consumers.length > 1 ? 'each of ' : ''}${quoteFew(
-          consumers.map(({ name }) => name),
-          'consumers',
-        )}`;
     return {
-      name: 'consume',
-      instruction: `Connect ${who} to ${node}, until it has emptied ${nameQueues(own)} there`,
+      kind: 'consume',
+      subjects: { consumers: isAssumed ? null : consumers.map(({ name }) => name), node, queues: listKeys(own) },
       acts: [{ toChanges, commands: [] }],
       doneWhen: expectEmptyQueues(node, own),
     };
@@ -152,10 +145,10 @@ function consumeRest(state: EndState, endangered: readonly string[]): readonly R
   const text = formatQueueListing(state);
   return [
     {
-      name: 'consume_rest',
-      instruction: `Connect consumers to ${list(nodes)}, until every classic queue there is empty`,
+      kind: 'consume_rest',
+      subjects: { nodes },
       acts: [printOnly(...nodes.map((node) => ({ node, text })))],
-      doneWhen: { kind: 'external', text: `every classic queue on ${list(nodes)} stays at 0 messages` },
+      doneWhen: { kind: 'external', awaits: 'empty_classic_queues', nodes },
     },
   ];
 }
@@ -167,17 +160,13 @@ function shovel(state: EndState, queues: readonly EndangeredQueue[]): readonly R
     "read -rsp 'user:password (percent-encoded): ' LOGIN",
   ];
   return [...groupBy(queues, ({ leader }) => leader)].map(([node, own]) => ({
-    name: 'shovel',
-    instruction: `Shovel ${nameQueues(own)} from ${node} to ${list([...new Set(own.map((each) => each.otherLeader!))])}`,
+    kind: 'shovel',
+    subjects: { queues: listKeys(own), from: node, to: [...new Set(own.map((each) => each.otherLeader!))] },
     acts: [
       printOnly(...preparations.map((text) => ({ node, text }))),
       ...buildQueueCommands(node, own, (queue) => setShovel(state, queue)),
     ],
     doneWhen: expectEmptyQueues(node, own),
-    notes: [
-      'This needs the shovel plugin, and a user who may log in from another host.',
-      ...explainNames(state),
-    ],
   }));
 }
 

@@ -4,12 +4,13 @@
 import { type Rounds, runAll } from '../../../runner/rounds.ts';
 import { loadText } from '../../../scenario/load.ts';
 import { answerWithRemedies } from '../../../commands/remedy-probe.ts';
-import { planAssumedRecovery } from '../../../fixes/recovery/assumed-recovery.ts';
+import { describeRecoveryPlan } from '../../../output/recovery/describe-plan.ts';
 import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
 import { type Override, parseOverride } from '../../../scenario/settings/overrides.ts';
 import type { RunResult } from '../../../analysis/result/result.ts';
 import { isPublisher } from '../../../scenario/workload-roles.ts';
 import type { Scenario } from '../../../scenario/model.ts';
+import { planAssumedRecovery } from './assumed-recovery.ts';
 import {
   type IsLogged,
   type Likeness,
@@ -249,7 +250,8 @@ function countLosses(
 
 function* searchRecovery({ load, fits: [fit], results: [result] }: Search): Rounds<RecoveryPlan | null> {
   if (fit === undefined || !result!.scorecard.ends.includes('partitioned')) return null;
-  const plan = yield* planAssumedRecovery({ ...load(fit.nth, []), seed: fit.seed });
+  const planned = yield* planAssumedRecovery({ ...load(fit.nth, []), seed: fit.seed });
+  const plan = planned && describeRecoveryPlan(planned);
   return plan !== null && suitsRealCluster(plan.steps) ? plan : null;
 }
 
