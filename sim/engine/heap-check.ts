@@ -16,11 +16,17 @@ const USUAL_HEAP_BYTES = 2 * GIB;
 /** A run stops before it has filled the heap, to leave room for its analysis. */
 const USABLE_SHARE = 0.75;
 
-export function listHeapWarnings(scenarios: readonly Scenario[]): readonly Warning[] {
-  return scenarios
-    .filter((each) => estimateHeap(each).bytes > USUAL_HEAP_BYTES * USABLE_SHARE)
-    .slice(0, 1)
-    .map((each) => describeNeed(each, `often has a heap of only ${formatGib(USUAL_HEAP_BYTES)}`));
+/** A scenario whose run may not fit into the heap. */
+export interface HeapShortage {
+  readonly scenario: Scenario;
+  readonly heapBytes: number;
+  /** True if the heap is that of a small machine, and not of this process. */
+  readonly isUsualHeap: boolean;
+}
+
+export function findUsualHeapShortage(scenarios: readonly Scenario[]): HeapShortage | null {
+  const scenario = scenarios.find((each) => estimateHeap(each).bytes > USUAL_HEAP_BYTES * USABLE_SHARE);
+  return scenario === undefined ? null : { scenario, heapBytes: USUAL_HEAP_BYTES, isUsualHeap: true };
 }
 
 /**
@@ -30,7 +36,7 @@ export function listHeapWarnings(scenarios: readonly Scenario[]): readonly Warni
 export function requireHeap(scenario: Scenario, heapBytes = getHeapStatistics().heap_size_limit): void {
   if (estimateHeap(scenario).bytes <= heapBytes * USABLE_SHARE || hasOwnLimits(scenario)) return;
   throw new ScenarioError([
-    { ...describeNeed(scenario, `has a heap of ${formatGib(heapBytes)}`), kind: 'invalid' },
+    { ...describeHeapNeed(scenario, `has a heap of ${formatGib(heapBytes)}`), kind: 'invalid' },
   ]);
 }
 
@@ -39,17 +45,19 @@ export function hasOwnLimits(scenario: Scenario): boolean {
   return readSourceData(scenario).data['limits'] !== undefined;
 }
 
-/** Warns of a run that may not fit, and throws like `requireHeap`. */
+/** Finds a run that may not fit, and throws like `requireHeap`. */
 export function checkHeap(
   scenarios: readonly Scenario[],
   heapBytes = getHeapStatistics().heap_size_limit,
-): readonly Warning[] {
+): HeapShortage | null {
   const large = scenarios.filter((each) => estimateHeap(each).bytes * FAULT_HEAP_FACTOR > heapBytes);
   for (const each of large) requireHeap(each, heapBytes);
-  return large.slice(0, 1).map((each) => describeNeed(each, `has a heap of ${formatGib(heapBytes)}`));
+  const [scenario] = large;
+  return scenario === undefined ? null : { scenario, heapBytes, isUsualHeap: false };
 }
 
-function describeNeed(scenario: Scenario, heap: string): Warning {
+/** The reason of a refusal. A warning gives the same one. */
+export function describeHeapNeed(scenario: Scenario, heap: string): Warning {
   const estimate = estimateHeap(scenario);
   const mostBytes = estimate.bytes * FAULT_HEAP_FACTOR;
   const { line, cause, shrink } = findLargestPart(scenario, estimate);
@@ -87,6 +95,6 @@ function findLargestPart(
     : { line: 1, cause: '', shrink: 'simulate fewer queues and clients' };
 }
 
-function formatGib(bytes: number): string {
+export function formatGib(bytes: number): string {
   return `${(bytes / GIB).toFixed(1)} GiB`;
 }

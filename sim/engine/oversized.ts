@@ -10,7 +10,7 @@ import {
 import { isOriginator } from '../scenario/workload-roles.ts';
 import { SECOND_US } from '../time.ts';
 import { hasOwnLimits, requireHeap } from './heap-check.ts';
-import { isFastForwarded, mayFastForward } from './size-warnings.ts';
+import { isFastForwarded, mayFastForward } from './size-limits.ts';
 
 interface Excess {
   readonly line: number;

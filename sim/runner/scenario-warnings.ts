@@ -1,8 +1,8 @@
 /** The warnings about a scenario file that need no run. */
 import type { Scenario } from '../scenario/model.ts';
 import type { Warning } from '../scenario/problem.ts';
-import { listLimitWarnings } from '../engine/size-warnings.ts';
-import { listHeapWarnings } from '../engine/heap-check.ts';
+import { listHeapWarnings, listLimitWarnings } from '../output/notes/size-warnings.ts';
+import { findUsualHeapShortage } from '../engine/heap-check.ts';
 import { listValidationWarnings } from '../scenario/warnings/list-warnings.ts';
 import { collectWarnings } from '../output/notes/file-warnings.ts';
 
@@ -11,5 +11,9 @@ export function listScenarioWarnings(scenarios: readonly Scenario[]): readonly W
   const mistakes = [...listValidationWarnings(scenarios), ...collectWarnings(scenarios)].toSorted(
     (a, b) => a.line - b.line || a.column - b.column,
   );
-  return [...mistakes, ...listLimitWarnings(scenarios), ...listHeapWarnings(scenarios)];
+  return [
+    ...mistakes,
+    ...listLimitWarnings(scenarios),
+    ...listHeapWarnings(findUsualHeapShortage(scenarios)),
+  ];
 }

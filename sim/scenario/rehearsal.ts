@@ -9,7 +9,10 @@ export type DoneWhen =
   /** Outside RabbitMQ, and at once in a simulation. */
   | { readonly kind: 'external'; readonly awaits: 'response' | 'listener' }
   | {
- readonly kind: 'external'; readonly awaits: 'no_publishers' | 'empty_classic_queues'; readonly nodes: readonly string[] }
+      readonly kind: 'external';
+      readonly awaits: 'no_publishers' | 'empty_classic_queues';
+      readonly nodes: readonly string[];
+    }
   | { readonly kind: 'running'; readonly nodes: readonly string[] }
   | { readonly kind: 'store_started'; readonly node: string }
   | { readonly kind: 'joined' | 'forgotten'; readonly node: string; readonly peers: readonly string[] }

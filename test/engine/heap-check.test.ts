@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { checkHeap, listHeapWarnings } from '../../sim/engine/heap-check.ts';
+import { checkHeap, findUsualHeapShortage } from '../../sim/engine/heap-check.ts';
+import { listHeapWarnings } from '../../sim/output/notes/size-warnings.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 import { loadText, simulate } from '../simulation.ts';
 
 const load = (count: number, consume: string, more = '') =>
@@ -8,21 +10,23 @@ const load = (count: number, consume: string, more = '') =>
     `name: fleet\nrabbitmq: "4.2"\nnodes: [mq1]\nqueues: [{ name: jobs }]
 workloads: [{ name: device, count: ${count}, consume: { ${consume} } }]\n${more}`,
   );
+const warnOfUsualHeap = (scenarios: readonly Scenario[]) =>
+  listHeapWarnings(findUsualHeapShortage(scenarios));
 const DEVICE = 'protocol: mqtt, topic: "commands/{n}", clean_session: false';
 
 test('a run is refused only if it cannot fit, counting the queue of each session', () => {
-  expect(checkHeap(load(100, DEVICE), 20e6)).toEqual([]);
-  expect(checkHeap(load(100, 'queue: jobs'), 4e6)).toMatchObject([{ line: 5 }]);
+  expect(checkHeap(load(100, DEVICE), 20e6)).toBeNull();
+  expect(listHeapWarnings(checkHeap(load(100, 'queue: jobs'), 4e6))).toMatchObject([{ line: 5 }]);
   expect(() => checkHeap(load(100, DEVICE), 4e6)).toThrow(/count of "device".*--max-old-space-size=/);
 });
 
 test('a run with written limits only gets a warning', () => {
-  expect(checkHeap(load(100, DEVICE, 'limits: { events: 1000 }'), 4e6)).toHaveLength(1);
+  expect(checkHeap(load(100, DEVICE, 'limits: { events: 1000 }'), 4e6)).toMatchObject({ heapBytes: 4e6 });
 });
 
 test('check warns of a scenario that needs several GB', () => {
-  expect(listHeapWarnings(load(10_000, 'queue: jobs'))).toEqual([]);
-  expect(listHeapWarnings(load(100_000, 'queue: jobs'))).toHaveLength(1);
+  expect(warnOfUsualHeap(load(10_000, 'queue: jobs'))).toEqual([]);
+  expect(warnOfUsualHeap(load(100_000, 'queue: jobs'))).toHaveLength(1);
 });
 
 const backlogs = (queue: string) =>
@@ -32,10 +36,10 @@ const backlogs = (queue: string) =>
   );
 
 test('backlogs count together, unless quorum queues hold them', () => {
-  expect(listHeapWarnings(backlogs(''))).toMatchObject([
+  expect(warnOfUsualHeap(backlogs(''))).toMatchObject([
     { line: 4, message: expect.stringContaining('12,000,000') },
   ]);
-  expect(listHeapWarnings(backlogs(', type: quorum'))).toEqual([]);
+  expect(warnOfUsualHeap(backlogs(', type: quorum'))).toEqual([]);
 });
 
 const broadcast = (consume: string, more = '') =>
@@ -47,7 +51,7 @@ const broadcast = (consume: string, more = '') =>
   );
 
 test('each copy counts that waits in a queue whose consumer has left', () => {
-  const [warning] = listHeapWarnings(broadcast('declare: { durable: true }, stop: 102s'));
+  const [warning] = warnOfUsualHeap(broadcast('declare: { durable: true }, stop: 102s'));
   expect(warning?.message).toContain('30,000,000 copies in 600 queues');
 });
 
@@ -57,7 +61,7 @@ test.each([
   ['has a length limit', 'declare: { durable: true, arguments: { x-max-length: 9 } }, stop: 1s', ''],
   ['has left a node that can raise an alarm', 'declare: { durable: true }, stop: 1s', 'memory: 1GB'],
 ])('no copies count for a consumer that %s', (_, consume, more) => {
-  expect(listHeapWarnings(broadcast(consume, more))).toEqual([]);
+  expect(warnOfUsualHeap(broadcast(consume, more))).toEqual([]);
 });
 
 test('a run that is out of memory stops without a verdict, and names its longest queues', () => {

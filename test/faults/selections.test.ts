@@ -1,6 +1,6 @@
 // Each command names the usual faults that it leaves out.
 import { expect, test } from 'vitest';
-import { describeOmittedFaults } from '../../sim/faults/omitted.ts';
+import { describeOmittedFaults } from '../../sim/output/caveats/omitted-faults.ts';
 import { selectSearchFaults } from '../../sim/faults/selections/search.ts';
 import { selectSurvivalFaults } from '../../sim/faults/selections/survives.ts';
 import { loadText } from '../simulation.ts';

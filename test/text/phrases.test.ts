@@ -9,7 +9,6 @@ import {
   formatSeconds,
   formatSubject,
 } from '../../sim/text/phrases.ts';
-import { splitAtNames } from '../../sim/output/words/prose.ts';
 
 describe('formatters for prose', () => {
   it('groups thousands, but not decimals', () => {
@@ -55,14 +54,6 @@ describe('formatters for prose', () => {
     expect(formatSubject('publisher', ['shop'])).toBe('Publisher "shop"');
     expect(formatNounWithNames('policy', ['a', 'b'], 'policies')).toBe('policies "a" and "b"');
     expect(formatSubject('queue', ['a', 'b', 'c', 'd'])).toBe('4 queues');
-  });
-
-  it('splits prose at quoted names, and leaves a stray quote alone', () => {
-    expect(splitAtNames('Queue "my orders" is on a 19" rack.')).toEqual([
-      { text: 'Queue ', isName: false },
-      { text: 'my orders', isName: true },
-      { text: ' is on a 19" rack.', isName: false },
-    ]);
   });
 });
 

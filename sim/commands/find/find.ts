@@ -36,7 +36,7 @@ import { listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
-import { describeOmittedFaults } from '../../faults/omitted.ts';
+import { describeOmittedFaults } from '../../output/caveats/omitted-faults.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { countErrors } from './try-all.ts';
 import { listOldReleaseCaveats } from '../../output/caveats/version-caveats.ts';

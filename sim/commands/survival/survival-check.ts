@@ -13,7 +13,7 @@ import { listCellFailures, listGapFailures, type SurvivalFailure } from './failu
 import { GridCell } from './grid-cell.ts';
 import { SurvivalGrid } from './grid.ts';
 import { type CellFailure, judgeCellRun, type JudgedCellRun } from './judge-cell.ts';
-import { describeOmittedFaults } from '../../faults/omitted.ts';
+import { describeOmittedFaults } from '../../output/caveats/omitted-faults.ts';
 import { listZones } from '../../scenario/zones.ts';
 import { listSurvivalScopes } from '../../faults/selections/survives.ts';
 import { survivalScopes } from '../../scenario/results.ts';

@@ -9,13 +9,7 @@ import type { EndState } from './end-state.ts';
 import { toMoveStatement } from './move-kinds.ts';
 import { listPlanSteps, type RecoveryMove } from './move.ts';
 import type { RecoveryGuess } from './moves/rescues.ts';
-import type {
-  MeasuredRecovery,
-  PlannedMove,
-  RecoveryOutcome,
-  RecoverySite,
-  RehearsalRerun,
-} from './plan.ts';
+import type { MeasuredRecovery, PlannedMove, RecoveryOutcome, RecoverySite, RehearsalRerun } from './plan.ts';
 import { type PlanRun, prepareRehearsals } from './rehearsal.ts';
 import { hasRecovered, RecoverySearch } from './search.ts';
 import { findOldRelease, hasSyntax } from './shell.ts';

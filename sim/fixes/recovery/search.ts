@@ -71,8 +71,7 @@ export class RecoverySearch {
         for (const { moves } of listRecoveryOffers(state)) {
           const move = toMoveStatement(moves[0]!);
           const tempting = [...state.moves, ...moves];
-          if (!isTempting(move) || identifyMoves(plan.moves).startsWith(identifyMoves(tempting)))
-            continue;
+          if (!isTempting(move) || identifyMoves(plan.moves).startsWith(identifyMoves(tempting))) continue;
           const isProof = (run: PlanRun | null): run is PlanRun =>
             run !== null && run.progress !== 'abandoned' && !run.hasFailedStep && applies(run, plan, state);
           const paced = yield* this.rehearsals.run(tempting, 0);

@@ -1,10 +1,5 @@
 /** The words for each kind of recovery move: what to do, what to know first, and how to name it as a mistake. */
-import type {
-  MoveKind,
-  MoveStatement,
-  MoveSubjects,
-  TemptingKind,
-} from '../../fixes/recovery/move-kinds.ts';
+import type { MoveKind, MoveStatement, MoveSubjects, TemptingKind } from '../../fixes/recovery/move-kinds.ts';
 import type { RecoverySite } from '../../fixes/recovery/plan.ts';
 import { chooseVerb, formatNounWithNames, list, quoteFew } from '../../text/phrases.ts';
 

@@ -2,7 +2,7 @@
 import type { Session } from '../../runner/runner.ts';
 import type { AsyncFeature } from '../../runner/rounds.ts';
 import { findFailureScenarios } from '../../commands/find/index.ts';
-import { describeOmittedFaults } from '../../faults/omitted.ts';
+import { describeOmittedFaults } from '../../output/caveats/omitted-faults.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { STEADY_US } from './long-run.ts';

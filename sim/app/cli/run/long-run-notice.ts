@@ -1,5 +1,6 @@
 /** Tells the user before a run what validation found, how large a long run is, and whether it can finish. */
-import { isFastForwarded, listLimitWarnings, mayFastForward } from '../../../engine/size-warnings.ts';
+import { isFastForwarded, mayFastForward } from '../../../engine/size-limits.ts';
+import { listHeapWarnings, listLimitWarnings } from '../../../output/notes/size-warnings.ts';
 import { formatNumber } from '../../../text/phrases.ts';
 import type { RunPlan } from '../../../commands/run/plan.ts';
 import { countPlannedMessages } from '../../../scenario/queries/planned-size.ts';
@@ -13,7 +14,7 @@ const LONG_RUN_MESSAGES = 500_000;
 
 /** Throws ScenarioError if a run cannot fit into the heap. */
 export function printHeapNotice({ sets }: RunPlan, terminal: Terminal): void {
-  const warnings = checkHeap(sets.map(({ plan }) => plan.scenario));
+  const warnings = listHeapWarnings(checkHeap(sets.map(({ plan }) => plan.scenario)));
   if (warnings.length > 0) terminal.err(printWarnings(warnings, { colour: wantsColour(terminal.paintErr) }));
 }
 

@@ -43,14 +43,13 @@ export function forceBoot(state: EndState): readonly RecoveryOffer[] {
       (peer) => peers.includes(peer) && !hasOlderData(state, node, [peer]),
     );
     return offerMove({
-        kind: 'force_boot',
-        subjects: { node },
-        precautions: copyDataDirectories(state, overruled),
-        acts: [buildCommandAct(node, ['rabbitmqctl', 'force_boot']), startHost(state, node)],
-        doneWhen: { kind: 'running', nodes: [node] },
-        isIrreversible: true,
-      },
-    );
+      kind: 'force_boot',
+      subjects: { node },
+      precautions: copyDataDirectories(state, overruled),
+      acts: [buildCommandAct(node, ['rabbitmqctl', 'force_boot']), startHost(state, node)],
+      doneWhen: { kind: 'running', nodes: [node] },
+      isIrreversible: true,
+    });
   });
 }
 

@@ -77,8 +77,7 @@ function startInOrder(state: EndState, hosts: readonly string[]): RecoveryMove {
     subjects: { what: 'hosts', hosts },
     precautions: copyDivergedData(state, nodes),
     acts: acts.map((act) => ({ ...act, isInBackground: true })),
-    doneWhen:
-      nodes.length > 0 ? { kind: 'running', nodes } : { kind: 'external', awaits: 'listener' },
+    doneWhen: nodes.length > 0 ? { kind: 'running', nodes } : { kind: 'external', awaits: 'listener' },
   };
 }
 
@@ -120,9 +119,13 @@ function restartTogether(state: EndState, nodes: readonly string[]): RecoveryOff
     kind: 'restart',
     subjects: { nodes, isInBackground },
     precautions: exportDefinitions(state, nodes),
-    acts: nodes.length === 1
-      ? nodes.flatMap(restartApp)
-      : [...nodes.map(stopApp), ...nodes.toReversed().map((node) => ({ ...startApp(node), isInBackground }))],
+    acts:
+      nodes.length === 1
+        ? nodes.flatMap(restartApp)
+        : [
+            ...nodes.map(stopApp),
+            ...nodes.toReversed().map((node) => ({ ...startApp(node), isInBackground })),
+          ],
     doneWhen: expectRejoin(state, nodes[0]!),
   };
   return { moves: [move], endangers: nodes };

@@ -108,7 +108,12 @@ function declare(state: EndState, node: string, queues: readonly Queue[]): Recov
   return {
     kind: 'declare',
     subjects: {
- queues: queues.map(toKey), exchanges: [...new Set([...exchanges.map(({ name }) => name), ...bindings.map(({ source }) => source)])], hasBindings: bindings.length > 0 },
+      queues: queues.map(toKey),
+      exchanges: [
+        ...new Set([...exchanges.map(({ name }) => name), ...bindings.map(({ source }) => source)]),
+      ],
+      hasBindings: bindings.length > 0,
+    },
     acts: [declarations, binds]
       .filter(({ length }) => length > 0)
       .map((acts, nth) => ({

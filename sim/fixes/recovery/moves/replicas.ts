@@ -59,7 +59,9 @@ function addReplicas(
   };
   return [
     {
-      ...(growsAll ? { kind: 'grow', subjects: { node } } : { kind: add, subjects: { node, queues: listKeys(queues) } }),
+      ...(growsAll
+        ? { kind: 'grow', subjects: { node } }
+        : { kind: add, subjects: { node, queues: listKeys(queues) } }),
       precautions: type === 'stream' && state.inventory.erasedNodes.includes(node) ? [waitForRemoval] : [],
       acts: [
         // A member that is offline on a running node has no data, so it is removed before it is added again.

@@ -131,7 +131,11 @@ function consume(
       );
     return {
       kind: 'consume',
-      subjects: { consumers: isAssumed ? null : consumers.map(({ name }) => name), node, queues: listKeys(own) },
+      subjects: {
+        consumers: isAssumed ? null : consumers.map(({ name }) => name),
+        node,
+        queues: listKeys(own),
+      },
       acts: [{ toChanges, commands: [] }],
       doneWhen: expectEmptyQueues(node, own),
     };

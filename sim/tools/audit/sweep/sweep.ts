@@ -2,7 +2,7 @@
 import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { AuditedRun } from '../../adapters/audit/cell-damage.ts';
 import type { AuditGrid } from '../../adapters/audit/audit-grid.ts';
-import { describeOmittedFaults } from '../../../faults/omitted.ts';
+import { describeOmittedFaults } from '../../../output/caveats/omitted-faults.ts';
 import type { JobEnd } from '../../../runner/job.ts';
 import type { Rounds } from '../../../runner/rounds.ts';
 import { ScenarioError } from '../../../scenario/problem.ts';
