@@ -6,7 +6,8 @@ import * as z from 'zod';
 import { NO_RECORD } from '../../kernel/record-values.ts';
 import { name, oneOrMore, toShortNodeName } from '../values/values.ts';
 import { didYouMean } from '../text/suggest.ts';
-import { chooseVerbForm, joinNames, joinWithCommas, NAMES_SHOWN_MAX } from './phrases.ts';
+import { chooseVerb, NAMES_MAX } from '../../text/phrases.ts';
+import { joinNames, joinWithCommas } from './phrases.ts';
 import { defineVerb, type VerbPlace } from './verb.ts';
 import { toNoEffect } from '../../world/records/step-report.ts';
 import type { RunningStep } from './target.ts';
@@ -36,13 +37,11 @@ function nameClients(workloads: readonly string[]): string {
     'clients',
   );
   if (workloads.length > 1 && subject.length > NAMES_CHARACTERS_MAX) return `${workloads.length} clients`;
-  return workloads.length > NAMES_SHOWN_MAX
-    ? subject
-    : `${chooseVerbForm(workloads, 'Client', 'Clients')} ${subject}`;
+  return workloads.length > NAMES_MAX ? subject : `${chooseVerb(workloads, 'Client', 'Clients')} ${subject}`;
 }
 
 function formatClientsWere(workloads: readonly string[]): string {
-  return `${nameClients(workloads)} ${chooseVerbForm(workloads, 'was', 'were')}`;
+  return `${nameClients(workloads)} ${chooseVerb(workloads, 'was', 'were')}`;
 }
 
 /** `hits` says for each client whether the step found something to act on. */
@@ -89,7 +88,7 @@ const halfOpen = defineVerb('half_open', {
 });
 
 function formatOwnConnections(workloads: readonly string[]): string {
-  return chooseVerbForm(workloads, 'its connection', 'their connections');
+  return chooseVerb(workloads, 'its connection', 'their connections');
 }
 
 /** What `reset` means if it names a client. A name that a host has too stands for the host. */
@@ -248,10 +247,10 @@ const freezeClient = defineVerb('freeze_client', {
     const clients = joinWithCommas(workloads);
     return {
       began: `freeze client ${clients}`,
-      ended: `client ${clients} ${chooseVerbForm(workloads, 'wakes', 'wake')} up`,
+      ended: `client ${clients} ${chooseVerb(workloads, 'wakes', 'wake')} up`,
       shown: { ended: `the freeze of client ${clients} ends` },
       past: `${formatClientsWere(workloads)} frozen`,
-      now: `${nameClients(workloads)} ${chooseVerbForm(workloads, 'is', 'are')} frozen`,
+      now: `${nameClients(workloads)} ${chooseVerb(workloads, 'is', 'are')} frozen`,
     };
   },
   begin({ workloads }, target, step) {

@@ -1,7 +1,8 @@
 /** Steps on the process of a node or proxy, or on its host. A frozen process keeps its connections open. */
 import * as z from 'zod';
 import { parseRole, stepNodes } from '../values/roles.ts';
-import { chooseVerbForm, joinNames, joinWithCommas, were } from './phrases.ts';
+import { chooseVerb } from '../../text/phrases.ts';
+import { joinNames, joinWithCommas, were } from './phrases.ts';
 import {
   checkHosts,
   checkNodes,
@@ -118,7 +119,7 @@ const wipeDisk = defineVerb('wipe_disk', {
   check: (nodes, place) => ({ nodes: checkNodes(nodes, place) }),
   describe: ({ nodes }) => ({
     began: `wipe the disk of ${joinWithCommas(nodes)}`,
-    past: `${joinNames(nodes)} lost ${chooseVerbForm(nodes, 'its disk', 'their disks')}`,
+    past: `${joinNames(nodes)} lost ${chooseVerb(nodes, 'its disk', 'their disks')}`,
     subjects: nodes,
     outage: { nodes, how: 'disk_lost' },
   }),
@@ -189,12 +190,12 @@ const freeze = defineVerb('freeze', {
   breaks: ({ nodes }) => toProcessKeys(nodes),
   describe: ({ nodes }) => ({
     began: `freeze ${joinWithCommas(nodes)}`,
-    ended: `${joinWithCommas(nodes)} ${chooseVerbForm(nodes, 'wakes', 'wake')} up`,
+    ended: `${joinWithCommas(nodes)} ${chooseVerb(nodes, 'wakes', 'wake')} up`,
     // A kill ends a freeze, too.
     shown: { ended: `the freeze of ${joinWithCommas(nodes)} ends` },
     past: `${were(nodes)} frozen`,
     subjects: nodes,
-    now: `${joinNames(nodes)} ${chooseVerbForm(nodes, 'is', 'are')} frozen`,
+    now: `${joinNames(nodes)} ${chooseVerb(nodes, 'is', 'are')} frozen`,
     outage: { nodes, how: 'frozen' },
   }),
   begin({ nodes }, target, step) {

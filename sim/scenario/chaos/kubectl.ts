@@ -6,7 +6,8 @@ import { parseMinorVersion } from '../../catalog/versions/versions.ts';
 import { statefulSetChange } from '../values/stateful-set.ts';
 import type { WrittenSetChange } from '../../kubernetes/written.ts';
 import { commandText, name, oneOrMore } from '../values/values.ts';
-import { chooseVerbForm, joinNames, joinWithCommas, were, NAMES_SHOWN_MAX } from './phrases.ts';
+import { chooseVerb, NAMES_MAX } from '../../text/phrases.ts';
+import { joinNames, joinWithCommas, were } from './phrases.ts';
 import { defineVerb, type VerbPlace } from './verb.ts';
 import { checkToolCall } from './command-line.ts';
 import { maskPasswords } from '../redaction/passwords.ts';
@@ -129,14 +130,14 @@ const WORKER_NODE_EFFECTS = {
 function describeInPastTense(task: Exclude<KubectlTask, { kind: 'none' }>): string {
   if ('machine' in task) {
     const names = listTaskMachines(task);
-    const noun = names.length > NAMES_SHOWN_MAX ? '' : chooseVerbForm(names, 'Worker node ', 'Worker nodes ');
+    const noun = names.length > NAMES_MAX ? '' : chooseVerb(names, 'Worker node ', 'Worker nodes ');
     return `${noun}${were(names, 'worker nodes')} ${WORKER_NODE_EFFECTS[task.kind]}`;
   }
   switch (task.kind) {
     case 'delete_pods':
       return task.pods === 'all' ? 'All pods were deleted' : `${were(task.pods)} deleted`;
     case 'delete_claims':
-      return `The ${chooseVerbForm(task.pods, 'PersistentVolumeClaim', 'PersistentVolumeClaims')} of ${joinNames(task.pods)} ${chooseVerbForm(task.pods, 'was', 'were')} deleted`;
+      return `The ${chooseVerb(task.pods, 'PersistentVolumeClaim', 'PersistentVolumeClaims')} of ${joinNames(task.pods)} ${chooseVerb(task.pods, 'was', 'were')} deleted`;
     case 'restart':
       return 'A rolling restart was triggered';
     case 'undo':

@@ -1,4 +1,5 @@
 /** Parts of the sentences that describe steps. */
+import { chooseVerb, list, NAMES_MAX } from '../../text/phrases.ts';
 import type { Duration } from '../model-parts.ts';
 
 export function joinWithCommas(names: readonly string[]): string {
@@ -7,22 +8,12 @@ export function joinWithCommas(names: readonly string[]): string {
 
 /** The names as the subject of a sentence about the past, with the verb: `rabbit1 and rabbit2 were`. */
 export function were(names: readonly string[], plural = 'nodes'): string {
-  return `${joinNames(names, plural)} ${chooseVerbForm(names, 'was', 'were')}`;
+  return `${joinNames(names, plural)} ${chooseVerb(names, 'was', 'were')}`;
 }
 
 /** The names in a sentence: `rabbit1, rabbit2 and rabbit3`. More than three are only counted. */
 export function joinNames(names: readonly string[], plural = 'nodes'): string {
-  if (names.length > NAMES_SHOWN_MAX) return `${names.length} ${plural}`;
-  return names.length < 2
-    ? joinWithCommas(names)
-    : `${joinWithCommas(names.slice(0, -1))} and ${names.at(-1)}`;
-}
-
-export const NAMES_SHOWN_MAX = 3;
-
-/** Form of a verb after these names: `one` or `many`. */
-export function chooseVerbForm(names: readonly string[], one: string, many: string): string {
-  return names.length === 1 ? one : many;
+  return names.length > NAMES_MAX ? `${names.length} ${plural}` : list(names);
 }
 
 export function spreadText(duration: Duration): string {

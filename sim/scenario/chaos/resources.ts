@@ -2,7 +2,8 @@
 import * as z from 'zod';
 import { stepNode, stepNodes } from '../values/roles.ts';
 import { duration } from '../values/values.ts';
-import { chooseVerbForm, joinNames, joinWithCommas, spreadText, were } from './phrases.ts';
+import { chooseVerb } from '../../text/phrases.ts';
+import { joinNames, joinWithCommas, spreadText, were } from './phrases.ts';
 import { checkNodes, defineVerb } from './verb.ts';
 import { PLAIN_STEP } from './traits.ts';
 
@@ -50,7 +51,7 @@ const fillDisk = defineVerb('fill_disk', {
     ended: `the disk of ${joinWithCommas(nodes)} has room again`,
     past: `${were(nodes)} out of disk space`,
     subjects: nodes,
-    now: `${joinNames(nodes)} ${chooseVerbForm(nodes, 'is', 'are')} out of disk space`,
+    now: `${joinNames(nodes)} ${chooseVerb(nodes, 'is', 'are')} out of disk space`,
   }),
   begin({ nodes }, target, step) {
     for (const node of nodes) target.node(node).fillDisk(true);
@@ -72,7 +73,7 @@ const fillMemory = defineVerb('fill_memory', {
     ended: `the memory of ${joinWithCommas(nodes)} has room again`,
     past: `${were(nodes)} low on memory`,
     subjects: nodes,
-    now: `${joinNames(nodes)} ${chooseVerbForm(nodes, 'is', 'are')} low on memory`,
+    now: `${joinNames(nodes)} ${chooseVerb(nodes, 'is', 'are')} low on memory`,
   }),
   begin({ nodes }, target, step) {
     for (const node of nodes) target.simulatedNode(node).fillMemory(true);
