@@ -5,7 +5,7 @@ import { selectVhost } from '../../scenario/settings/shell-commands.ts';
 import type { EndState } from './end-state.ts';
 import { buildQueueCommands } from './move.ts';
 import type { StepChecks } from './plan.ts';
-import { findOldRelease, formatPrintedLine, hasSyntax, selectLocalQueues } from './shell.ts';
+import { formatPrintedLine, hasSyntax, selectLocalQueues } from './shell.ts';
 
 const STATUS_COMMANDS = {
   quorum: ['rabbitmq-queues', 'quorum_status'],
@@ -26,7 +26,7 @@ function listCheckLines(
 ): readonly string[] {
   switch (condition.kind) {
     case 'running':
-      return [chooseTerm(findOldRelease(state), 'rabbitmq-diagnostics check_running')];
+      return [chooseTerm(state.result.release, 'rabbitmq-diagnostics check_running')];
     case 'store_started':
       return ["rabbitmqctl eval 'is_pid(whereis(rabbitmq_metadata)).'"];
     case 'joined':

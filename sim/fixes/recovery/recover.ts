@@ -12,7 +12,7 @@ import type { RecoveryGuess } from './moves/rescues.ts';
 import type { MeasuredRecovery, PlannedMove, RecoveryOutcome, RecoverySite, RehearsalRerun } from './plan.ts';
 import { type PlanRun, prepareRehearsals } from './rehearsal.ts';
 import { hasRecovered, RecoverySearch } from './search.ts';
-import { findOldRelease, hasSyntax } from './shell.ts';
+import { hasSyntax } from './shell.ts';
 
 /** The share of the budget for fixes that a recovery gets on top. */
 export const RECOVERY_EFFORT = 0.4;
@@ -78,7 +78,7 @@ export function toPlannedMove(move: RecoveryMove, state: EndState): PlannedMove 
   return {
     move: toMoveStatement(move),
     commands: translateCommands(
-      findOldRelease(state),
+      state.result.release,
       acts.flatMap(({ commands }) => commands),
     ),
     doneWhen,

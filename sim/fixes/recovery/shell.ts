@@ -1,9 +1,8 @@
 /** Formats command lines for a real cluster, with placeholders for what only its operator knows. */
 import { lacks } from '../../catalog/versions/old-releases/additions.ts';
 import { CLI_SYNTAX } from '../../catalog/versions/old-releases/cli-syntax.ts';
-import { isOldRelease, toFirstRelease } from '../../catalog/versions/old-releases/releases.ts';
+import { toFirstRelease } from '../../catalog/versions/old-releases/releases.ts';
 import type { FieldValue } from '../../scenario/model.ts';
-import { findRelease } from '../../scenario/series.ts';
 import { toFullNodeName, toWord } from '../../scenario/settings/shell-commands.ts';
 import { quoteShellWord } from '../../scenario/text/shell-words.ts';
 import type { EndState } from './end-state.ts';
@@ -41,14 +40,8 @@ export function nameNode(state: EndState, node: string): string {
   return toFullNodeName(nameHost(state, node));
 }
 
-/** The scenario's release, if it is older than any model. Its tools can lack some of today's syntax. */
-export function findOldRelease({ scenario }: EndState): string | undefined {
-  const release = findRelease(scenario);
-  return isOldRelease(release) ? release : undefined;
-}
-
-export function hasSyntax(state: EndState, syntax: keyof typeof CLI_SYNTAX): boolean {
-  return !lacks(toFirstRelease(findOldRelease(state) ?? ''), CLI_SYNTAX[syntax]);
+export function hasSyntax({ result: { release = '' } }: EndState, syntax: keyof typeof CLI_SYNTAX): boolean {
+  return !lacks(toFirstRelease(release), CLI_SYNTAX[syntax]);
 }
 
 /** The arguments of `list_queues` for the queues of one node. Without `--local`, the column `pid` names the node. */
