@@ -4,18 +4,17 @@
  */
 import type { Statement } from '../../analysis/result/statement.ts';
 
-type Names = readonly string[];
 type OnNode = { readonly node: string };
-type OnNodes = { readonly nodes: Names };
-type OfQueues = { readonly queues: Names };
-type OfClients = { readonly clients: Names };
+type OnNodes = { readonly nodes: readonly string[] };
+type OfQueues = { readonly queues: readonly string[] };
+type OfClients = { readonly clients: readonly string[] };
 
 /** The kind is the `move` of a step in JSON. Queues are named by their keys. */
 export interface MoveSubjects {
   // Ending a fault
   wait: { readonly until: 'recovered' } | ({ readonly until: 'replicas_removed' } & OnNode);
   heal: null;
-  resume: { readonly hosts: Names };
+  resume: { readonly hosts: readonly string[] };
   restore_dependency: OfClients;
   resume_client: OfClients;
   free: OnNodes & { readonly resource: 'memory' | 'disk' };
@@ -30,10 +29,10 @@ export interface MoveSubjects {
 
   // Starts and restarts
   start:
-    | { readonly what: 'hosts'; readonly hosts: Names }
+    | { readonly what: 'hosts'; readonly hosts: readonly string[] }
     | { readonly what: 'zone'; readonly zone: string }
     | ({ readonly what: 'metadata_store' } & OnNode);
-  uncordon: OnNodes & { readonly workers: Names };
+  uncordon: OnNodes & { readonly workers: readonly string[] };
   kill_and_start: OnNodes;
   restart: OnNodes & { readonly isInBackground: boolean };
   restart_in_turn: OnNodes;
@@ -55,15 +54,15 @@ export interface MoveSubjects {
 
   // Queues and clients
   /** Without queues, it declares all exchanges and bindings. */
-  declare: OfQueues & { readonly exchanges: Names; readonly hasBindings: boolean };
+  declare: OfQueues & { readonly exchanges: readonly string[]; readonly hasBindings: boolean };
   delete_queue: OfQueues;
   restart_client: OfClients;
 
   // Rescues. The clients are null if the scenario only guesses them.
-  move_publishers: { readonly publishers: Names | null; readonly to: Names };
-  consume: OnNode & OfQueues & { readonly consumers: Names | null };
+  move_publishers: { readonly publishers: readonly string[] | null; readonly to: readonly string[] };
+  consume: OnNode & OfQueues & { readonly consumers: readonly string[] | null };
   consume_rest: OnNodes;
-  shovel: OfQueues & { readonly from: string; readonly to: Names };
+  shovel: OfQueues & { readonly from: string; readonly to: readonly string[] };
 }
 
 export type MoveKind = keyof MoveSubjects;
