@@ -4,9 +4,9 @@
  */
 import type { AnalysedRun, RunOptions, RunRecords } from './scenario-run.ts';
 import type { ExperimentOptions } from './run/experiment.ts';
-import { History } from '../analysis/facts/cluster/history.ts';
-import { Journal } from '../kernel/journal.ts';
-import { Ledger } from '../analysis/causes/ledger.ts';
+import type { History } from '../analysis/facts/cluster/history.ts';
+import type { Journal } from '../kernel/journal.ts';
+import type { Ledger } from '../analysis/causes/ledger.ts';
 import type { RunVerdict } from '../analysis/reach-verdict.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { SettledFacts } from '../analysis/causes/settle-facts.ts';
@@ -36,9 +36,9 @@ export type RunReader<Run> = (
 ) => RunReading<Run>;
 
 /** For callers that only decide, or that never close their run. */
-export const readDataOnly: RunReader<AnalysedRun & RunRecords> = () => ({
-  // oxlint-disable-next-line require-yield
-  *read({ run }) {
-    return run;
-  },
-});
+export const readDataOnly: RunReader<AnalysedRun & RunRecords> = () => ({ read: keepRun });
+
+// oxlint-disable-next-line require-yield -- it has no slow step to pause at
+function* keepRun({ run }: FinishedRun): Generator<void, AnalysedRun & RunRecords> {
+  return run;
+}
