@@ -1,6 +1,6 @@
 /** Checks on fresh runs that advice wins on its own figures. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { ClaimedMeasure, BeforeAndAfter } from '../../sim/analysis/result/claim.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { findLongestWait, measureSeconds } from '../../sim/analysis/result/waits.ts';
@@ -30,7 +30,7 @@ const ENDINGS = ['cluster_down', 'queue_down', 'partitioned', 'node_down'];
 
 type FreshPairs = readonly BeforeAndAfter<Scorecard>[];
 
-export function checkAcceptance(answer: Answer, runCommand: CommandRunner): readonly Violation[] {
+export function checkAcceptance(answer: RunAnswer, runCommand: CommandRunner): readonly Violation[] {
   const { do_this: advice } = answer;
   if (!advice?.set?.length) return [];
   const { sentence: claim, kind: adviceKind, command } = advice;

@@ -2,7 +2,7 @@
 import type { Chain, ChainLink } from '../../sim/analysis/result/chain.ts';
 import type { JournalEvent, RunRecording } from './recording.ts';
 import type { Violation } from './violation.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { sumCounts } from '../../sim/analysis/result/damage-shares.ts';
 import { jobOutcomes } from '../../sim/analysis/result/job-outcomes.ts';
 import { isSystem } from '../../sim/analysis/result/service-tree.ts';
@@ -36,7 +36,7 @@ export function checkChain({ links }: Chain, recording: RunRecording): readonly 
 }
 
 /** The last line of "Why" counts a part of the very messages that its headline counts. */
-export function checkShare(answer: Answer, services?: ServiceGraph): readonly Violation[] {
+export function checkShare(answer: RunAnswer, services?: ServiceGraph): readonly Violation[] {
   const share = answer.chain?.share;
   const effect = answer.lead;
   // A headline of loss counts all lost messages, whether or not they were confirmed.
@@ -53,8 +53,8 @@ export function checkShare(answer: Answer, services?: ServiceGraph): readonly Vi
 }
 
 /** With several subscribers, the headline counts one of them. That of a short outage counts nothing. */
-function readHeadlineCount({ statements }: Answer): number | undefined {
-  const count = /([\d,]+) (?:of [\d,]+|poison) /.exec(statements?.[0]?.text ?? '')?.[1];
+function readHeadlineCount({ statements }: RunAnswer): number | undefined {
+  const count = /([\d,]+) (?:of [\d,]+|poison) /.exec(statements[0]?.text ?? '')?.[1];
   return count === undefined ? undefined : Number(count.replaceAll(',', ''));
 }
 
@@ -72,7 +72,7 @@ function findRowCount({ nodes }: ServiceGraph, count: number | undefined): numbe
 
 /** Each outcome in a row of the tree is one problem of that size, and its causes add up to no more. */
 export function checkPlaces(
-  { problems = [] }: Answer,
+  { problems }: RunAnswer,
   services: ServiceGraph | undefined,
 ): readonly Violation[] {
   if (!isSystem(services)) return [];

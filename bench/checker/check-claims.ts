@@ -1,5 +1,5 @@
 /** Runs every command behind `Worse`, `Checked`, `Remains` and a possible loss, and compares it with the claim. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { Claim, ClaimedMeasure } from '../../sim/analysis/result/claim.ts';
 import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { formatNumber, formatSeconds } from '../../sim/text/phrases.ts';
@@ -17,7 +17,7 @@ export function readMetric(run: Scorecard, measure: ClaimedMeasure): number {
   return measure === 'at_stake' ? (run.atStake ?? 0) : run[measure];
 }
 
-export function checkClaims(answer: Answer, runCommand: CommandRunner): readonly Violation[] {
+export function checkClaims(answer: RunAnswer, runCommand: CommandRunner): readonly Violation[] {
   const { claims = [], do_this: advice, variations, caveats } = answer;
   const written = variations?.[0]?.command ?? '';
   const all = [...claims, ...(advice?.claims ?? [])];

@@ -3,14 +3,14 @@
  * service graph, and so does not rely on the code that lists and compares problems for the advice.
  */
 import type { StepEffect, StepTable } from '../../sim/analysis/result/advice-steps.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { ProblemChange, ProblemSize } from '../../sim/analysis/result/problems.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import type { Violation } from './violation.ts';
 
 export function checkEffects(
-  { do_this: advice, worse_run: worse }: Answer,
+  { do_this: advice, worse_run: worse }: RunAnswer,
   run: CommandRunner,
 ): readonly Violation[] {
   const ofWorse = (worse?.command ? worse.problems : []).flatMap((problem) => [
@@ -133,7 +133,7 @@ export function readSizes({ services, scorecard, clients = {} }: RunResult): Rea
 function isOwn(key: string, { answer, services }: RunResult): boolean {
   const [kind, name] = key.split(/:(.*)/);
   const node = services!.nodes.find((each) => each.name === name);
-  if (kind === 'wait') return answer.problems?.find((each) => each.key === key)?.follows === undefined;
+  if (kind === 'wait') return answer.problems.find((each) => each.key === key)?.follows === undefined;
   if (kind === 'not_recovered') return node!.wait?.end !== 'never';
   if (kind === 'timed out' || kind === 'failed calls')
     return node?.own.some(({ place }) => place === 'publish') ?? true;

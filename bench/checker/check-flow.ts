@@ -1,5 +1,5 @@
 /** Checks what an answer says about processing as a whole: the rates behind a backlog, and that only poison is left. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { jobsOf } from './jobs.ts';
 import type { RunRecording } from './recording.ts';
 import { largest, type Violation } from './violation.ts';
@@ -7,7 +7,7 @@ import { largest, type Violation } from './violation.ts';
 /** Rates have two digits, and the journal does not show the end of every handler. */
 const TOLERANCE = 0.1;
 
-export function checkFlow(answer: Answer, recording: RunRecording): readonly Violation[] {
+export function checkFlow(answer: RunAnswer, recording: RunRecording): readonly Violation[] {
   const sentences = answer.sentence.split('. ');
   return sentences.flatMap((claim) => [...checkRates(claim, recording), ...checkHealthy(claim, recording)]);
 }

@@ -7,7 +7,7 @@ import { writeProblems } from '../../sim/output/document/json/write-answer.ts';
 import type { Violation } from './violation.ts';
 
 export function checkLead({ answer, services, failures }: RunResult): readonly Violation[] {
-  const { problems = [], statements = [] } = answer;
+  const { problems, statements } = answer;
   const [first] = problems;
   // A failed check comes before all problems, and a run without any has nothing to agree on.
   if (failures.length > 0 || first === undefined) return [];

@@ -9,7 +9,7 @@ import { renderTerminal } from '../../sim/output/document/terminal/render-termin
 import type { Violation } from './violation.ts';
 
 export function checkListedProblems(result: RunResult): readonly Violation[] {
-  const wanted = result.answer.problems!.filter(needsCause);
+  const wanted = result.answer.problems.filter(needsCause);
   const blocks = flatten(describeReasons(result));
   const texts = { brief: renderTerminal(blocks), page: renderHtml(blocks).text };
   return (['brief', 'page'] as const).flatMap((medium) => {

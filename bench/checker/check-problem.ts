@@ -1,5 +1,5 @@
 /** Checks that an answer omits no impact, and that it begins with the worst. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { WaitCauseKind } from '../../sim/analysis/result/result.ts';
 import type { JobGroup } from '../../sim/analysis/result/work.ts';
 import { countJobs } from './check-work.ts';
@@ -95,7 +95,7 @@ function listProblems(recording: RunRecording): readonly ProvenImpact[] {
   ];
 }
 
-function listStatedDamage({ problems = [] }: Answer, { run }: RunRecording): readonly StatedDamage[] {
+function listStatedDamage({ problems }: RunAnswer, { run }: RunRecording): readonly StatedDamage[] {
   return run.problems.flatMap(({ key, evidence: { groups, waitCauses } }) => {
     const { headline } = problems.find((each) => each.key === key) ?? {};
     const kinds = [headline ? nameHeadline(headline) : '', ...waitCauses.map(({ kind }) => kind)];
@@ -103,8 +103,8 @@ function listStatedDamage({ problems = [] }: Answer, { run }: RunRecording): rea
   });
 }
 
-export function checkImpact(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { gravity: rating, label, sentence: headline, statements = [] } = answer;
+export function checkImpact(answer: RunAnswer, recording: RunRecording): readonly Violation[] {
+  const { gravity: rating, label, sentence: headline, statements } = answer;
   const effects = listStatedDamage(answer, recording);
   const impacts = listProblems(recording);
   const claim = `${label}: ${headline}`;

@@ -1,18 +1,18 @@
 /** Repeats each row of "Do this", and each of its other runs. It shares no comparison with the search. */
 import { isDeepStrictEqual } from 'node:util';
 import type { StepRun } from '../../sim/analysis/result/advice-steps.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { OtherRuns } from '../../sim/analysis/result/other-runs.ts';
 import { readMetric } from './check-claims.ts';
 import { checkEffects } from './check-effects.ts';
 import { type CommandRunner, readFlag } from './commands.ts';
 import { largest, type Violation } from './violation.ts';
 
-export function checkSteps(answer: Answer, runCommand: CommandRunner): readonly Violation[] {
+export function checkSteps(answer: RunAnswer, runCommand: CommandRunner): readonly Violation[] {
   return [...checkRuns(answer, runCommand), ...checkEffects(answer, runCommand)];
 }
 
-function checkRuns({ do_this: advice }: Answer, runCommand: CommandRunner): readonly Violation[] {
+function checkRuns({ do_this: advice }: RunAnswer, runCommand: CommandRunner): readonly Violation[] {
   if (!advice?.set?.length || advice.kind === 'repair') return [];
   const { step_table: table, set, sentence } = advice;
   if (table === undefined || !isDeepStrictEqual(table.rows.at(-1)?.set, set))

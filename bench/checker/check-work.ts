@@ -1,5 +1,5 @@
 /** Checks `result.work`, and the numbers that the answer states about jobs, against the recomputed jobs. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { Work } from '../../sim/analysis/result/work.ts';
 import { type JobState, jobStates } from '../../sim/scenario/results.ts';
 import { counters, wholeRun } from './counts.ts';
@@ -91,7 +91,10 @@ function hasMoved({ message }: CheckedJob, { attempts }: RunRecording): boolean 
 }
 
 /** A headline about messages counts those of its groups. */
-export function checkJobEffects({ lead, sentence }: Answer, recording: RunRecording): readonly Violation[] {
+export function checkJobEffects(
+  { lead, sentence }: RunAnswer,
+  recording: RunRecording,
+): readonly Violation[] {
   const { work, messages } = recording.run.result;
   return [lead ?? []].flat().flatMap(({ groups: stated = [], count = 0, of = count }) => {
     const { state } = stated[0] ?? {};

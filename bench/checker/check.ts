@@ -1,5 +1,5 @@
 /** The answer checker: verifies the claims of an answer against the journal of its run. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { listDoubts } from '../../sim/analysis/result/services.ts';
 import { isSameWorkDoubt } from '../../sim/analysis/checks/doubts.ts';
@@ -77,8 +77,8 @@ export function checkAdvised(result: RunResult, recording: RunRecording): readon
 }
 
 /** Checks the numbers, times and names of an answer, and that it omits no impact. Makes no further run. */
-export function checkAnswer(answer: Answer, recording: RunRecording): readonly Violation[] {
-  const { chain, problems = [], statements = [] } = answer;
+export function checkAnswer(answer: RunAnswer, recording: RunRecording): readonly Violation[] {
+  const { chain, problems, statements } = answer;
   const why = chain?.links.filter((link) => !isRecorded(link, recording)).map(({ text }) => text) ?? [
     answer.why,
   ];
@@ -94,7 +94,7 @@ export function checkAnswer(answer: Answer, recording: RunRecording): readonly V
   const ofDoubts = listDoubts(recording.run.result.services)
     .filter(isSameWorkDoubt)
     .map(describeSameWorkDoubt);
-  const headline = answer.problems?.every((problem) => !problem.headline) ? [] : [answer.sentence];
+  const headline = answer.problems.every((problem) => !problem.headline) ? [] : [answer.sentence];
   const others = headline.map((text) =>
     [...ofJobs, ...ofDoubts].reduce((rest, sentence) => rest.replace(sentence, ''), omitReach(text)).trim(),
   );

@@ -2,7 +2,7 @@
  * The replay as an animated SVG, for the manual. It is a row
  * of frames, each visible for its time. Where reduced motion is asked for, only the worst moment is shown.
  */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { wrapLines } from '../../reports/page/format.ts';
 import { findEntryAt, type Replay } from '../../reports/replay/replay.ts';
 import { formatMoment } from '../../sim/text/phrases.ts';
@@ -23,7 +23,7 @@ interface Shot {
   readonly drawing: string;
 }
 
-export function drawAnimation(replay: Replay, answer: Answer): string {
+export function drawAnimation(replay: Replay, answer: RunAnswer): string {
   const title = wrapLines(answer.sentence, 54);
   const top = 28 + 30 * title.length;
   const bottom = top + measurePictureHeight(getClusterAt(replay, 0), WIDTH - 40);

@@ -106,7 +106,7 @@ export function* checkAssertedEvents(recording: RunRecording): Generator<Violati
   const waitCauses = listWaitCauses(recording.run.result);
   const stated: readonly StatedCause[] = [
     ...(answer.chain?.links ?? []),
-    ...(answer.problems ?? []).flatMap((problem) => problem.causes),
+    ...answer.problems.flatMap((problem) => problem.causes),
     ...waitCauses,
     ...causes,
   ];

@@ -24,7 +24,7 @@ export function* checkStallBeginning({ result }: AnswerTrial): Generator<Violati
 
 /** Messages that are put down to a deleted queue were routed before it was declared again. */
 export function* checkDeletedQueue({ result, recording }: AnswerTrial): Generator<Violation> {
-  const cause = result.answer.problems?.find(({ kind }) => kind === 'lost')?.causes[0];
+  const cause = result.answer.problems.find(({ kind }) => kind === 'lost')?.causes[0];
   if (cause?.kind !== 'found_queue_gone' || cause.count === undefined) return;
   const changes = recording.events('queue_declared', 'queue_deleted');
   const unrouted = recording.messages.flatMap(({ unroutable }) => unroutable ?? []);

@@ -2,7 +2,7 @@
  * Decisive: giving a setting that "Why" blames its safe value reduces that damage, unless "Why" also names a cause that
  * suffices alone.
  */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { ChainSetting } from '../../sim/analysis/result/chain.ts';
 import {
   measureProblem,
@@ -76,7 +76,7 @@ export const checkDecisive: AnswerLaw = (trial) => {
   return violations;
 };
 
-function listBlamedDamage({ problems = [], chain, lead }: Answer): readonly BlamedDamage[] {
+function listBlamedDamage({ problems, chain, lead }: RunAnswer): readonly BlamedDamage[] {
   return problems.filter(needsAttention).flatMap((problem) => {
     const ofCauses = problem.causes
       .filter((cause) => !cause.in_chain)
@@ -110,7 +110,7 @@ function trySettings(
   const { problem, cause, kinds } = damage;
   const settings = listSafeSettings(scenario, damage);
   const find = (result: RunResult | null): RunProblem | undefined =>
-    result?.answer.problems?.find(({ key }) => key === problem.key);
+    result?.answer.problems.find(({ key }) => key === problem.key);
   const shrinks = (after: RunProblem | undefined): boolean =>
     after === undefined ||
     (after.end !== 'never' &&

@@ -38,7 +38,7 @@ export function listDividedWaits({ answer, services }: RunResult): readonly Divi
     .toSorted((a, b) => compareWaits(a.wait, b.wait))
     .flatMap(({ name: service, workloads, wait }) => {
       const { parts, recorded_seconds: seconds = 0 } =
-        answer.problems?.find(({ key }) => key === `wait:${service}`) ?? {};
+        answer.problems.find(({ key }) => key === `wait:${service}`) ?? {};
       return wait && parts ? { ...wait, service, workloads, parts, recorded_seconds: seconds } : [];
     });
 }

@@ -50,7 +50,7 @@ const LIMITS: Readonly<Partial<Record<string, TimerLimit>>> = {
 
 export const checkTimed: AnswerLaw = ({ scenario, recording, tallies }) => {
   // Reruns change no part of a wait.
-  const timed = (recording.run.result.answer.problems ?? []).flatMap(({ service, parts = [] }) =>
+  const timed = recording.run.result.answer.problems.flatMap(({ service, parts = [] }) =>
     parts.flatMap((part) => (LIMITS[part.kind] ? { service, part } : [])),
   );
   if (timed.length === 0) return null;

@@ -39,7 +39,7 @@ function advise(file: string, scenario: Scenario, run: ScenarioRun): Promise<Sce
 
 /** When the internal types change, change where these values come from, but not their names or their shape. */
 function readRun({ result, judgement }: ScenarioRun): RunRecord {
-  const { problems = [], chain, do_this: advice } = result.answer;
+  const { problems, chain, do_this: advice } = result.answer;
   const { refusals: _, ...scorecard } = result.scorecard;
   const { checked, anyOf, sometimes, otherSometimes, hazard } = judgement;
   const byKey = (read: (problem: (typeof problems)[number]) => unknown) =>

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process, { argv, stdout } from 'node:process';
 import { parseArgs } from 'node:util';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { formatChange } from '../../sim/fixes/edits/change.ts';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { groupBy } from '../../sim/kernel/get-or-insert.ts';
@@ -53,7 +53,7 @@ if (cases !== undefined)
   process.exit(printAdviceBoard({ cases, seed, from, count, results: values.results }) ? 0 : 1);
 
 /** Null if the program cannot read the case, because it has a setting that came later. */
-function askProgram(program: string, { scenario }: PlantedCase): Answer | null {
+function askProgram(program: string, { scenario }: PlantedCase): RunAnswer | null {
   const folder = mkdtempSync(path.join(tmpdir(), 'planted-'));
   try {
     const file = path.join(folder, 'planted.yaml');
@@ -62,7 +62,7 @@ function askProgram(program: string, { scenario }: PlantedCase): Answer | null {
       encoding: 'utf8',
       maxBuffer: 1e9,
     });
-    return status === 2 ? null : (JSON.parse(json) as { answer: Answer }).answer;
+    return status === 2 ? null : (JSON.parse(json) as { answer: RunAnswer }).answer;
   } finally {
     rmSync(folder, { recursive: true });
   }

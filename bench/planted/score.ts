@@ -1,5 +1,5 @@
 /** Scores the answer of a planted case. Undoing the mistakes is a known fix, so no judge is needed. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { listWhyLines } from '../../sim/output/words/why-lines.ts';
 import { compareDamage, computeRecoveredShare } from './damage-order.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
@@ -25,7 +25,7 @@ export interface PlantedScore {
 const RECOVERED_MIN = 0.75;
 
 /** A delay, a TTL, routing or a limit is never patched, so an answer is right about one if it names it. */
-export function scoreAnswer({ planted, scenario, run, sound }: PlantedCase, answer: Answer): PlantedScore {
+export function scoreAnswer({ planted, scenario, run, sound }: PlantedCase, answer: RunAnswer): PlantedScore {
   const set = answer.do_this?.set ?? [];
   const chosen = answer.do_this?.choice?.set ?? set;
   const named = planted.filter(
@@ -58,7 +58,7 @@ function isOfIntent({ path }: PlantedCase['planted'][number]): boolean {
 }
 
 /** The printed text has to spell out the key, and the chain to mean this occurrence. Older releases have no chain. */
-function isNamedInWhy({ why, chain }: Answer, planted: string): boolean {
+function isNamedInWhy({ why, chain }: RunAnswer, planted: string): boolean {
   const key = planted.split('.').at(-1)!;
   if (chain === undefined) return why.includes(key);
   const cited = chain.links.flatMap(({ settings }) => settings.flatMap(({ path }) => path ?? []));

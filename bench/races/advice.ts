@@ -1,7 +1,7 @@
 /** Tries advice on real clusters. `NAME.advised.yaml` is `NAME.yaml` with the change that `run` advises for it. */
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { rulesHook } from '../../sim/app/shared/rules-hook.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { compareScorecards } from '../../sim/analysis/scorecard/compare-scorecards.ts';
 import type { Scorecard, ScorecardColumn } from '../../sim/analysis/scorecard/scorecard.ts';
 import { fixEnd } from '../../sim/engine/run/schedule.ts';
@@ -46,7 +46,7 @@ export async function adviseOn(name: string, file: string, text: string): Promis
 async function findAdvice(
   file: string,
   cells: readonly Scenario[],
-): Promise<{ cell: number; answer: Answer | undefined }> {
+): Promise<{ cell: number; answer: RunAnswer | undefined }> {
   if (cells.length === 1) return { cell: 0, answer: findFix(cells[0]!, simulate(cells[0]!)).result.answer };
   const { sweep } = (
     await runScenarios('run', { files: [file] }, { ...rulesHook, jobs: 1 }, { showsComparison: true })

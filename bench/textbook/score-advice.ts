@@ -2,7 +2,7 @@
  * Applies the advice for one textbook scenario and measures the result, on seeds and failures that its search lacked.
  */
 import { parse, stringify } from 'yaml';
-import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { isGrave, measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
 import { loadText } from '../../sim/scenario/load.ts';
@@ -41,7 +41,7 @@ const GRAVE_COLUMNS = ['lost', 'stuck', 'ends'] as const;
 
 export function scoreTextbookAdvice(
   { text }: TextbookCase,
-  answer: Answer,
+  answer: RunAnswer,
   checksMetrics: boolean,
 ): TextbookAdviceScore {
   const load = (overrides: readonly Override[], source = text) =>

@@ -1,6 +1,6 @@
 /** Follows the advice as a user would, and asks again: with the patched file, another seed, and its worst variation. */
 import { findFix } from '../../sim/app/shared/find-fix.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { findWorstVariation } from '../../sim/output/scorecard/scorecard-words.ts';
 import { formatReplayCommand } from '../../sim/engine/replay.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
@@ -98,6 +98,6 @@ function load(text: string, overrides: readonly Override[] = []): Scenario {
 }
 
 /** A recovery plan changes nothing in the setup. */
-function formatSet({ do_this: advice }: Answer): string {
+function formatSet({ do_this: advice }: RunAnswer): string {
   return advice?.kind === 'repair' ? '' : (advice?.set ?? []).toSorted().join(' ');
 }

@@ -1,6 +1,6 @@
 /** Repeats every run behind an answer, and compares the figures. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { simulate } from '../../sim/runner/simulate.ts';
 import type { Scenario } from '../../sim/scenario/model.ts';
@@ -12,7 +12,7 @@ import type { RunWithScorecard } from '../../sim/analysis/result/claim.ts';
 
 /** The `command` of each variation must be its overrides as JSON. The figures in sentences meet the journal instead. */
 export function listWrongMetrics(
-  answer: Answer,
+  answer: RunAnswer,
   recording: RunRecording,
   load: (overrides: readonly Override[]) => Scenario,
 ): readonly string[] {

@@ -1,5 +1,5 @@
 /** The causes and the fix's first step, a line each, because the picture pushes "Why" off the first screen. */
-import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { DamageFault } from '../../sim/analysis/result/damage-shares.ts';
 import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
 import { needsAttention } from '../../sim/analysis/result/problems.ts';
@@ -17,16 +17,14 @@ interface CauseLine {
   readonly text: string;
 }
 
-export function describeInBrief(answer: Answer): Blocks {
+export function describeInBrief(answer: RunAnswer): Blocks {
   return [describeCauses(answer), answer.do_this && describeFirstStep(answer.do_this)];
 }
 
 /** The cause of the headline, and a line for each other fault that destroyed messages. */
-function describeCauses(answer: Answer): Blocks {
+function describeCauses(answer: RunAnswer): Blocks {
   const lines = [findLeadingCause(answer) ?? []].flat();
-  const destroyed = (answer.problems ?? []).filter(
-    (each) => needsAttention(each) && DESTROYED.has(each.kind),
-  );
+  const destroyed = answer.problems.filter((each) => needsAttention(each) && DESTROYED.has(each.kind));
   for (const { faults, text } of destroyed.flatMap(({ causes }) => causes))
     for (const fault of faults)
       if (!lines.some((line) => isSameStep(line.fault, fault)))
@@ -45,7 +43,7 @@ function isSameStep(a: DamageFault | undefined, b: DamageFault): boolean {
 }
 
 /** The fault, the state that it left, and the act that did the damage. Null if no record shows it. */
-function findLeadingCause(answer: Answer): CauseLine | null {
+function findLeadingCause(answer: RunAnswer): CauseLine | null {
   const column = answer.lead?.column;
   const cause = column && findMainCause(answer, column);
   if (!cause || answer.is_uneventful) return null;

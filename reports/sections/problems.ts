@@ -43,7 +43,7 @@ export function listSelectableProblems({ result }: RunReport): readonly Selectab
   const graph = isSystem(result.services) ? trimGraph(result.services) : undefined;
   const nodes = new Map(result.services?.nodes.map((node) => [node.name, node]));
   const format = { words: findPublisherWords(result), namesHeirs: true };
-  return (result.answer.problems ?? [])
+  return result.answer.problems
     .filter(({ key }) => stated.has(key))
     .map((problem) => {
       const { key, kind, queue, service } = problem;

@@ -57,7 +57,7 @@ function listMeasures(
   { problem, column, groups = [] }: ChainSubject,
   { answer, messages }: RunResult,
 ): readonly string[] {
-  if (answer.problems?.some(({ key, kind }) => key === problem && kind === 'late')) return ['backlog'];
+  if (answer.problems.some(({ key, kind }) => key === problem && kind === 'late')) return ['backlog'];
   const outcomes = groups.flatMap((group) => classifyGroup(group, messages) ?? []);
   return [column ?? '', ...outcomes.map(nameFigure), 'outage', 'ends'];
 }

@@ -45,7 +45,7 @@ export function buildServiceData({
   return {
     graph: trimGraph(services),
     roots,
-    causes: listCauses(answer.problems ?? []),
+    causes: listCauses(answer.problems),
   };
 }
 

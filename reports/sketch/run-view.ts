@@ -20,15 +20,11 @@ export interface RunView {
   readonly markup: string;
 }
 
-/** The card of a rule links to its text, which a page has only for the run that it opens with. */
-export function drawRunView(run: RunReport, { hasCard = false } = {}): RunView {
+export function drawRunView(run: RunReport): RunView {
   const sketch = drawSketch(run);
   const { result } = shortenNames(run).report;
-  const { answer } = result;
-  const { text, headline = text } = describeVerdict(answer);
-  const reasons = describeReasons(
-    hasCard ? result : { ...result, answer: { ...answer, hazard: '', rule: '' } },
-  );
+  const { text, headline = text } = describeVerdict(result.answer);
+  const reasons = describeReasons(result);
   const markup = html`${renderHtml([paragraph([{ text: headline, style: 'strong' }])])}
     ${renderTimelinesFigure(alignRuns([sketch.timeline])[0]!)}
     <div class="say">

@@ -1,6 +1,6 @@
 /** A run in brief, for pages about several runs: the cluster at its worst moment, and the timelines. Plain data. */
 import type { RunReport } from '../../sim/output/report-data/format/run-report.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { measureScorecard, type Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
 import { DEFAULT_VERSION } from '../../sim/catalog/versions/versions.ts';
 import { shortenNames } from '../data/short-names.ts';
@@ -20,7 +20,7 @@ export interface RunSketch {
   readonly timeline: ChartData;
   readonly figures: readonly KeyFigure[];
   readonly scorecard?: Scorecard;
-  readonly answer?: Answer;
+  readonly answer?: RunAnswer;
   readonly rabbitmq?: string;
 }
 

@@ -1,5 +1,5 @@
 /** Several runs on one time axis, beside the `Why` of the selected one. For a matrix and for `compare`. */
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import { describeWhy } from '../../sim/output/document/why.ts';
 import { type Blocks, flatten, paragraph } from '../../sim/output/document/blocks.ts';
 import { type Html, html } from '../page/markup.ts';
@@ -36,7 +36,7 @@ export interface StackedRun {
   readonly note: string;
   /** Null if there is nothing to draw; `note` then says why. */
   readonly data: ChartData | null;
-  readonly answer: Answer | undefined;
+  readonly answer: RunAnswer | undefined;
   /** Follows `Why`. */
   readonly more?: Blocks;
 }

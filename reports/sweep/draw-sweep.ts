@@ -73,9 +73,7 @@ export async function drawSweep(
     'worst run': shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${cells[0]!.worstSeed})`),
     'each run': renderEachRun(cells, selectCompared(report).order),
     'key figures': cells.length === 1 && cells[0]!.runs > 0 && renderKeyFigures(listWorstFigures(cells[0]!)),
-    risk:
-      cells.length === 1 &&
-      renderOtherRuns(report.answer.do_this?.other_runs, report.variations ?? report.answer.variations),
+    risk: cells.length === 1 && renderOtherRuns(report.answer.do_this?.other_runs, report.variations),
     downtime: await renderFigure(chartDowntime(report)),
     outcomes: await drawAll([chartHeatMap(report), ...(seeds === null ? [] : [seeds])]),
     spreads: html`<p class="lead">

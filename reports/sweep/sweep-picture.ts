@@ -26,6 +26,7 @@ import { listPicturedRows } from '../picture/run-picture.ts';
 import { describeOtherSeeds } from '../../sim/output/sweep/other-seeds.ts';
 import { formatColumn } from '../../sim/output/scorecard/scorecard-words.ts';
 import { listShownColumns } from '../../sim/output/scorecard/scorecard-table.ts';
+import { concludeMatrix } from '../../sim/output/comparison/answer-of-cases.ts';
 
 const GAP_PX = 32;
 
@@ -34,7 +35,7 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
   const examples = all.toSorted((a, b) => a.cell - b.cell);
   const taken = findOnlyChoice(report);
   const scenes = alignRuns(examples.map(({ sketch }) => sketch.timeline)).map(frameOpening);
-  const { label, tone, text, headline = text } = describeVerdict(answer);
+  const { label, tone, text, headline = text } = describeVerdict(concludeMatrix(report));
   const seeds = Math.max(...cells.map(({ runs }) => runs));
   const provenance = [
     `Simulated with Watership ${version}: ${names.join(', ')}`,

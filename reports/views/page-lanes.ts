@@ -37,7 +37,7 @@ const TRAFFIC_BINS_MAX = 60_000;
 export function buildPageLanes(report: RunReport): PageLanes | undefined {
   const lanes = chooseLanes(report);
   const { answer, services } = report.result;
-  const divided = (answer.problems ?? []).flatMap(({ service, parts }) =>
+  const divided = answer.problems.flatMap(({ service, parts }) =>
     parts
       ? { service, workloads: services!.nodes.find(({ name }) => name === service)!.workloads, parts }
       : [],

@@ -1,7 +1,7 @@
 /** Runs the search for a fix on behalf of a command, optionally within a time limit. */
 import { defineProbe } from '../runner/probe.ts';
 import { measureAll, type Rounds } from '../runner/rounds.ts';
-import type { Answer } from '../analysis/result/answer.ts';
+import type { RunAnswer } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from '../fixes/edits/representatives.ts';
@@ -27,7 +27,7 @@ const VARIATIONS_MAX = 3;
 /** The share of a time limit that is planned for trials. One run only gives a rough idea of their speed. */
 const PLANNED_SHARE = 0.6;
 
-const remedyProbe = defineProbe<RemedyRequest, Answer>(
+const remedyProbe = defineProbe<RemedyRequest, RunAnswer>(
   'remedies',
   async (scenario, { seed, file = null, hazard, withinMs = Infinity, ...options }, context) => {
     const startMs = context.nowMs();
@@ -59,7 +59,7 @@ const remedyProbe = defineProbe<RemedyRequest, Answer>(
 );
 
 /** The answer of a run with the advice that `watership run` gives. */
-export function* answerWithRemedies(scenario: Scenario, input: RemedyRequest): Rounds<Answer, unknown> {
+export function* answerWithRemedies(scenario: Scenario, input: RemedyRequest): Rounds<RunAnswer, unknown> {
   const [answer] = yield* measureAll(remedyProbe, [{ scenario, input }]);
   return answer!;
 }

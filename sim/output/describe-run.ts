@@ -6,17 +6,17 @@ import { type CellFocus, focusOnFailure } from './single-run/focus-answer.ts';
 import type { MeasuredWaitCause, WaitCause } from '../analysis/result/wait-cause.ts';
 import type { NarratedRun, ScenarioRun } from './scenario-run.ts';
 import { fillInChain, fillInProblem, fillInText } from './single-run/fill-in-texts.ts';
-import type { Answer } from '../analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../analysis/result/answer.ts';
 import type { Blame } from '../analysis/diagnosis/assign-blame.ts';
 import type { Narration } from './single-run/narration.ts';
 import type { QueueRisks } from '../analysis/result/queue-risks.ts';
-import type { RunDiagnosis } from '../analysis/result/diagnosis.ts';
-import type { RunResult } from '../analysis/result/result.ts';
+import type { AnalysedResult, RunResult } from '../analysis/result/result.ts';
 import { addFailureCauses } from './words/main-cause.ts';
 import { formatWhy } from './words/why-lines.ts';
 import { joinSentences } from './clauses/describe-shortage.ts';
 import { list } from '../text/phrases.ts';
 import { listWrittenFaultCaveats } from './sweep/recommendation-words.ts';
+import { omitFile } from './single-run/without-file.ts';
 
 /** What a command has found out about a run after its end. */
 export interface FurtherFindings {
@@ -31,16 +31,20 @@ export interface FurtherFindings {
   readonly writtenFault?: Parameters<typeof listWrittenFaultCaveats>[0][number];
   /** For the run of one added fault: what has failed its cell, and the hazards that the scenario accepts. */
   readonly cell?: { readonly failure?: CellFocus | undefined; readonly accepted?: readonly string[] };
+  /** For such a run: the fix for all failed cells of its grid, in place of its own advice. */
+  readonly gridAdvice?: Advice | null | undefined;
   /** For a served cluster: the real clients that connected, and what nobody can know about each. */
   readonly realClients?: readonly { readonly caveats: Iterable<string> }[];
   /** For a report that is written while the search for a fix goes on. */
   readonly isSearching?: boolean;
   /** An earlier answer of the same command has listed the same guesses. */
   readonly omitsAssumed?: boolean;
+  /** The name of a scenario that is no file, so that the answer must not point into it. */
+  readonly omittedFile?: string;
 }
 
 export type SearchOutcome = Partial<
-  Pick<Answer, 'do_this' | 'why' | 'variations' | 'claims' | 'worse_run' | 'risk_ranges'>
+  Pick<RunAnswer, 'do_this' | 'why' | 'variations' | 'claims' | 'worse_run' | 'risk_ranges'>
 >;
 
 /** `further` adds to what the run was last described with. */
@@ -51,7 +55,7 @@ export function describeRun<Run extends NarratedRun>(
   const { blame, ...others } = further;
   const findings = { ...run.findings, ...others };
   const known = blame ? applyBlame(run.result, blame) : run.result;
-  const answer = buildRunAnswer(known.diagnosis, run.narration, findings);
+  const answer = buildRunAnswer(known, run.narration, findings);
   const hasImpliedChecks = run.judgement.checked.some(({ impliedBy }) => impliedBy);
   const result: RunResult = {
     ...known,
@@ -81,16 +85,18 @@ function applyBlame(result: NarratedRun['result'], blame: Blame): NarratedRun['r
 }
 
 export function buildRunAnswer(
-  { gravity, lead, chain: found, hazard, rule, problems, faults }: RunDiagnosis,
+  { seed, diagnosis }: Pick<AnalysedResult, 'seed' | 'diagnosis'>,
   { texts, opening, why, advice, caveats, scope }: Narration,
   findings: FurtherFindings = {},
-): Answer {
-  const { search, cell, realClients = [] } = findings;
+): RunAnswer {
+  const { gravity, lead, chain: found, hazard, rule, problems, faults } = diagnosis;
+  const { search, cell, gridAdvice, omittedFile, realClients = [] } = findings;
   const chain = found && fillInChain(texts, found);
   const cause = (chain && formatWhy(chain)) || why.withoutChain;
   const reasons = why.shortage === undefined ? cause : joinSentences(why.shortage, cause);
   const isUneventful = reasons === '' && why.performedFaults !== undefined;
   const explanation = {
+    seed,
     ...opening,
     gravity,
     ...(lead && { lead }),
@@ -103,10 +109,15 @@ export function buildRunAnswer(
     faults: faults.map((fault) => fillInText(texts, fault)),
   };
   const uncovered = [scope.not_covered, realClients.length > 0 && UNSEEN_MESSAGES].filter(Boolean).join(' ');
-  return {
+  const body = {
     ...(cell?.failure ? focusOnFailure(explanation, cell.failure) : explanation),
     do_this: advice,
     ...search,
+    ...(gridAdvice !== undefined && { do_this: gridAdvice }),
+  };
+  return {
+    ...body,
+    ...(omittedFile !== undefined && omitFile(body, omittedFile)),
     ...scope,
     ...(findings.omitsAssumed && { assumed: [] }),
     ...(uncovered !== '' && { not_covered: uncovered }),

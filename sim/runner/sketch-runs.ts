@@ -30,7 +30,7 @@ export function sketchRuns(
 const viewProbe = defineProbe<null, RunView>('view of a run', async (scenario, _, { simulate }) => {
   const { drawRunView } = await import('../../reports/sketch/run-view.ts');
   const { report } = await simulate(scenario, { forReport: true });
-  return drawRunView(report!(''), { hasCard: true });
+  return drawRunView(report!(''));
 });
 
 export async function viewRun(scenario: Scenario, options?: FeatureOptions): Promise<RunView> {

@@ -1,4 +1,4 @@
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { ProblemKind } from '../../sim/analysis/result/problem-order.ts';
 import type { ProblemCause, RunProblem } from '../../sim/analysis/result/problems.ts';
 
@@ -6,7 +6,7 @@ type PlacedCause = ProblemCause & { readonly outcome: ProblemKind; readonly serv
 
 /** The causes of all problems, or of those of one kind. */
 export function listCauses(
-  { problems = [] }: Pick<Answer, 'problems'>,
+  { problems }: Pick<RunAnswer, 'problems'>,
   only?: ProblemKind,
 ): readonly PlacedCause[] {
   return problems
@@ -16,8 +16,8 @@ export function listCauses(
 
 /** What a headline could say about the problems, in their order. */
 export function listHeadlines({
-  problems = [],
-}: Pick<Answer, 'problems'>): readonly NonNullable<RunProblem['headline']>[] {
+  problems,
+}: Pick<RunAnswer, 'problems'>): readonly NonNullable<RunProblem['headline']>[] {
   return [
     ...new Map(
       problems.flatMap(({ headline }) => (headline ? [[headline.sentence, headline]] : [])),

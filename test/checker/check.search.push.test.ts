@@ -1,7 +1,7 @@
 // The checker can fail: it refutes false answers that an earlier release gave, and accepts their true counterparts.
 import { describe, expect, test } from 'vitest';
-import type { Advice, Answer } from '../../sim/analysis/result/answer.ts';
-import { createAnswer } from '../../sim/output/words/create-answer.ts';
+import type { Advice, RunAnswer } from '../../sim/analysis/result/answer.ts';
+import { createRunAnswer } from '../output/run-answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { checkAdvice } from '../../bench/checker/check-advice.ts';
 import { checkBlame } from '../../bench/checker/check-blame.ts';
@@ -22,9 +22,9 @@ function lazily(text: string): () => RunRecording {
 
 const kinds = (violations: readonly Violation[]): readonly string[] => violations.map(({ kind }) => kind);
 
-const listViolationKinds = (recording: RunRecording, fields: Partial<Answer>): readonly string[] =>
+const listViolationKinds = (recording: RunRecording, fields: Partial<RunAnswer>): readonly string[] =>
   kinds(
-    checkAnswer(createAnswer({ label: '', sentence: '', gravity: 'unsure', ...fields }), recording),
+    checkAnswer(createRunAnswer({ label: '', sentence: '', gravity: 'unsure', ...fields }), recording),
   ).filter(
     // These answers are sentences without effects.
     (kind) => !/^(?:omitted|not the headline)/.test(kind),
@@ -117,7 +117,7 @@ describe('numbers, times and names', () => {
     why,
   } as const;
 
-  test.each<Partial<Answer>>([
+  test.each<Partial<RunAnswer>>([
     {},
     { sentence: stalled('publisher "shop" for 10 s and consumer "warehouse" for 42 s') },
     { sentence: 'Publisher "shop" and consumer "warehouse" waited up to 42 s.' },
@@ -128,7 +128,7 @@ describe('numbers, times and names', () => {
     expect(listViolationKinds(splitBrain(), { ...answer, ...fields })).toEqual([]);
   });
 
-  test.each<[string, Partial<Answer>]>([
+  test.each<[string, Partial<RunAnswer>]>([
     ['wrong count: lost', { sentence: loss.replace(`${lost}`, `${lost - 1}`) }],
     ['wrong count: lost', { sentence: `${confirmed - lost} of ${confirmed} confirmed messages.` }],
     ['wrong count: total', { sentence: loss.replace(`of ${confirmed}`, `of 1,${confirmed}`) }],
@@ -246,16 +246,17 @@ chaos: [{ at: 10.5s, kill: mq1 }, { at: 20s, start: mq1 }]
 
   test('a loss and a consumer that never recovers both belong in the headline', () => {
     const { answer } = homeNodeDown().run.result;
-    const loss = answer.problems!.filter(({ kind }) => kind === 'lost');
-    const check = (fields: Partial<Answer>) => kinds(checkImpact({ ...answer, ...fields }, homeNodeDown()));
+    const loss = answer.problems.filter(({ kind }) => kind === 'lost');
+    const check = (fields: Partial<RunAnswer>) =>
+      kinds(checkImpact({ ...answer, ...fields }, homeNodeDown()));
     expect(check({})).toEqual([]);
     expect(
       check({
-        statements: answer.statements!.slice(0, 1),
+        statements: answer.statements.slice(0, 1),
       }),
     ).toEqual(['below the headline: consumer starved']);
     expect(check({ problems: loss })).toContain('omitted: consumer starved');
-    expect(check({ problems: answer.problems!.filter(({ kind }) => kind !== 'lost') })).toContain(
+    expect(check({ problems: answer.problems.filter(({ kind }) => kind !== 'lost') })).toContain(
       'not the headline: jobs gone',
     );
   });
@@ -276,7 +277,7 @@ describe('blame', () => {
       causes,
       disruptions: [],
       wait_causes: [],
-      answer: createAnswer({ label: '', sentence: '' }),
+      answer: createRunAnswer({ label: '', sentence: '' }),
     };
   }
 

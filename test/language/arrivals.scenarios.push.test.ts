@@ -29,7 +29,7 @@ test.each([
   for (const { scorecard, answer, messages } of results) {
     expect(scorecard).toMatchObject({ refused: 0, stuck: 0, not_recovered: 0 });
     expect(scorecard.outage.seconds).toBeLessThan(0.1);
-    expect(answer.problems ?? []).toEqual([]);
+    expect(answer.problems).toEqual([]);
     expect(messages.delivered).toBe(messages.published);
   }
   expect(new Set(results.map(({ messages, duration }) => `${messages.published} ${duration}`)).size).not.toBe(

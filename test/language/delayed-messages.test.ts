@@ -172,7 +172,7 @@ test('rabbitmq-plugins is refused for any other plugin', () => {
 });
 
 function explainWait({ answer }: RunResult): string {
-  const { causes } = answer.problems!.find(({ kind }) => kind === 'wait')!;
+  const { causes } = answer.problems.find(({ kind }) => kind === 'wait')!;
   return (causes.length > 0 ? causes : answer.chain!.links).map(({ text }) => text).join(' ');
 }
 
@@ -214,7 +214,7 @@ workloads:
   - { name: notifier, consume: { queue: reminders } }
 chaos: [{ at: 5s, crash: relay, for: 20s }]`);
   expect(services!.nodes.at(-1)!.wait!.from).toBeGreaterThan(60);
-  expect(answer.problems!.find(({ key }) => key === 'wait:notifier')!.parts).toMatchObject([
+  expect(answer.problems.find(({ key }) => key === 'wait:notifier')!.parts).toMatchObject([
     { kind: 'client_started', fault: { time: 5 } },
   ]);
 });
@@ -223,7 +223,7 @@ test('DM-4: a message that a stale leader never commits is lost by the node that
   const { answer } = runOnThreeNodes('{ at: 18s, partition: [[mq1], [mq2, mq3]], for: 40s }', {
     leader: 'mq1',
   });
-  expect(answer.problems![0]!.causes.map(({ kind }) => kind)).toEqual(['found_delay_target_out_of_reach']);
+  expect(answer.problems[0]!.causes.map(({ kind }) => kind)).toEqual(['found_delay_target_out_of_reach']);
 });
 
 const REDELIVERY = `nodes: [mq1]

@@ -12,7 +12,7 @@ function judge(
 ): readonly string[] {
   const trial = new AnswerTrial(text);
   const { answer } = trial.recording.run.result;
-  Object.assign(answer, { problems: answer.problems!.map((problem) => ({ ...problem, ...edit(problem) })) });
+  Object.assign(answer, { problems: answer.problems.map((problem) => ({ ...problem, ...edit(problem) })) });
   const { applied, violations } = applyLaws(trial, [law]);
   expect(applied).toEqual([law]);
   return violations.map(({ kind }) => kind);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import { drawIncident } from '../../bench/laws/incidents/draw.ts';
 import { listUndrawnKeys } from '../../bench/laws/incidents/further-keys.ts';
@@ -39,7 +39,7 @@ chaos:
   - { at: 1s, freeze: oak, for: 1s }
   - { at: 4s, rabbitmqctl: purge_queue mails }
 `;
-  const judge = (edit: (answer: Answer) => Answer): readonly string[] => {
+  const judge = (edit: (answer: RunAnswer) => RunAnswer): readonly string[] => {
     class FalseTrial extends AnswerTrial {
       override get result(): RunResult {
         return { ...super.result, answer: edit(super.result.answer) };
@@ -49,7 +49,7 @@ chaos:
   };
   const blame =
     (...lines: readonly number[]) =>
-    (answer: Answer): Answer => {
+    (answer: RunAnswer): RunAnswer => {
       const links = lines.map((line) => ({ ...answer.chain!.links[0]!, fault: { line, time: 0 } }));
       return { ...answer, chain: { ...answer.chain!, links } };
     };

@@ -5,7 +5,7 @@ import type { IncidentData } from '../../bench/laws/incidents/incident.ts';
 import { applyLaws, type LawFindings } from '../../bench/laws/laws.ts';
 import { listLongWaits, type DividedWait } from '../../bench/laws/long-waits.ts';
 import { AnswerTrial } from '../../bench/laws/trial.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { RunResult } from '../../sim/analysis/result/result.ts';
 import type { WaitPart } from '../../sim/analysis/result/wait-parts.ts';
 import type { Change } from '../../sim/fixes/edits/change.ts';
@@ -23,7 +23,7 @@ chaos:
 const ADDED_LINE = 10;
 
 /** Judges the answers of all runs after this edit. */
-function judge(law: string, edit: (result: RunResult) => Partial<Answer>): LawFindings {
+function judge(law: string, edit: (result: RunResult) => Partial<RunAnswer>): LawFindings {
   const doctor = (result: RunResult): RunResult => ({
     ...result,
     answer: { ...result.answer, ...edit(result) },
@@ -59,7 +59,7 @@ function divide({ services }: RunResult, key = 'reconnect', value = '24s'): Divi
   };
 }
 
-function giveParts({ answer }: RunResult, wait?: DividedWait): Pick<Answer, 'problems'> {
+function giveParts({ answer }: RunResult, wait?: DividedWait): Pick<RunAnswer, 'problems'> {
   const division = wait && {
     parts: wait.parts.map(({ fault, ...part }) => ({
       ...part,
@@ -68,7 +68,7 @@ function giveParts({ answer }: RunResult, wait?: DividedWait): Pick<Answer, 'pro
     recorded_seconds: wait.recorded_seconds,
   };
   return {
-    problems: answer.problems!.map(({ parts: _parts, ...problem }) =>
+    problems: answer.problems.map(({ parts: _parts, ...problem }) =>
       problem.key === 'wait:mailer' ? { ...problem, ...division } : problem,
     ),
   };

@@ -27,7 +27,7 @@ workloads:
   - { name: post, consume: { queue: letters, start: 26s } }
   - { name: audit, consume: { queue: all, start: 26s } }
 chaos: [${chaos.join()}]`);
-  expect(answer.statements![0]!.text).toMatch(headline);
+  expect(answer.statements[0]!.text).toMatch(headline);
 });
 
 test('parked poison messages are no reason for a total', () => {
@@ -37,7 +37,7 @@ workloads:
   - { name: till, publish: { routing_key: orders, rate: 2/s, stop: 30s, confirms: true } }
   - { name: clerk, consume: { queue: orders, poison: 30% } }
 chaos: [{ at: 5.2s, crash: till, for: 6s }]`);
-  expect(answer.problems!.map(({ kind }) => kind)).toContain('parked');
+  expect(answer.problems.map(({ kind }) => kind)).toContain('parked');
   expect(scorecard.refused).toBeGreaterThan(0);
-  expect(answer.statements![0]!.text).not.toContain('In all');
+  expect(answer.statements[0]!.text).not.toContain('In all');
 });

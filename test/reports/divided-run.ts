@@ -21,7 +21,7 @@ export function makeDividedRun(): RunReport {
     { from: from + 6, until, kind: 'reconnect', text: 'until it reconnected', settings: [reconnect] },
   ];
 
-  const problems = result.answer.problems!.map(({ parts: _parts, ...each }) =>
+  const problems = result.answer.problems.map(({ parts: _parts, ...each }) =>
     each.key === 'wait:mailer' ? { ...each, parts } : each,
   );
   return { ...report, result: { ...result, answer: { ...result.answer, problems } } };

@@ -26,7 +26,7 @@ function normalise(text: string): string {
 export async function comparePageProblems(page: Page, result: RunResult): Promise<readonly string[]> {
   const statements = await page.evaluate<{ keys: string[]; title: string }[]>(STATEMENTS);
   const shown = statements.flatMap(({ keys }) => keys);
-  const { problems = [] } = result.answer;
+  const { problems } = result.answer;
   const terminal = normalise(renderTerminal(flatten(describeReasons(result)), { details: true }));
   // Redeliveries need no attention, but get a cause if they are all that happened.
   const wanted = problems.filter(

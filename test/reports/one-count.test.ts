@@ -89,7 +89,7 @@ test('a page says which node autoheal restarted', async () => {
 
 test('a page has the causes for which the terminal needs --details', () => {
   const { result } = simulateReport(LOSSES['a split-brain with a slow consumer']);
-  const { in_chain: _, ...lost } = result.answer.problems![0]!;
+  const { in_chain: _, ...lost } = result.answer.problems[0]!;
   const texts = [1, 2, 3, 4, 5, 6, 7].map((nth) => `Cause ${nth}`);
   const problems = texts.map((text) => ({
     ...lost,

@@ -90,7 +90,7 @@ describe.skipIf(browser === null)('the problems of a page', () => {
     expect(await listMarks(page)).toEqual(['clerk', 'books (heir)']);
 
     // Two publishers send 2 messages a second each.
-    const { size } = report.result.answer.problems!.find(({ key }) => key === 'wait:clerk')!;
+    const { size } = report.result.answer.problems.find(({ key }) => key === 'wait:clerk')!;
     const counts = await panel.locator('td.n').allTextContents();
     expect(Math.abs(counts.reduce((sum, count) => sum + Number(count), 0) - 4 * size)).toBeLessThan(4);
     expect(await barriers(page)).toEqual([]);

@@ -4,7 +4,7 @@
  * invented, and their numbers match the counts.
  */
 import { createRuns } from '../analysis/scorecard/create-runs.ts';
-import type { Answer } from '../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../sim/analysis/result/answer.ts';
 import type { RunReport, TimelineStep } from '../../sim/output/report-data/format/run-report.ts';
 import { buildFlow } from './sample-flow.ts';
 import { lives } from './sample-lives.ts';
@@ -119,10 +119,14 @@ const DOWN_QUEUE = {
   messages_unacknowledged: 0,
 } as const;
 
-const ANSWER: Answer = {
+const ANSWER: RunAnswer = {
   label: 'Lost',
   gravity: 'bad',
   sentence: '37 of 2972 confirmed messages are lost.',
+  seed: 1,
+  statements: [{ text: '37 of 2972 confirmed messages are lost.' }],
+  problems: [],
+  faults: [],
   tone: 'lost',
   why: 'Autoheal restarted rabbit3, which threw away what only its side of ha.q had.',
   hazard: 'HAZ-8',

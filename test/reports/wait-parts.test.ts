@@ -30,7 +30,7 @@ test('Why lists each part, with a bar that begins where the last one ended', () 
   const { text } = renderExplanation(report);
   expect(text).toContain('until &lt;oak&gt; was back');
   expect(text).toContain('until it reconnected (reconnect: 24s, line 6)');
-  const { size } = report.result.answer.problems!.find(({ key }) => key === 'wait:mailer')!;
+  const { size } = report.result.answer.problems.find(({ key }) => key === 'wait:mailer')!;
   const end = Math.round(600 / size);
   expect(text.match(/--from:[^"]+/g)).toEqual([`--from:0%;--to:${end}%`, `--from:${end}%;--to:100%`]);
 });

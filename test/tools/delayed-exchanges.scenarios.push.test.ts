@@ -82,7 +82,7 @@ test('an upgrade whose delays are unknown is not rehearsed, and does not pass', 
 test('"survives" makes messages due during a fault that is shorter than their delay', () => {
   const grid = new SurvivalGrid(reread(scenario, [{ path: 'expect', value: { survives: 'any_node' } }]));
   const { problems } = simulate(grid.stageFault(grid.findFault('isolate:mq1'))).result.answer;
-  expect(problems![0]!.causes[0]).toMatchObject({ hazard: 'D-HAZ-1' });
+  expect(problems[0]!.causes[0]).toMatchObject({ hazard: 'D-HAZ-1' });
   expect(grid.caveats).toContainEqual(expect.stringContaining('"planner" were shortened'));
 });
 

@@ -52,7 +52,7 @@ export function checkStages({ run, control }: ControlPair, { work, answer }: Run
       violations.push({ kind: 'wrong stage', claim: client, problem: `it processed ${size}, not ${stated}` });
   }
   const due = listOriginals(control).length;
-  for (const { sentence } of (answer.problems ?? []).flatMap(({ headline }) => headline ?? [])) {
+  for (const { sentence } of answer.problems.flatMap(({ headline }) => headline ?? [])) {
     const [count = 0, of = 0] =
       /([\d,]+) of ([\d,]+)/
         .exec(sentence)

@@ -75,7 +75,7 @@ function spread(from: number, until: number, count = LOOKS_PER_PERIOD): readonly
 function listStatedStates(result: RunResult): readonly StatedState[] {
   const { answer, duration, clients = {} } = result;
   const waitCauses = listWaitCauses(result);
-  const { chain, problems = [] } = answer;
+  const { chain, problems } = answer;
   const atEnd = { momentsUs: [Math.round(duration * SECOND_US) - 1], when: 'at the end' };
   const before = (until: number) => ({
     momentsUs: spread(0, until, 5 * LOOKS_PER_PERIOD),

@@ -1,6 +1,7 @@
 /**
  * The answer of a command: what happened, why, and what to do. The terminal, Markdown, JSON and pages all show this
- * answer, so each command computes it once. Sentences contain no codes of rules. Types only.
+ * answer, so each command builds it in one call, and nothing changes it afterwards.
+ * Sentences contain no codes of rules. Types only.
  */
 import type { Chain } from './chain.ts';
 import type { Claim } from './claim.ts';
@@ -17,49 +18,49 @@ import type { DamageFault } from './damage-shares.ts';
 import type { RunProblem } from './problems.ts';
 import type { ChainSubject } from './diagnosis.ts';
 
-/** What happened, why, and what to do. */
+/** What every answer has: what happened, why, and what to do. */
 export interface Answer {
   /** The outcome in one to three words, such as `Lost`. */
   readonly label: string;
   /** The text that follows the label: `260 of 2,715 confirmed messages were lost.` */
   readonly sentence: string;
-  /** For a page, which has no label beside its heading. Absent if `sentence` can stand alone. */
-  readonly heading?: string;
-  /** Selects the colour of a sentence that counts lost or duplicated messages. */
-  readonly tone?: 'lost' | 'duplicated';
   readonly gravity: Rating;
-  /** For one run: `sentence` in parts. The first is the headline. */
-  readonly statements?: readonly AnswerStatement[];
-  /** For one run: the messages or the wait that `why` is about. Absent if it is about neither, as for redeliveries. */
-  readonly lead?: ChainSubject;
-  /** Effects on the service that the sentences above do not state. Absent if there are none. */
-  readonly service_effects?: readonly ServiceEffect[];
-  /** For a system of several subscribers: who was hit over all seeds, or on each side of `compare`. */
-  readonly hit_services?: readonly HitServices[];
   /** Why it happened; empty if there is nothing to explain. */
   readonly why: string;
+  /** The advice; null if there is nothing to change, or if nothing is known to help. */
+  readonly do_this: Advice | null;
+  /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */
+  readonly assumed?: readonly string[];
+  /** What was guessed or not checked, in a sentence each. */
+  readonly caveats: readonly string[];
+}
+
+/** The answer of one run. Its figures and causes are those of `seed`, unless a field names other runs. */
+export interface RunAnswer extends Answer {
+  readonly seed: number;
+  readonly tone?: AnswerTone;
+  /** `sentence` in parts. The first is the headline. */
+  readonly statements: readonly AnswerStatement[];
+  /** Each kind of damage at the service where it begins, the worst first. */
+  readonly problems: readonly RunProblem[];
+  /** The first 100 steps of `chaos` that did something other than a repair. */
+  readonly faults: readonly DamageFault[];
+  /** The messages or the wait that `why` is about. Absent if it is about neither, as for redeliveries. */
+  readonly lead?: ChainSubject;
+  /** The causal chain that `why` shortens. Absent if there is no problem. */
+  readonly chain?: Chain;
   /** True if nothing in the run needs a cause, so that `why` only lists its faults. People do not see it then. */
   readonly is_uneventful?: true;
-  /** For one run: what is still wrong when it ends. Absent if nothing is. */
-  readonly at_end?: readonly FinalCondition[];
-  /** The causal chain that `why` shortens. Absent if there is no problem, and from answers about several runs. */
-  readonly chain?: Chain;
-  /** For one run: each kind of damage at the service where it begins, the worst first. */
-  readonly problems?: readonly RunProblem[];
-  /** With `problems`: the first 100 steps of `chaos` that did something other than a repair. */
-  readonly faults?: readonly DamageFault[];
-
   /** The hazard behind `why`, such as `HAZ-8`; empty if the registry has none. */
   readonly hazard: string;
   /** The rule behind `why`, such as `PAR-26`; empty if none is known. */
   readonly rule: string;
-  /** The advice; null if there is nothing to change, or if nothing is known to help. */
-  readonly do_this: Advice | null;
-  /** The choices or the runs that are compared. Absent if there is nothing to compare. */
-  readonly table?: AnswerTable;
-  /** For a matrix: its ties, and the choices for its other cases, in a sentence each. */
-  readonly remarks?: readonly string[];
-  /** For one run: this run, and the runs with other seeds and fault lengths. Absent if no other run was made. */
+  /** Effects on the service that the sentences above do not state. Absent if there are none. */
+  readonly service_effects?: readonly ServiceEffect[];
+  /** What is still wrong when the run ends. Absent if nothing is. */
+  readonly at_end?: readonly FinalCondition[];
+
+  /** This run, and the runs with other seeds and fault lengths. Absent if no other run was made. */
   readonly variations?: readonly TriedVariation[];
   /** `Worse`, and what a split-brain could have lost, with their runs. Absent if there is neither. */
   readonly claims?: readonly Claim[];
@@ -67,19 +68,44 @@ export interface Answer {
   readonly worse_run?: WorseRun;
   /** The outcome by the length of the fault. Absent unless several lengths were tried. */
   readonly risk_ranges?: readonly RiskRange[];
-  /** For a matrix whose configurations were compared over several lengths of the fault. */
-  readonly length_map?: LengthMap;
-  /** The entries under `assumed` in the scenarios behind the verdict. Absent if there are none. */
-  readonly assumed?: readonly string[];
-  /** What was guessed or not checked, in a sentence each. */
-  readonly caveats: readonly string[];
-  /** For one run: the entries of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
+
+  /** The entries of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
   readonly limits?: readonly ModelLimit[];
   /** What a clean result does not prove. Absent from other answers. */
   readonly not_covered?: string;
-  /** For a tool: its verdict for programs, such as `at_risk`. */
-  readonly kind?: string;
 }
+
+/** The answer of several runs together: the seeds of a scenario, a matrix, or the two sides of `compare`. */
+export interface SetAnswer extends Answer {
+  /** For a page, which has no label beside its heading. Absent if `sentence` can stand alone. */
+  readonly heading?: string;
+  /** The configurations or runs side by side. Absent if there is nothing to compare. */
+  readonly table?: AnswerTable;
+  /** The ties of a matrix, and the choices for its other cases, in a sentence each. */
+  readonly remarks: readonly string[];
+  /** For a system of several subscribers: who was hit over all seeds, or on each side of `compare`. */
+  readonly hit_services?: readonly HitServices[];
+  /** Absent unless the configurations were compared over several lengths of the fault. */
+  readonly length_map?: LengthMap;
+  /** What the worst run does not prove, if even that one is clean. */
+  readonly not_covered?: string;
+}
+
+/** The answer of `find`, `audit`, `upgrade` and the other commands that ask a question of their own. */
+export interface ToolAnswer extends Answer {
+  /** The verdict for programs, such as `at_risk`. `find` and `drill` have none. */
+  readonly kind?: string;
+  /** For a page, which has no label beside its heading. Absent if `sentence` can stand alone. */
+  readonly heading?: string;
+  readonly tone?: AnswerTone;
+  /** The choices that were tried. Absent if there is nothing to compare. */
+  readonly table?: AnswerTable;
+}
+
+export type CommandAnswer = RunAnswer | SetAnswer | ToolAnswer;
+
+/** Selects the colour of a sentence that counts lost or duplicated messages. */
+type AnswerTone = 'lost' | 'duplicated';
 
 export interface FinalCondition {
   readonly kind:

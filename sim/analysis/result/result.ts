@@ -7,7 +7,7 @@ import type { ObservedNode, ObservedQueue, ObservedQueueState } from '../../worl
 import type { UnsettledEnd } from '../../world/records/pending-change.ts';
 import type { NodeResources } from '../../world/records/resource-metrics.ts';
 import type { BrokerVersion } from '../../catalog/versions/versions.ts';
-import type { Answer } from './answer.ts';
+import type { RunAnswer } from './answer.ts';
 import type {
   FastForwardSummary,
   AvailabilityMetric,
@@ -171,7 +171,7 @@ export type FailureFacts = Omit<Failure, 'expected' | 'observed' | 'cause'>;
 
 /** A result with its sentences. Nothing below sim/output reads them. */
 export interface RunResult extends AnalysedResult {
-  readonly answer: Answer;
+  readonly answer: RunAnswer;
   /** With `release`: the issue numbers of its known bugs that this run can meet. They are not simulated. */
   readonly known_bugs?: readonly string[];
   readonly failures: readonly Failure[];

@@ -5,7 +5,7 @@
  */
 import type { Liability } from '../../catalog/rules/liabilities.ts';
 import type { AvailabilityMetric, MessageMetric } from '../../scenario/results.ts';
-import type { Answer } from '../result/answer.ts';
+import type { RunAnswer, SetAnswer } from '../result/answer.ts';
 import type { MeanRange } from '../result/compare-sizes.ts';
 import type { Severity } from '../result/finding.ts';
 import type { JobOutcome, JobOutcomeCounts } from '../result/job-outcomes.ts';
@@ -99,7 +99,7 @@ export interface DrawnRun {
   /** The timeline of the run. Undefined for a result that was saved without `--details`. */
   readonly lanes: RunLanes | undefined;
   readonly scorecard: Scorecard;
-  readonly answer: Answer;
+  readonly answer: RunAnswer;
 }
 
 /** `always`: in every run of the longest fault. `sometimes`: only with some lengths or seeds. */
@@ -154,7 +154,7 @@ export interface SweepCell extends RunStatistics, ConfigurationTraits {
   readonly runFailures?: readonly CountedFailure[];
   readonly figures: readonly MetricSpread[];
   /** What happened in the worst run, and why; null if no run ended. */
-  readonly worstAnswer: Answer | null;
+  readonly worstAnswer: RunAnswer | null;
   /** A run with the worst ending that is not rare. Absent if no run ended. */
   readonly drawn?: DrawnRun | undefined;
   /** The command that repeats that run. */
@@ -211,8 +211,8 @@ export interface Recommendation {
   readonly given: Readonly<Record<string, Scalar>>;
 }
 
-export interface SweepReport {
-  readonly answer: Answer;
+/** The runs of a sweep as written, before anything is concluded from them. */
+export interface MeasuredSweep {
   readonly version: string;
   /** The names of the scenarios in order, each once. */
   readonly names: readonly string[];
@@ -220,26 +220,30 @@ export interface SweepReport {
   /** True if any of the scenarios has expectations. */
   readonly expects: boolean;
   readonly cells: readonly SweepCell[];
-  /** The recommended configurations; empty if there is nothing to choose. */
-  readonly recommendations: readonly Recommendation[];
-  /** True if runs that a choice depends on were not made. The answer then recommends nothing. */
-  readonly isWithheld?: true | undefined;
-  /** The answer and the choices before a map changed them, or before they were withheld. */
-  readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;
-  /** `cells` with the figures by which a map has ranked them. Absent without a map. */
-  readonly contenders?: readonly SweepCell[];
-  readonly ranksByLightTraffic?: boolean;
-  readonly ranksByPlacement?: boolean;
-  /** For a single configuration: its runs, and the runs with other lengths of its fault. */
-  readonly variations?: readonly TriedVariation[];
-  /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */
-  readonly winnerAnswer?: Answer;
-  /** The name of that run, if it has another fault than the written one. */
-  readonly winnerRun?: string | undefined;
-  /** That advice changes a setting of the matrix, so no configuration is recommended as it is. */
-  readonly isOverruled?: true;
   /** The worst runs, at most ten. */
   readonly worst: readonly WorstRun[];
   /** Loss and unavailability of each run of the only configuration; empty if there are several configurations. */
   readonly seeds: readonly SeedPoint[];
+}
+
+export interface SweepReport extends MeasuredSweep {
+  readonly answer: SetAnswer;
+  /** The recommended configurations; empty if there is nothing to choose. */
+  readonly recommendations: readonly Recommendation[];
+  /** True if runs that a choice depends on were not made. The answer then recommends nothing. */
+  readonly isWithheld?: true | undefined;
+  /** The answer and the choices that follow from the written fault alone. Present with a map, and if `isWithheld`. */
+  readonly written?: Pick<SweepReport, 'answer' | 'recommendations'>;
+  /** `cells` with the figures by which a map has ranked them. Absent without a map. */
+  readonly contenders?: readonly SweepCell[];
+  readonly ranksByLightTraffic?: boolean | undefined;
+  readonly ranksByPlacement?: boolean | undefined;
+  /** For a single configuration: its runs, and the runs with other lengths of its fault. */
+  readonly variations?: readonly TriedVariation[];
+  /** The answer of the recommended configuration's worst run, with its remaining advice. Absent if none was sought. */
+  readonly winnerAnswer?: RunAnswer;
+  /** The name of that run, if it has another fault than the written one. */
+  readonly winnerRun?: string | undefined;
+  /** That advice changes a setting of the matrix, so no configuration is recommended as it is. */
+  readonly isOverruled?: true;
 }

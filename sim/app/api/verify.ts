@@ -31,6 +31,7 @@ import type { JsonResult } from '../../analysis/result/json-result.ts';
 import { writeResult } from '../../output/document/json/write-result.ts';
 import { claimsNoLoss, selectKeptExpectations } from '../../commands/verify/kept-expectations.ts';
 import type { FieldTable } from '../../scenario/model.ts';
+import { describeRun } from '../../output/describe-run.ts';
 
 export interface VerifyOptions extends SetOptions {
   /**
@@ -125,7 +126,8 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const written = set.seeds.checkedRuns.flatMap(({ failedColumns }) => failedColumns);
   const isOfGrid = set.shown!.verdict === 'passed' || survival?.outweighs(written) === true;
   const ofGrid = isOfGrid ? (survival?.shown ?? null) : null;
-  const first = ofGrid?.run.result ?? set.shown!;
+  const firstRun = ofGrid?.run ?? set.shownRun!;
+  const first = firstRun.result;
   const fault = ofGrid === null ? undefined : formatFaultId(ofGrid.cell.added);
   const aimed = ofGrid === null ? set.shownAim : null;
   const plan = {
@@ -143,22 +145,22 @@ export async function verify(scenario: ScenarioInput, options: VerifyOptions = {
   const rerun = `${subject.pipe}${aimed?.replay ?? set.rerun(first.seed, fault)}${isOfAllSeeds ? ` --seeds ${plan.seeds}` : ''}`;
   if (run !== null && report !== null)
     writeWhole(report, 'result', await renderHtmlReport(run, rerun), inputs);
-  let { answer } = run?.result ?? first;
-  if (fix && ofGrid !== null) {
-    const advice = await runFeature((session) => adviseOnGrid(survival!, session, fixEffort), {
-      ...rulesHook,
-      ...running,
-    });
-    answer = { ...answer, do_this: advice };
-  }
+  const gridAdvice =
+    fix && ofGrid !== null
+      ? await runFeature((session) => adviseOnGrid(survival!, session, fixEffort), {
+          ...rulesHook,
+          ...running,
+        })
+      : undefined;
+  const described = describeRun(run ?? firstRun, { gridAdvice });
   const isStrict = options.strict === true || expect?.strict === true;
   const named = expect === undefined || isStrict ? null : expect;
-  const shown = writeResult({ ...(run?.result ?? first), answer });
+  const shown = writeResult(described.result);
   return {
     passed: status === 'passed',
     status,
     refuted: sets.some((each) => each.isRefuted(named)),
-    message: renderTerminal(describeVerification(set, sets, { answer, rerun, report })).trimEnd(),
+    message: renderTerminal(describeVerification(set, sets, { run: described, rerun, report })).trimEnd(),
     warnings: [...ignored, ...listWarnings(sets)],
     runs: sets.reduce(
       (sum, each) => sum + each.seeds.ended + each.aimed.length + (each.seeds.survival?.runCount ?? 0),

@@ -1,5 +1,5 @@
 /** A ready-made command for a feature whose output is just its answer. Such a feature needs no file in this folder. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
 import { describeAnswer } from '../../output/document/answer.ts';
 import { command, firstScreen, only, TERMINAL } from '../../output/document/blocks.ts';
@@ -13,7 +13,7 @@ import { readOutputOptions, present } from './presenter.ts';
 
 interface AnsweredResult {
   readonly passed: boolean;
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   readonly data: object;
 }
 

@@ -1,6 +1,6 @@
 /** The output of every feature: text, `--details`, `--answer`, `--json`, `--report`, `--open` and `--junit`. */
 import type { Drawings } from '../../../reports/page/render-page.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer, ToolAnswer } from '../../analysis/result/answer.ts';
 import type { Blocks } from '../../output/document/blocks.ts';
 import type { Document } from '../../output/document/document.ts';
 import { renderMarkdown } from '../../output/document/render-markdown.ts';
@@ -57,7 +57,7 @@ interface AnswerSheet {
   /** The subject of the answer, such as the name of a scenario. */
   readonly about: string;
   /** A single run has more to say in its headline and caveats than its answer alone. */
-  readonly answer: Answer | RunResult;
+  readonly answer: RunResult | SetAnswer | ToolAnswer;
   /** The expectations that failed, in a sentence each. */
   readonly failures?: readonly string[];
 }

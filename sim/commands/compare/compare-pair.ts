@@ -2,13 +2,13 @@
 import { defineProbe } from '../../runner/probe.ts';
 import {
   buildPairAnswer,
+  buildUnpairedAnswer,
   comparePair,
   type PairedRun,
   type PairTraits,
 } from '../../output/comparison/answer-of-pair.ts';
 import { toDrawnRun } from '../../output/sweep/endings.ts';
-import { createAnswer } from '../../output/words/create-answer.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
 import type { DrawnRun } from '../../analysis/sweep/sweep.ts';
 import { type RankedRun, rankRun } from '../../analysis/sweep/ranked-run.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -76,9 +76,8 @@ export function compareWithoutRun({ a, b, ...which }: RunPair): ComparedPair | n
 export function buildComparisonAnswer(
   { answer, only }: Comparison,
   files: readonly [a: string, b: string],
-): Answer {
-  const sentence = `This run exists only in ${files[only === 'a' ? 0 : 1]}.`;
-  return answer ?? createAnswer({ label: 'Not compared', gravity: 'unsure', sentence });
+): SetAnswer {
+  return answer ?? buildUnpairedAnswer(files[only === 'a' ? 0 : 1]);
 }
 
 type Which = Pick<RunPair, 'seed' | 'name' | 'cell'>;
@@ -107,9 +106,6 @@ function toSide(result: RunResult): ComparedSide {
   return { answer, release, known_bugs, ranked: rankRun(result), result: writeResult(result, true) };
 }
 
-const COUNTERS_CAVEAT =
-  "A saved result does not say what was processed, so only the broker's counters were compared.";
-
 function compareSaved(which: Which, a: SavedResult, b: SavedResult): ComparedPair {
   const [rankedA, rankedB] = rankSavedPair(a, b);
   const toSavedSide = (result: SavedResult, ranked: RankedRun): ComparedSide => {
@@ -118,11 +114,7 @@ function compareSaved(which: Which, a: SavedResult, b: SavedResult): ComparedPai
   };
   // Trace hashes also show differences that results do not contain.
   const sides = [toSavedSide(a, rankedA), toSavedSide(b, rankedB)] as const;
-  const compared = compareSides(which, sides, a.trace_hash === b.trace_hash);
-  if (a.scorecard && b.scorecard) return compared;
-  const answer = compared.comparison.answer!;
-  const caveats = [COUNTERS_CAVEAT, ...answer.caveats];
-  return { comparison: { ...compared.comparison, answer: { ...answer, caveats } }, runs: null };
+  return compareSides(which, sides, a.trace_hash === b.trace_hash);
 }
 
 function compareSides(
@@ -139,6 +131,7 @@ function compareSides(
     figures.length === 0 &&
     timeline === null &&
     rules.onlyA.length + rules.onlyB.length === 0;
+  const hasOnlyCounters = !a.result.scorecard || !b.result.scorecard;
   const order = comparePair(a, b, traits);
   const draw = ({ result, answer, ranked }: ComparedSide): DrawnRun =>
     toDrawnRun({ ...result, answer }, ranked);
@@ -146,7 +139,7 @@ function compareSides(
     comparison: {
       ...which,
       ...nothingCompared,
-      answer: buildPairAnswer(a, b, same, traits),
+      answer: buildPairAnswer(a, b, { isSame: same, hasOnlyCounters, traits }),
       same,
       ...(order !== 0 && { better: order < 0 ? 'a' : 'b' }),
       figures,
@@ -155,7 +148,8 @@ function compareSides(
       outcomes: { a: a.result.headline.kind, b: b.result.headline.kind },
       hashes: { a: a.result.trace_hash, b: b.result.trace_hash },
     },
-    runs: { a: a.ranked, b: b.ranked },
-    drawn: { a: draw(a), b: draw(b) },
+    ...(hasOnlyCounters
+      ? { runs: null }
+      : { runs: { a: a.ranked, b: b.ranked }, drawn: { a: draw(a), b: draw(b) } }),
   };
 }

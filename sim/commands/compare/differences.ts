@@ -2,7 +2,7 @@
 import type { Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import { listSites, toWrittenForm } from '../../fixes/edits/sites.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { parseQuantity, time } from '../../scenario/units.ts';
 import type { Parting } from './parting.ts';
 import { ReadHeaders } from '../../scenario/redaction/read-headers.ts';
@@ -27,7 +27,7 @@ export interface TimelineParting {
 
 export interface Comparison {
   /** The outcome on each side; null if only one side has this run. */
-  readonly answer: Answer | null;
+  readonly answer: SetAnswer | null;
   readonly seed: number;
   /** Name of the scenario on both sides; empty if each side has only one scenario. */
   readonly name: string;

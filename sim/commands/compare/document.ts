@@ -3,7 +3,7 @@ import type { Scalar, TimelineEvent } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber, formatShortList } from '../../text/phrases.ts';
 import { toExcerpt } from '../../text/printable.ts';
 import { describeChoice, describeTried } from '../../output/document/tried-changes.ts';
-import { describeAnswer, describeAnswerHead, describeVerdict } from '../../output/document/answer.ts';
+import { describeAnswerCaveats, describeHitServices, describeVerdict } from '../../output/document/answer.ts';
 import {
   type Blocks,
   code,
@@ -38,9 +38,10 @@ import { buildComparisonAnswer } from './compare-pair.ts';
 import type { Comparison, ValueDifference } from './differences.ts';
 import type { SeedsVerdict } from './over-seeds.ts';
 import type { TraceRecord } from './parting.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { readHeadlineName } from '../../output/words/headline-kinds.ts';
 import type { HeadlineName } from '../../analysis/result/json-result.ts';
+import { describeWhy } from '../../output/document/why.ts';
 
 /** That one side is better is neither an alarm nor an all-clear. The lanes show the damage. */
 const NEUTRAL = 'fault';
@@ -70,8 +71,6 @@ export function describeComparison(
   const name = namePair(comparison);
   const different = all.filter((each) => !each.same).length;
   const scope = `This page draws ${name}. ${formatNumber(different)} of ${formatCounted(all.length, 'pair')} of runs ${different === 1 ? 'differs' : 'differ'}.`;
-
-  const caveats = all.length > 1 ? [scope, ...answer.caveats] : answer.caveats;
   const tried = describeTried(answer.table);
   return {
     title: [...new Set(files)].join(' and '),
@@ -91,9 +90,8 @@ export function describeComparison(
             ? [
                 describePairVerdict(comparison, answer),
                 paragraph(answer.sentence),
-                flatten(describeAnswer({ ...answer, caveats, why: '' })).filter(
-                  ({ kind }) => kind !== 'verdict',
-                ),
+                describeHitServices(answer),
+                describeAnswerCaveats(answer, [], all.length > 1 ? [scope] : []),
               ]
             : [
                 describeVerdict(verdict.answer, verdict.better === null ? undefined : NEUTRAL),
@@ -138,17 +136,24 @@ function pointToDetails(rerun: string | undefined, about: string): Blocks {
   return only('brief', topic('Next', paragraph(`--details shows ${about}${again ? ':' : '.'}`), again));
 }
 
-/** Puts the timelines of both sides and their "Why" after the verdict, as in a matrix. */
-function describeWithTimelines(answer: Answer, sides: readonly DrawnConfiguration[], table: Blocks): Blocks {
+/** Puts the timelines of both sides and their "Why" after the verdict, as in a matrix. The verdict is all the advice. */
+function describeWithTimelines(
+  answer: SetAnswer,
+  sides: readonly DrawnConfiguration[],
+  table: Blocks,
+): Blocks {
   const timelines = describeStackedRuns(sides);
-  if (!timelines) return describeAnswer(answer, { more: table });
-  const head = flatten(describeAnswerHead(answer));
-  const rest = flatten(describeAnswer({ ...answer, why: '' }, { more: table })).slice(head.length);
-  return [head, timelines, explainStackedRuns(sides), rest];
+  return [
+    describeVerdict(answer),
+    describeHitServices(answer),
+    timelines ? [timelines, explainStackedRuns(sides)] : describeWhy(answer),
+    table,
+    describeAnswerCaveats(answer),
+  ];
 }
 
 function describeSeedsAnswer({ answer }: SeedsVerdict, sides: readonly DrawnConfiguration[]): Blocks {
-  return describeWithTimelines({ ...answer, do_this: null }, sides, group(tabulateConfigurations(answer)));
+  return describeWithTimelines(answer, sides, group(tabulateConfigurations(answer)));
 }
 
 /** The verdict over all seeds of a configuration, for the terminal. */
@@ -191,7 +196,7 @@ export function namePair({ name, seed, cell }: Comparison): string {
   return [name, `seed ${seed}`, cell].filter(Boolean).join(', ');
 }
 
-export function describePairVerdict(comparison: Comparison, answer: Answer): VerdictBlock {
+export function describePairVerdict(comparison: Comparison, answer: SetAnswer): VerdictBlock {
   return {
     ...describeVerdict(answer, comparison.better === null ? undefined : NEUTRAL),
     headline: stateWinner(comparison),

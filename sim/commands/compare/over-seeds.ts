@@ -1,26 +1,21 @@
 /** One verdict for all seeds of a pair of configurations, by the judgement of a matrix. */
-import { buildSweepAnswer } from '../../output/comparison/answer-of-sweep.ts';
-import { labelBetter } from '../../output/comparison/answer-of-pair.ts';
+import { buildSidesAnswer } from '../../output/comparison/answer-of-pair.ts';
 import type { DrawableRuns } from '../../output/sweep/endings.ts';
 import { hasWinner } from '../../output/sweep/map-rows.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { computeStatistics } from '../../analysis/sweep/statistics.ts';
 import type { ConfigurationTraits, DrawnRun, SweepCell } from '../../analysis/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { recommend } from '../../analysis/sweep/recommendation.ts';
-import { formatCounted } from '../../text/phrases.ts';
 import type { ComparedPair } from './compare-pair.ts';
 import type { Comparison } from './differences.ts';
 import type { RunPair } from './sides.ts';
-import { collectAssumed } from '../../output/words/assumed.ts';
 import { readTraits } from '../../runs/read-traits.ts';
 import type { RiskFinder } from '../../runs/setup-risks.ts';
 import type { DrawnConfiguration } from '../../output/document/stacked-runs.ts';
-import { tallyHits } from '../../analysis/result/hit-services.ts';
-import { getHeading } from '../../output/words/create-answer.ts';
 
 export interface SeedsVerdict {
-  readonly answer: Answer;
+  readonly answer: SetAnswer;
   /** A and B. */
   readonly cells: readonly SweepCell[];
   /** The index of the better one; null if neither is. */
@@ -69,32 +64,17 @@ export function judgeSeeds(
   );
   const recommendations = recommend(cells);
   const problems = compared.flatMap(({ runs }) => [runs!.a.problem, runs!.b.problem]);
-  const answer = {
-    ...buildSweepAnswer({ cells, recommendations, problems, worst: null }),
-    ...tallyHits(
-      compared.map(({ runs }) => runs!.a.hits),
-      compared.map(({ runs }) => runs!.b.hits),
-    ),
-    ...collectAssumed(comparisons.map((each) => each.answer)),
+  const facts = {
+    cells,
+    recommendations,
+    problems,
+    worst: null,
+    hits: (['a', 'b'] as const).map((side) => compared.map(({ runs }) => runs![side].hits)),
+    sources: comparisons.map(({ answer }) => answer),
   };
   const better = recommendations[0] && hasWinner(recommendations[0]) ? recommendations[0].cell : null;
-  if (comparisons.every(({ same }) => same)) {
-    const sentence = `The runs are identical for all ${formatCounted(comparisons.length, 'seed')}.`;
-    return {
-      answer: { ...answer, label: 'Same', heading: undefined, sentence },
-      cells,
-      better,
-      comparisons,
-    };
-  }
-  const label = better === null ? 'Neither is better' : labelBetter(cells[better]!);
-  const sentence = answer.do_this?.gain ?? getHeading(answer);
-  return {
-    answer: { ...answer, label, heading: undefined, sentence },
-    cells,
-    better,
-    comparisons,
-  };
+  const identical = comparisons.every(({ same }) => same) ? comparisons.length : null;
+  return { answer: buildSidesAnswer(facts, better, identical), cells, better, comparisons };
 }
 
 function buildSide(

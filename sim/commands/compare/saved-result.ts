@@ -1,7 +1,6 @@
 /** A result as `compare` reads it from a file, and its place among other runs. */
 import { scoreCounters } from '../../analysis/result/counter-scorecard.ts';
-import { createAnswer } from '../../output/words/create-answer.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import { findRunHits } from '../../analysis/result/hit-services.ts';
 import { type JobOutcomeCounts, jobOutcomes } from '../../analysis/result/job-outcomes.ts';
 import type { JsonResult, JsonScorecard } from '../../analysis/result/json-result.ts';
@@ -54,9 +53,10 @@ function rankSaved(result: SavedResult, saved: JsonScorecard): RankedRun {
 }
 
 /** As much of the answer as a file keeps. */
-export function readSavedAnswer({ headline, answer }: SavedResult): Answer {
+export function readSavedAnswer({ seed, headline, answer }: SavedResult): RunAnswer {
   const { label, sentence, gravity } = headline;
   const chain = answer.problems.find((problem) => problem.chain)?.chain;
   const why = chain?.map(({ text }) => text).join(' ') ?? answer.why ?? '';
-  return createAnswer({ label, sentence, gravity, why });
+  const unsaved = { problems: [], faults: [], hazard: '', rule: '', do_this: null, caveats: [] };
+  return { seed, label, sentence, statements: [{ text: sentence }], gravity, why, ...unsaved };
 }

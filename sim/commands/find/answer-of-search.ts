@@ -3,7 +3,7 @@ import type { BestRemedy, ClusterRemedy } from './cluster-remedies.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
-import type { Advice, Answer, AnswerTable } from '../../analysis/result/answer.ts';
+import type { Advice, ToolAnswer, AnswerTable } from '../../analysis/result/answer.ts';
 import { formatCounted, formatShortList, list, quote } from '../../text/phrases.ts';
 import { describePrice, describeUnfinished, describeWhen, nameProblem, formatFinding } from './wording.ts';
 import { countErrors } from './try-all.ts';
@@ -11,22 +11,47 @@ import type { SearchFinding } from './search-findings.ts';
 import { losesMessages } from '../../analysis/problems/problem-traits.ts';
 import { getFindingKind } from '../../output/words/finding-kinds.ts';
 import { rateProblem } from './counted-problem.ts';
+import { collectAssumed, type WithGuesses } from '../../output/words/assumed.ts';
 
-/**
- * `ofWorst` is the tested advice for the worst finding. `command` is the search with the best change; empty if there is
- * no scenario file to search again. `gaps` is what the search did not test.
- */
-export function buildSearchAnswer(
-  found: SearchResult,
-  ofWorst: Advice | null,
-  command: string,
-  gaps: readonly string[],
-): Answer {
+interface SearchContext {
+  /** The tested advice for the worst finding. */
+  readonly ofWorst: Advice | null;
+  /** The search with the best change; empty if there is no scenario file to search again. */
+  readonly command: string;
+  /** What the search did not test. */
+  readonly gaps: readonly string[];
+  readonly scenario?: WithGuesses;
+  /** The caveats about what was searched, which come before those about its result. */
+  readonly ofPlan?: readonly string[];
+  /** The caveats about faults and bugs that no search covers, which come last. */
+  readonly ofScope?: readonly string[];
+}
+
+export function buildSearchAnswer(found: SearchResult, context: SearchContext): ToolAnswer {
+  const { gaps, scenario, ofPlan = [], ofScope = [] } = context;
+  const hasFindings = found.findings.length > 0;
+  return createAnswer({
+    ...(hasFindings ? concludeFindings(found, context) : concludeWithoutFindings(found, gaps)),
+    ...collectAssumed([scenario]),
+    caveats: [
+      ...ofPlan,
+      ...(hasFindings && gaps.length > 0
+        ? ['The search is incomplete, so there may be more weaknesses.']
+        : []),
+      ...(hasFindings ? describeUnfinished(found) : []),
+      ...ofScope,
+    ],
+  });
+}
+
+type SearchConclusion = Pick<ToolAnswer, 'label' | 'sentence'> &
+  Partial<Omit<ToolAnswer, 'assumed' | 'caveats'>>;
+
+function concludeFindings(found: SearchResult, { ofWorst, command }: SearchContext): SearchConclusion {
   const { findings } = found;
-  const [worst, ...others] = findings;
-  if (worst === undefined) return buildAnswerWithoutFindings(found, gaps);
+  const worst = findings[0]!;
   const { problem } = worst;
-  const more = others.length === 0 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
+  const more = findings.length === 1 ? '' : ` This is the worst of ${findings.length} weaknesses.`;
   return {
     label: getFindingKind(problem).label,
     gravity: rateProblem(problem) === 'critical' ? 'bad' : 'unsure',
@@ -35,18 +60,12 @@ export function buildSearchAnswer(
     ...(losesMessages(problem) && problem.messages > 0 && { tone: 'lost' }),
     ...(problem.kind === 'duplicates' && { tone: 'duplicated' }),
     why: problem.plainSentence ?? problem.sentence,
-    hazard: problem.hazard,
-    rule: '',
     do_this: ofWorst?.sentence ? addOtherRemedies(ofWorst, found) : buildAdvice(found, command),
-    ...(others.length > 0 && { table: buildTable(found) }),
-    caveats: [
-      ...(gaps.length === 0 ? [] : ['The search is incomplete, so there may be more weaknesses.']),
-      ...describeUnfinished(found),
-    ],
+    ...(findings.length > 1 && { table: buildTable(found) }),
   };
 }
 
-export function buildUnreadAnswer(): Answer {
+export function buildUnreadAnswer(): ToolAnswer {
   const sentence = 'No fault was tested: the budget ran out while the cluster was being read.';
   return createAnswer({
     label: 'Incomplete',
@@ -56,22 +75,22 @@ export function buildUnreadAnswer(): Answer {
   });
 }
 
-function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly string[]): Answer {
+function concludeWithoutFindings({ covered }: SearchResult, gaps: readonly string[]): SearchConclusion {
   const count = covered.reduce((sum, { tried }) => sum + tried, 0);
   const experiments = formatCounted(count, 'experiment');
   if (gaps.length === 0) {
     const sentence = `No weakness was found in ${experiments}.`;
-    return createAnswer({ label: 'Nothing found', sentence });
+    return { label: 'Nothing found', sentence };
   }
   const errors = countErrors(covered);
-  if (errors > 0) return buildAnswerWithErrors(count, errors, gaps);
+  if (errors > 0) return concludeWithErrors(count, errors, gaps);
   const sentence =
     count === 0
       ? 'No fault was tested: not even one experiment with this cluster fits into the budget.'
       : `The search stopped after ${experiments}, which found no weakness.`;
   const advice = `Search with a larger --budget${count === 0 ? ', or with lower publishing rates' : ''}.`;
   const isCutShort = covered.some(({ what, tried, of }) => what !== OWN_FAULTS && tried < of);
-  return createAnswer({
+  return {
     label: 'Incomplete',
     gravity: 'unsure',
     sentence,
@@ -80,22 +99,22 @@ function buildAnswerWithoutFindings({ covered }: SearchResult, gaps: readonly st
         ? 'Each experiment simulates every message, and a run without faults comes first.'
         : `It did not test ${list(gaps)}.`,
     do_this: isCutShort ? { sentence: advice, gain: '', price: '', lines: [], command: '' } : null,
-  });
+  };
 }
 
 /** It has no advice, because a larger budget would only repeat the errors. */
-function buildAnswerWithErrors(tried: number, errors: number, gaps: readonly string[]): Answer {
+function concludeWithErrors(tried: number, errors: number, gaps: readonly string[]): SearchConclusion {
   const failed = `${formatCounted(errors, 'experiment')} ended with an error`;
   const sentence =
     tried === 0
       ? `No fault was tested: ${failed}.`
       : `${failed}, and ${formatCounted(tried, 'other')} found no weakness.`;
-  return createAnswer({
+  return {
     label: 'Incomplete',
     gravity: 'unsure',
     sentence,
     why: `The answer leaves out ${list(gaps)}.`,
-  });
+  };
 }
 
 /** A share of the weaknesses, as the object of "prevents". */

@@ -1,5 +1,5 @@
 /** The findings of a search as `--json` prints them, format 1. Field names are in snake_case, as in results. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import type { ClusterRemedy } from './cluster-remedies.ts';
 import type { Representatives } from '../../fixes/edits/representatives.ts';
@@ -9,7 +9,7 @@ import type { SearchResult } from './search.ts';
 import { getFindingKind } from '../../output/words/finding-kinds.ts';
 
 export function findData(
-  answer: Answer,
+  answer: ToolAnswer,
   name: string,
   seed: number,
   { findings, covered, harmless, remedies, best }: SearchResult,

@@ -9,7 +9,7 @@ import {
   runFeature,
   type Session,
 } from '../../runner/runner.ts';
-import type { Advice, Answer } from '../../analysis/result/answer.ts';
+import type { Advice, ToolAnswer } from '../../analysis/result/answer.ts';
 import { formatCommandLine } from '../../engine/replay.ts';
 import type { Deadline } from '../../runner/deadline.ts';
 import { guardPlanning, guardRuns, startDeadline } from './time-limit.ts';
@@ -35,7 +35,6 @@ import { Stage } from './stage.ts';
 import { listGaps } from './wording.ts';
 import { listSearchFindings } from './findings.ts';
 import { createSkippedFinding, type Finding } from '../../analysis/result/finding.ts';
-import { collectAssumed } from '../../output/words/assumed.ts';
 import { describeOmittedFaults } from '../../output/caveats/omitted-faults.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { countErrors } from './try-all.ts';
@@ -59,7 +58,7 @@ function toBudgetShare({ budget }: SearchPlan, share: number): number {
 }
 
 export interface FindResult {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /** True if nothing was found, and no experiment is missing because of an internal error. */
   readonly passed: boolean;
   /** False if experiments were left out, as when the budget runs out. `passed` is then no all-clear. */
@@ -201,20 +200,16 @@ async function* searchAndAdvise(
   // A resumed or merged search also has the errors of other processes.
   const errors = Math.max(brokenRuns.length, countErrors(found.covered));
   const gaps = listGaps(found.covered, errors);
-  const ofSearch = buildSearchAnswer(found, advice, commandWithBest ?? '', gaps);
   const ofGroups = groups === null ? [] : [describeGrouping(groups.representatives)];
   const omitted = describeOmittedFaults(plan.scenario, selectSearchFaults(plan.scenario, plan.racks));
-  const answer = {
-    ...ofSearch,
-    ...collectAssumed([plan.scenario]),
-    caveats: [
-      ...ofGroups,
-      ...plan.caveats,
-      ...ofSearch.caveats,
-      ...omitted,
-      ...listOldReleaseCaveats(scenario, true),
-    ],
-  };
+  const answer = buildSearchAnswer(found, {
+    ofWorst: advice,
+    command: commandWithBest ?? '',
+    gaps,
+    scenario: plan.scenario,
+    ofPlan: [...ofGroups, ...plan.caveats],
+    ofScope: [...omitted, ...listOldReleaseCaveats(scenario, true)],
+  });
   const complete = gaps.length === 0;
   return {
     answer,

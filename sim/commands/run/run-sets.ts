@@ -1,5 +1,5 @@
 /** Makes the planned runs and collects them in their sets. An internal error costs only the run that has it. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import { SURVEYED_QUEUES_MIN } from '../../analysis/result/queue-risks.ts';
 import type { RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { Verdict } from '../../analysis/result/result.ts';
@@ -230,7 +230,7 @@ export class SetRunner {
   async *adviseOnWorstRun({
     plan,
     worstSeed: seed,
-  }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<Answer | null> {
+  }: Pick<SeedSet, 'plan' | 'worstSeed'>): AsyncFeature<RunAnswer | null> {
     if (seed === null) return null;
     const known = this.answers.recall('fixed', plan, seed);
     if (known !== null) return known.result.answer;

@@ -3,7 +3,7 @@ import { compareRuns, rankRun } from '../../analysis/sweep/ranked-run.ts';
 import { isSerious } from '../../analysis/scorecard/run-order.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import type { ReportForm } from '../../../reports/write-report.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer, SetAnswer } from '../../analysis/result/answer.ts';
 import type { Failure, RunResult, Scalar, Verdict } from '../../analysis/result/result.ts';
 import { formatCellValues } from '../../runner/plan.ts';
 import type { AsyncFeature } from '../../runner/rounds.ts';
@@ -48,14 +48,14 @@ export interface ConfigurationResult {
   readonly failures: readonly Failure[];
   /** The seed with the worst outcome, and its answer; null if no run ended. */
   readonly worstSeed: number | null;
-  readonly answer: Answer | null;
+  readonly answer: RunAnswer | null;
 }
 
 export interface RunsResult {
   /** True if the command would exit with 0. Message loss fails a run only if `expect` forbids it. */
   readonly passed: boolean;
   /** With several seeds, the answer of all runs together; otherwise that of `result`. Null if no run ended. */
-  readonly answer: Answer | null;
+  readonly answer: RunAnswer | SetAnswer | null;
   /** The first run that did not pass, or else the first run. Null if no run ended. */
   readonly result: RunResult | null;
   readonly configurations: readonly ConfigurationResult[];
@@ -116,35 +116,14 @@ export function runScenarios(
     const runner = new SetRunner(plan, request, listener, session, answers);
     yield* runner.rounds();
     // The statistics are loaded on demand, because a single run does not need them.
-    const compared =
+    const { sweep, brokenInMap } =
       (plan.isSweep || plan.isComparison) && plan.sets.length > 0
-        ? (await import('./sweep-report.ts')).buildSweepReport(
-            plan.sets,
-            runner.worst,
-            plan.rerun,
-            plan.sets.length > 1 ? await session.loadRules?.() : undefined,
-          )
-        : null;
-    const hasMoreSeeds = kind === 'run' && plan.sets.length === 1 && request.seeds !== undefined;
-    const isRead = request.remedies && listener.showsComparison === true;
-    let sweep = compared;
-    let brokenInMap: readonly BrokenRun[] = [];
-    if (compared !== null && isRead && hasMoreSeeds) {
-      await listener.onVaryFaults?.(compared);
-      const { varyLengths } = await import('./vary-lengths.ts');
-      sweep = yield* varyLengths(compared, plan, request.seeds);
-    } else if (compared !== null && isRead && plan.isComparison) {
-      const { mapMatrix } = await import('./map/map-matrix.ts');
-      const known = session.brokenRuns.length;
-      sweep = yield* mapMatrix(compared, plan.sets, { seeds: request.seeds, adviser: runner });
-      brokenInMap = session.brokenRuns.slice(known);
-      // Further runs of the map would mostly repeat the same error.
-      if (brokenInMap.length > 0) listener.onBroken?.(brokenInMap[0]!);
-    }
-    if (sweep !== null && plan.sets.length > 1) {
-      const { requireOtherLengths } = await import('./withhold-choice.ts');
-      sweep = requireOtherLengths(sweep, plan.sets, isRead && plan.isComparison);
-    }
+        ? yield* (await import('./answer-sweep.ts')).answerSweep(kind, plan, request, {
+            runner,
+            listener,
+            session,
+          })
+        : { sweep: null, brokenInMap: [] as readonly BrokenRun[] };
     if (plan.sets.some((set) => set.plan.scenario.expect?.survival))
       yield* checkSurvival(plan.sets, session, plan.rerun);
     const shown = getShownRun(plan, runner, request.remedies, session, answers);

@@ -4,7 +4,7 @@ import { compareRuns, type RankedRun, rankRun } from '../../analysis/sweep/ranke
 import type { Judgement } from '../../analysis/checks/expectations.ts';
 import { keepForSeeds, type SeedsExpectation } from '../../analysis/checks/judge-seeds.ts';
 import type { CountedFailure } from '../../analysis/sweep/sweep.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { Failure, RunResult, Verdict } from '../../analysis/result/result.ts';
 import { availabilityMetrics, messageMetrics, type MessageMetric } from '../../scenario/results.ts';
 import type { PlannedSet } from '../../runner/plan.ts';
@@ -51,7 +51,7 @@ export class SeedSet {
   /** Set once all seeds have run, if the scenario expects `survives`. */
   survival: SurvivalCheck | null = null;
   /** The answer of the worst run. */
-  worstAnswer: Answer | null = null;
+  worstAnswer: RunAnswer | null = null;
   worstRun: RankedRun | null = null;
   worstTraceHash = '';
   readonly drawable = new DrawableRuns();

@@ -4,7 +4,6 @@ import { renderPage } from '../../../reports/page/render-page.ts';
 import { drawSweepPicture } from '../../../reports/sweep/sweep-picture.ts';
 import { type DrawnExamples, pickExamples } from '../../../reports/sweep/examples.ts';
 import type { ReportForm } from '../../../reports/write-report.ts';
-import { judgeCases } from '../../output/comparison/answer-of-cases.ts';
 import { findWorstColumn, nameMapRun } from '../../output/sweep/map-outcomes.ts';
 import { hasWinner } from '../../output/sweep/map-rows.ts';
 import { summariseScorecards } from '../../output/scorecard/scorecard-words.ts';
@@ -29,11 +28,7 @@ export async function drawPictureOfSweep(
   options?: FeatureOptions,
 ): Promise<string | null> {
   const examples = await sketchExamples(sweep, sets, options);
-  return examples.length === 0 ? null : drawPicture(sweep, examples);
-}
-
-function drawPicture(sweep: SweepReport, examples: DrawnExamples): string {
-  return drawSweepPicture({ ...sweep, answer: (judgeCases(sweep) ?? sweep).answer }, examples);
+  return examples.length === 0 ? null : drawSweepPicture(sweep, examples);
 }
 
 async function sketchExamples(
@@ -64,7 +59,7 @@ export async function renderSweepPage(
       sets.length === 1
         ? [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }]
         : await sketchExamples(sweep, sets, options);
-    const picture = form === 'scripted' ? drawPicture(sweep, examples) : null;
+    const picture = form === 'scripted' ? drawSweepPicture(sweep, examples) : null;
     shown = { ...runs, picture, examples: isStacked ? examples : [] };
   }
   return renderPage(describeSweep(sweep), await drawSweep(sweep, describeBelowMap(sweep), shown));

@@ -1,22 +1,25 @@
 /** What follows the seeds of a single configuration: other lengths of its fault. These runs decide no exit code. */
 import { missesFault } from '../../analysis/result/skipped-steps.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
-import type { SweepReport } from '../../analysis/sweep/sweep.ts';
+import type { MeasuredSweep } from '../../analysis/sweep/sweep.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';
 import type { Rounds } from '../../runner/rounds.ts';
 import { RUN_BUDGET, type VariationBudget } from '../../runs/aim-variations.ts';
 import { applyVariation, planVariations, recordVariation } from '../../fixes/trials/try-variations.ts';
 import type { RunPlan } from './plan.ts';
 import type { SeedSet } from './seed-set.ts';
-import { buildRangesField } from '../../output/scorecard/risk-ranges.ts';
 
 /** `--seeds` multiplies the aimed runs up to this factor. */
 const FACTOR_MAX = 10;
 /** More runs of the same length would only hide each other in a map. */
 const SEEDS_MAX = 20;
 
-/** `seeds` is the option `--seeds`. */
-export function* varyLengths(sweep: SweepReport, { sets, rerun }: RunPlan, seeds = 1): Rounds<SweepReport> {
+/** Returns all runs of the configuration, or undefined if no other was made. `seeds` is the option `--seeds`. */
+export function* varyLengths(
+  { cells }: MeasuredSweep,
+  { sets, rerun }: RunPlan,
+  seeds = 1,
+): Rounds<readonly TriedVariation[] | undefined> {
   const set = sets[0]!;
   const factor = Math.min(seeds, FACTOR_MAX);
   const known = set.worstAnswer?.variations ?? [];
@@ -28,13 +31,12 @@ export function* varyLengths(sweep: SweepReport, { sets, rerun }: RunPlan, seeds
     asWritten: 0,
     messages: RUN_BUDGET.messages * factor,
   });
-  if (known.length + further.length === 0) return sweep;
-  const { name: configuration } = sweep.cells[0]!;
+  if (known.length + further.length === 0) return undefined;
+  const { name: configuration } = cells[0]!;
   const all = [...listWrittenRuns(set, rerun), ...known, ...further];
-  const variations = [
+  return [
     ...new Map(all.map((run) => [`${run.seed} ${run.faultSeconds}`, { ...run, configuration }])).values(),
   ];
-  return { ...sweep, answer: { ...sweep.answer, ...buildRangesField(variations) }, variations };
 }
 
 /** The worst comes first, since the variations are compared with it. */

@@ -15,14 +15,30 @@ import { listMeasureRows, type MeasureRow } from '../../output/document/measures
 import type { ReportedAnswer } from './report.ts';
 import { columnHeadings } from '../../output/scorecard/scorecard-table.ts';
 
-/** Adds the advice for the failed cells of `survives`, with the sentence on which of them it fixes. */
-export function addGridAdvice(answer: ReportedAnswer, advice: Advice | null): ReportedAnswer {
-  if (advice === null) return { ...answer, do_this: '' };
+type StoredAdvice = Pick<ReportedAnswer, 'do_this' | 'advice' | 'advice_kind'>;
+
+/** The advice for the `failed` columns of a run. Both of its forms end with `remark`. */
+export function storeAdvice(
+  advice: Advice | null,
+  failed: readonly ScorecardColumn[],
+  remark = '',
+): StoredAdvice {
+  const paragraph = formatAdvice(advice, [...new Set(failed)]);
+  const { advice: steps } = storeSteps(advice, failed);
+  return {
+    do_this: remark === '' ? paragraph : `${paragraph} ${remark}`.trim(),
+    ...(steps && { advice: { ...steps, remarks: [steps.remarks, remark || []].flat() } }),
+    ...classifyAdvice(advice, failed),
+  };
+}
+
+/** The advice for the failed cells of `survives`, with the sentence on which of them it fixes. */
+export function storeGridAdvice(advice: Advice | null): StoredAdvice {
+  if (advice === null) return { do_this: '' };
   // The steps quote only the worst cell, so they do not open by saying that the fix fails there.
   const { step_table: table } = advice;
   const steps = table && storeSteps({ ...advice, step_table: { ...table, unhelped: undefined } }).advice;
   return {
-    ...answer,
     do_this: formatGridAdvice(advice),
     ...(steps && { advice: { ...steps, remarks: [advice.coverage || [], steps.remarks].flat() } }),
     ...classifyAdvice(advice),
@@ -67,7 +83,7 @@ export function classifyAdvice(
 }
 
 /** Returns the `advice` field of a report. Empty unless a fix was tested and helps against the `failed` columns. */
-export function storeSteps(
+function storeSteps(
   advice: Advice | null,
   failed: readonly ScorecardColumn[] = [],
 ): Pick<ReportedAnswer, 'advice'> {
@@ -109,15 +125,4 @@ export function formatAdvice(advice: Advice | null, failed: readonly ScorecardCo
     describeOpenChoice(advice),
     ...(advice.caveats ?? []),
   );
-}
-
-/** Adds a sentence to both forms of the advice. */
-export function addAdviceRemark(answer: ReportedAnswer, remark: string): ReportedAnswer {
-  const { advice, do_this: paragraph } = answer;
-  if (remark === '') return answer;
-  return {
-    ...answer,
-    do_this: `${paragraph} ${remark}`.trim(),
-    ...(advice && { advice: { ...advice, remarks: [...advice.remarks, remark] } }),
-  };
 }

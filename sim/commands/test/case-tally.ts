@@ -1,6 +1,6 @@
 /** Collects the results of one case, in the order of its seeds. */
 import { isDetectionUntried } from '../../runs/aim-variations.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { Judgement } from '../../analysis/checks/expectations.ts';
 import { keepForSeeds } from '../../analysis/checks/judge-seeds.ts';
 import { measureScorecard, type ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
@@ -25,7 +25,7 @@ import {
   type AimedRunReport,
   type VariedRunReport,
 } from './report.ts';
-import { addAdviceRemark, addGridAdvice } from './advice-text.ts';
+import { storeAdvice, storeGridAdvice } from './advice-text.ts';
 import { CaseFindings } from './case-findings.ts';
 import { toRunMetrics } from './run-metrics.ts';
 import { computeFingerprint } from './fingerprint.ts';
@@ -51,7 +51,7 @@ import {
 } from '../survival/index.ts';
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { measureLatencies, reportCoverage, reportSurvival } from './survival-report.ts';
-import { describeCellWhy, summariseRun, toReportedAnswer } from './run-summary.ts';
+import { describeCellWhy, summariseRun, listFailedColumns, storeOutcome } from './run-summary.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
 import type { RiskFinder } from '../../runs/setup-risks.ts';
@@ -348,27 +348,29 @@ export class CaseTally {
 
   /** Returns the answer for the summary with a remedy that `seek` has found; null if the case has no summary. */
   async *answered(
-    seek: (plan: PlannedSet, run: ScenarioRun) => Promise<Answer>,
+    seek: (plan: PlannedSet, run: ScenarioRun) => Promise<RunAnswer>,
     undo: readonly Change[],
   ): AsyncFeature<ReportedAnswer | null> {
     const ofCell = this.summariseWorstCell();
     const { survival, planned } = this;
     if (survival !== null && ofCell !== null) {
       const advice = yield* findGridFix(survival, { undo, findRisks: this.findRisks });
-      return addGridAdvice(ofCell.answer, advice);
+      const { headline, why } = ofCell.answer;
+      return { headline, why, ...storeGridAdvice(advice) };
     }
     if (this.failed === null) return null;
     const { run, scenario } = this.failed;
     const answer = await seek({ ...planned.plan, scenario }, yield* checkBlame(scenario, run));
-    const reported = toReportedAnswer(answer, run.judgement);
     const options = { undo, findRisks: this.findRisks };
     const ofGrid =
       survival && answer.do_this
         ? yield* extendFixToGrid(survival, answer.do_this, run.result.seed, options)
         : '';
-    if (typeof ofGrid === 'string') return addAdviceRemark(reported, ofGrid);
-    const ofRun = toReportedAnswer({ ...answer, do_this: null }, run.judgement);
-    return addGridAdvice(ofRun, ofGrid);
+    const advice =
+      typeof ofGrid === 'string'
+        ? storeAdvice(answer.do_this, listFailedColumns(run.judgement), ofGrid)
+        : storeGridAdvice(ofGrid);
+    return { ...storeOutcome(answer), ...advice };
   }
 
   /** Returns the report of a case that was not run, or not to its end. */

@@ -19,7 +19,7 @@ export class DamagedServices {
    * failover costs, and the messages that an accepted hazard leaves stuck.
    */
   add({ added, comparableScorecard: scorecard }: GridCell, { answer }: RunResult): void {
-    for (const { kind, service, size } of answer.problems ?? []) {
+    for (const { kind, service, size } of answer.problems) {
       const column = findTotal(kind);
       if (column === undefined || column === 'not_recovered' || failoverCosts.includes(column)) continue;
       const key = `${column} ${service}`;

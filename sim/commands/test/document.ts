@@ -1,7 +1,6 @@
 /** A test run for a terminal: a line for each case as it ends, then everything that failed, then the sums. */
 import { toExcerpt } from '../../text/printable.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { chooseTone } from '../../output/document/answer.ts';
 import {
   type Blocks,
   column,
@@ -238,7 +237,7 @@ function isAcceptable(report: CaseReport): boolean {
 /** What happened, and why. */
 export function describeProblem(
   summary: RunSummary,
-  { asFields = false, omitsHeadline = false } = {},
+  { asFields = false, omitsHeadline = false, omitsWhy = false } = {},
 ): Blocks {
   const { answer } = summary;
   const { label, sentence: text } = answer.headline;
@@ -247,12 +246,10 @@ export function describeProblem(
     // Under the heading of a failed expectation, a second verdict would draw the eye away.
     keepInDetails(
       omitsHeadline,
-      asFields
-        ? field('Outcome', text)
-        : { kind: 'verdict', label, text, tone: chooseTone({ ...answer, gravity: 'good' }) },
+      asFields ? field('Outcome', text) : { kind: 'verdict', label, text, tone: 'good' },
     ),
     field('Hit', formatHitNames(summary.hit_services)),
-    topic('Why', prose(answer.why), listRemarks(summary).map(prose)),
+    topic('Why', !omitsWhy && prose(answer.why), listRemarks(summary).map(prose)),
   ];
 }
 

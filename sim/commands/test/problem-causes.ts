@@ -13,7 +13,7 @@ export class ProblemCauses {
   private readonly worst = new Map<string, { readonly size: number; readonly cause: WorstProblemCause }>();
 
   add(result: RunResult): void {
-    for (const problem of result.answer.problems ?? []) {
+    for (const problem of result.answer.problems) {
       const { kind, service, queue, causes, parts } = problem;
       if (kind === 'redelivered' || isBadEnding(kind) || (causes.length === 0 && parts === undefined))
         continue;

@@ -1,18 +1,19 @@
 /** What a test report keeps of the answer of a run. */
-import type { Answer } from '../../analysis/result/answer.ts';
-import { formatAdvice, classifyAdvice, storeSteps } from './advice-text.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
+import { storeAdvice } from './advice-text.ts';
 import type { ReportedAnswer, RunSummary } from './report.ts';
 import { findRunHits, type RunHits } from '../../analysis/result/hit-services.ts';
 import { isSystem } from '../../analysis/result/service-tree.ts';
 import { formatNounWithNames } from '../../text/phrases.ts';
 import { writeHeadline, writeProblems } from '../../output/document/json/write-answer.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { ScorecardColumn } from '../../analysis/result/scorecard-columns.ts';
 
 const KEY_EVENTS_MAX = 15;
 const timelineRemarks = 3;
 
 /** A report has no lanes, so its sentence goes on to the other serious problems. */
-function storeHeadline(answer: Answer): ReportedAnswer['headline'] {
+function storeHeadline(answer: RunAnswer): ReportedAnswer['headline'] {
   return { ...writeHeadline(answer), sentence: answer.sentence };
 }
 
@@ -31,20 +32,13 @@ export function describeCellWhy({ result }: ScenarioRun): string {
   return names.length === 0 ? why : `For ${formatNounWithNames(role, names)}: ${why}`;
 }
 
-export function toReportedAnswer(
-  answer: Answer,
-  { checked }: ScenarioRun['judgement'],
-  why = answer.why,
-): ReportedAnswer {
-  const { do_this: advice } = answer;
-  const failed = checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
-  return {
-    headline: storeHeadline(answer),
-    why,
-    do_this: formatAdvice(advice, [...new Set(failed)]),
-    ...storeSteps(advice, failed),
-    ...classifyAdvice(advice, failed),
-  };
+/** What happened in a run and why, as a report keeps it. */
+export function storeOutcome(answer: RunAnswer, why = answer.why): Pick<ReportedAnswer, 'headline' | 'why'> {
+  return { headline: storeHeadline(answer), why };
+}
+
+export function listFailedColumns({ checked }: ScenarioRun['judgement']): readonly ScorecardColumn[] {
+  return checked.flatMap(({ held, column }) => (held ? [] : (column ?? [])));
 }
 
 export function summariseRun(
@@ -57,7 +51,10 @@ export function summariseRun(
   const inWhy = notes.findIndex(({ sentence }) => sentence === result.answer.why);
   return {
     seed: result.seed,
-    answer: toReportedAnswer(result.answer, judgement, why),
+    answer: {
+      ...storeOutcome(result.answer, why),
+      ...storeAdvice(result.answer.do_this, listFailedColumns(judgement)),
+    },
     ...storeHits(findRunHits(result.services)),
     problems: [...writeProblems(result.answer)],
     remarks: notes.map(({ line, sentence }) => (line === undefined ? sentence : `line ${line}: ${sentence}`)),

@@ -10,7 +10,7 @@ import type { PlannedCase, PlannedFile } from './test-plan.ts';
 import { type AsyncFeature, type Rounds, runEach } from '../../runner/rounds.ts';
 import { type BrokenRun, type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { formatFaultId } from '../survival/index.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import { type RiskFinder } from '../../runs/setup-risks.ts';
 import type { Change } from '../../fixes/edits/change.ts';
 import { listEarlierValues } from './settings.ts';
@@ -199,7 +199,7 @@ class TestSession {
 
   /** Adds remedies to the first summaries. */
   async *findRemedies(
-    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => Promise<Answer>,
+    find: (plan: PlannedSet, run: ScenarioRun, undo: readonly Change[]) => Promise<RunAnswer>,
   ): AsyncFeature<void> {
     const withSummary = this.units
       .flatMap(({ file, tally }) => {

@@ -366,10 +366,7 @@ function describeWorstRun({ report, id }: SuiteEntry): Blocks {
   // The page hides this section while it shows the run of a cell, which has its own `Why`.
   return [
     section({ id: `why-${id}` }, field('Why', summary.answer.why)),
-    describeProblem(
-      { ...summary, answer: { ...summary.answer, why: '' } },
-      { asFields: true, omitsHeadline: true },
-    ),
+    describeProblem(summary, { asFields: true, omitsHeadline: true, omitsWhy: true }),
     fix,
   ];
 }

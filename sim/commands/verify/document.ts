@@ -1,7 +1,4 @@
 /** The result of `verify` in words, in the layout of `watership run`. */
-import type { Answer } from '../../analysis/result/answer.ts';
-import type { ChainSetting } from '../../analysis/result/chain.ts';
-import type { RunProblem } from '../../analysis/result/problems.ts';
 import type { Failure } from '../../analysis/result/result.ts';
 import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { toPrintable } from '../../text/printable.ts';
@@ -16,7 +13,6 @@ import {
 } from '../../output/document/blocks.ts';
 import { describeHowToApply } from '../../output/document/advice.ts';
 import { formatCell } from '../../runner/plan.ts';
-import { parseOverride } from '../../scenario/settings/overrides.ts';
 import {
   announceFailure,
   describeAcceptingLines,
@@ -30,18 +26,20 @@ import { announceRisks, describeGrid, formatSurvived } from '../survival/index.t
 import type { VerifiedSet } from './verify-runs.ts';
 import { listAssumedLines } from '../../output/words/assumed.ts';
 import { listWarningNotes } from '../../scenario/warnings/list-warnings.ts';
+import { describeRun } from '../../output/describe-run.ts';
+import type { ScenarioRun } from '../../output/scenario-run.ts';
 
 const LINES_MAX = 12;
 
-/** `set` is the one of `sets` that decides the status. */
+/** `set` is the one of `sets` that decides the status, and `run` is the one of its runs that explains it. */
 export function describeVerification(
   set: VerifiedSet,
   sets: readonly VerifiedSet[],
   {
-    answer,
+    run,
     rerun,
     report,
-  }: { readonly answer: Answer; readonly rerun: string; readonly report: string | null },
+  }: { readonly run: ScenarioRun; readonly rerun: string; readonly report: string | null },
 ): Blocks {
   if (set.status === 'passed')
     return [keepFirst(sets.map(summarize).map(paragraph), LINES_MAX), pointToFile('Report', report)];
@@ -54,7 +52,8 @@ export function describeVerification(
     announceFailure(failure, hasLines ? file : null),
   );
   const risks = set.seeds.survival?.leadingRisks ?? [];
-  const shown = pipe === '' ? answer : detachFromFile(answer, scenario.source.file);
+  const { result } = pipe === '' ? run : describeRun(run, { omittedFile: scenario.source.file });
+  const { do_this: advice } = result.answer;
   return [
     paragraph(summarize(set)),
     keepFirst(others.map(paragraph), LINES_MAX),
@@ -63,9 +62,9 @@ export function describeVerification(
     group(
       keepFirst(failures, LINES_MAX),
       describeAcceptingLines(sets.map(({ seeds }) => seeds)),
-      describeOutcome({ ...set.shown!, answer: shown }),
-      shown.do_this && describeHowToApply(shown.do_this),
-      shown.do_this?.choice && command('Compare', shown.do_this.choice.command),
+      describeOutcome(result),
+      advice && describeHowToApply(advice),
+      advice?.choice && command('Compare', advice.choice.command),
 
       command('Rerun', rerun),
       pointToFile('Report', report),
@@ -128,45 +127,4 @@ function summarize(set: VerifiedSet): string {
 function nameSet({ subject: { file, pipe, scenario } }: VerifiedSet): string {
   const cell = formatCell(scenario.matrix);
   return toPrintable(pipe === '' ? file : `Scenario "${scenario.name}"`) + (cell === '' ? '' : ` [${cell}]`);
-}
-
-/** An object would keep only one of several changes to a path such as `policies.+`, so these need a list. */
-function formatSetOption(changes: readonly string[]): string {
-  const pairs = changes.map((change) => parseOverride(change));
-  const hasRepeats = new Set(pairs.map(([path]) => path)).size < pairs.length;
-  const entries = pairs.map((pair) => pair.map((part) => JSON.stringify(part)).join(': '));
-  return toPrintable(`{ set: ${hasRepeats ? JSON.stringify(pairs) : `{ ${entries.join(', ')} }`} }`);
-}
-
-/** There is no file to point into, so settings lose their lines, and the fix becomes an option for the same check. */
-function detachFromFile(answer: Answer, file: string): Answer {
-  const { chain, problems, do_this: advice } = answer;
-  const detach = <Cause extends { readonly settings: readonly ChainSetting[] }>(cause: Cause): Cause => ({
-    ...cause,
-    settings: cause.settings.map((each) => (each.file === file ? { ...each, file: null } : each)),
-  });
-  const detachProblem = (problem: RunProblem): RunProblem => ({
-    ...problem,
-    parts: problem.parts?.map(detach),
-    causes: problem.causes.map((cause) => ({
-      ...detach(cause),
-      decided_by: cause.decided_by && detach(cause.decided_by),
-    })),
-  });
-  const steps = advice?.step_table;
-  return {
-    ...answer,
-    problems: problems?.map(detachProblem),
-    do_this: advice && {
-      ...advice,
-      step_table: steps && {
-        ...steps,
-        open: steps.open?.map((each) => ({ ...each, problem: detachProblem(each.problem) })),
-      },
-      diff: undefined,
-      command: formatSetOption(advice.set ?? []),
-      choice: advice.choice && { ...advice.choice, command: formatSetOption(advice.choice.set) },
-    },
-    chain: chain && { ...chain, links: chain.links.map(detach), factors: chain.factors?.map(detach) },
-  };
 }

@@ -34,7 +34,7 @@ export type VerificationStatus = 'passed' | 'failed' | 'incomplete';
 export class VerifiedSet {
   readonly seeds: SeedSet;
   /** The run that explains the status: the first that failed, or else the first incomplete one, or else the first. */
-  shown: RunResult | null = null;
+  shownRun: ScenarioRun | null = null;
 
   /** The runs in which a fault is aimed at a message, and how many of them have failed. */
   aimed: readonly VariedRun[] = [];
@@ -60,6 +60,10 @@ export class VerifiedSet {
     this.seeds = new SeedSet(plan!, 0, hasOwnExpectations);
   }
 
+  get shown(): RunResult | null {
+    return this.shownRun?.result ?? null;
+  }
+
   add(run: ScenarioRun): void {
     const { result } = run;
     this.seeds.add(run);
@@ -70,7 +74,7 @@ export class VerifiedSet {
       this.shown === null ||
       order.indexOf(getCheckVerdict(result)) > order.indexOf(getCheckVerdict(this.shown))
     )
-      this.shown = result;
+      this.shownRun = run;
     this.stepRemarks.add(result);
   }
 
@@ -90,7 +94,7 @@ export class VerifiedSet {
     this.failedAims += 1;
     for (const { path } of listRefutations({ ...run, result: judged })) this.refutedKeys.add(path[1]);
     if (getCheckVerdict(this.shown!) === 'failed') return;
-    this.shown = judged;
+    this.shownRun = { ...run, result: judged };
     this.shownAim = aimed;
   }
 

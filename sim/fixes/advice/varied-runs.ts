@@ -2,7 +2,7 @@
 import { describeStakes } from '../../output/caveats/luck-caveats.ts';
 import { buildRangesField } from '../../output/scorecard/risk-ranges.ts';
 import { findWorseClaim } from '../../output/scorecard/worse-claim.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { createClaim } from '../../analysis/scorecard/claims.ts';
@@ -13,7 +13,7 @@ import { type CureContext, recordRun, toWorded } from './context.ts';
 
 export function* describeVariedRuns(
   context: CureContext,
-): Steps<Pick<Answer, 'variations' | 'risk_ranges' | 'claims'>> {
+): Steps<Pick<RunAnswer, 'variations' | 'risk_ranges' | 'claims'>> {
   const { reduced, ...whole } = context;
   const { result } = whole.run;
   const { cases } = whole.cure;

@@ -87,7 +87,9 @@ function listWorseProblems(trial: Trial | null, own: AnalysedResult): readonly R
   const { result } = trial.run;
   if (!isQuotable(result) || findWorseKind(result.scorecard, own.scorecard) === undefined) return [];
   const ranks = own.diagnosis.problems.filter(needsAttention).map(rankProblem);
-  return (toWorded(result).answer.problems ?? [])
-    .filter((problem) => needsAttention(problem) && ranks.every((rank) => rankProblem(problem) < rank))
+  return toWorded(result)
+    .answer.problems.filter(
+      (problem) => needsAttention(problem) && ranks.every((rank) => rankProblem(problem) < rank),
+    )
     .slice(0, PROBLEMS_MAX);
 }

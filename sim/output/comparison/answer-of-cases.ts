@@ -1,10 +1,11 @@
 /** One answer for a matrix with several cases, such as nine faults that each meet three strategies. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
 import { quoteIfNeeded } from '../sweep/recommendation-words.ts';
 import type { Recommendation, SweepCell, SweepReport } from '../../analysis/sweep/sweep.ts';
 import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
-import { describeChoice, labelWinners } from './answer-of-sweep.ts';
+import type { SetConclusion } from './answer-of-sweep.ts';
+import { adviseChoice, labelWinners, stateChoice } from './choice-words.ts';
+import { isConclusive, type RankedCells } from './judge-choice.ts';
 import { nameCase, nameWithinCase } from './case-names.ts';
 
 export interface JudgedCase {
@@ -18,30 +19,36 @@ export interface JudgedCase {
   readonly sentence: string;
 }
 
-export interface JudgedCases {
-  readonly cases: readonly JudgedCase[];
-  /** The report's answer, with its headline and advice replaced by those for all cases. */
-  readonly answer: Answer;
-}
-
-/** Judges each case, and all together. Undefined unless one file has several cases with the same configurations. */
-export function judgeCases(report: SweepReport): JudgedCases | undefined {
-  const { cells, recommendations, answer, contenders = cells } = report;
+/** Judges each case. Undefined unless one file has several cases with the same configurations. */
+export function judgeCases(report: SweepReport): readonly JudgedCase[] | undefined {
+  const { cells, recommendations } = report;
   if (recommendations.length < 2 || new Set(cells.map(({ file }) => file)).size > 1) return undefined;
-  const { length_map: map } = answer;
-  const facts = { cells, recommendations, mapped: map && { ...report, map, contenders } };
+  const facts = toRankedCells(report);
   const judged = recommendations.map((choice) => {
     const named = nameWithinCase(cells, choice);
-    const { do_this: advice, sentence } = describeChoice(choice, facts);
-    const winners = advice === null ? [] : [choice.cell, ...choice.equals].map((nth) => named[nth]!.name);
+    const { sentence } = stateChoice(choice, facts);
+    const best = isConclusive(choice, facts) ? [choice.cell, ...choice.equals] : [];
+    const winners = best.map((nth) => named[nth]!.name);
     const own = choice.compared.map((nth) => named[nth]!);
     return { name: nameCase(choice, recommendations), choice, cells: own, winners, sentence };
   });
   const isGrid =
     judged.length * judged[0]!.cells.length === cells.length &&
     new Set(judged.map((each) => JSON.stringify(each.cells.map(({ name }) => name)))).size === 1;
-  if (!isGrid) return undefined;
-  if (report.isWithheld) return { cases: judged, answer };
+  return isGrid ? judged : undefined;
+}
+
+function toRankedCells(report: SweepReport): RankedCells {
+  const { cells, recommendations, answer, contenders = cells } = report;
+  const { length_map: map } = answer;
+  return { cells, recommendations, mapped: map && { ...report, map, contenders } };
+}
+
+/** What people read first. The report's answer concludes on its first case, and this on all of them. */
+export function concludeMatrix(report: SweepReport): SetConclusion {
+  const judged = judgeCases(report);
+  if (judged === undefined || report.isWithheld) return report.answer;
+  const facts = toRankedCells(report);
   // A configuration must win each case that has a winner, and be among the losers of no other.
   const isNeverBeaten = (name: string): boolean =>
     judged.every(({ choice, cells: own, winners }) =>
@@ -54,13 +61,14 @@ export function judgeCases(report: SweepReport): JudgedCases | undefined {
       isNeverBeaten(name) ? { name, choice: { ...choice, cell: [choice.cell, ...choice.equals][nth]! } } : [],
     ),
   );
-  const advice = best ? describeChoice(best.choice, facts).do_this : null;
-  const conclusion = best
-    ? { label: labelWinners(facts), heading: `Use ${best.name}, which is beaten in no case.` }
-    : { label: 'No clear winner', heading: describeDraw(judged) };
+  const common = { sentence: countWins(judged), gravity: report.answer.gravity, why: '' };
+  if (best === undefined)
+    return { ...common, label: 'No clear winner', heading: describeDraw(judged), do_this: null };
   return {
-    cases: judged,
-    answer: { ...answer, ...conclusion, sentence: countWins(judged), do_this: advice },
+    ...common,
+    label: labelWinners(facts),
+    heading: `Use ${best.name}, which is beaten in no case.`,
+    do_this: isConclusive(best.choice, facts) ? adviseChoice(best.choice, facts) : null,
   };
 }
 
@@ -71,7 +79,7 @@ function describeDraw(cases: readonly JudgedCase[]): string {
 }
 
 /** `pause_minority wins 5 of 9 cases and autoheal 2; 2 have no winner.` A shared win counts for each. */
-function countWins(cases: readonly JudgedCase[]): string {
+export function countWins(cases: readonly JudgedCase[]): string {
   const all = formatCounted(cases.length, 'case');
   const open = cases.filter(({ winners }) => winners.length === 0).length;
   if (open === cases.length) return `None of the ${all} has a winner.`;

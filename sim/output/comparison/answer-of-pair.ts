@@ -19,12 +19,14 @@ import {
   listWrittenFaultCaveats,
 } from '../sweep/recommendation-words.ts';
 import type { Rating, RunResult } from '../../analysis/result/result.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
-import { createAnswer } from '../words/create-answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
+import { getHeading } from '../words/create-answer.ts';
 import { buildScorecardTable, type ScorecardRow } from '../scorecard/scorecard-table.ts';
 import { collectAssumed } from '../words/assumed.ts';
 import { describeBugsOfResults } from '../words/known-bugs.ts';
 import { tallyHits } from '../../analysis/result/hit-services.ts';
+import { formatCounted } from '../../text/phrases.ts';
+import { concludeSweep, describeEvidence, type SweepFacts } from './answer-of-sweep.ts';
 
 /** What the scenario of each side shows. Saved results do not have it. */
 export type PairTraits = Readonly<Record<'a' | 'b', Pick<Contender, 'liabilities' | 'fault'>>>;
@@ -44,7 +46,7 @@ function listSides(a: PairedRun, b: PairedRun, traits: PairTraits): [Contender, 
   return [toSide(a, 'A', traits.a), toSide(b, 'B', traits.b)];
 }
 
-export function labelBetter(winner: Contender): string {
+function labelBetter(winner: Contender): string {
   return missesDetection(winner) ? 'Inconclusive' : `${winner.name} is better`;
 }
 
@@ -53,27 +55,36 @@ export function comparePair(a: PairedRun, b: PairedRun, traits = UNKNOWN_TRAITS)
   return compareCells(...listSides(a, b, traits));
 }
 
-/** `isSame` means that nothing at all differs. */
+interface PairFindings {
+  /** True if nothing at all differs. */
+  readonly isSame: boolean;
+  /** True if a side is a saved result without a scorecard. */
+  readonly hasOnlyCounters?: boolean | undefined;
+  readonly traits?: PairTraits | undefined;
+}
+
+const COUNTERS_CAVEAT =
+  "A saved result does not say what was processed, so only the broker's counters were compared.";
+
 export function buildPairAnswer(
   a: PairedRun,
   b: PairedRun,
-  isSame: boolean,
-  traits = UNKNOWN_TRAITS,
-): Answer {
+  { isSame, hasOnlyCounters, traits = UNKNOWN_TRAITS }: PairFindings,
+): SetAnswer {
   const ratings = [a.answer.gravity, b.answer.gravity];
   const common = {
     gravity: (['bad', 'unsure'] as readonly Rating[]).find((each) => ratings.includes(each)) ?? 'good',
+    do_this: null,
+    remarks: [],
     ...tallyHits([a.ranked.hits], [b.ranked.hits]),
     ...collectAssumed([a.answer, b.answer]),
   };
   const bugs = describeBugsOfResults([a, b]);
-  if (isSame)
-    return createAnswer({
-      ...common,
-      label: 'Same',
-      sentence: `Both runs: ${a.answer.sentence}`,
-      caveats: bugs,
-    });
+  const ofCounters = hasOnlyCounters ? [COUNTERS_CAVEAT] : [];
+  if (isSame) {
+    const sentence = `Both runs: ${a.answer.sentence}`;
+    return { ...common, label: 'Same', sentence, why: '', caveats: [...ofCounters, ...bugs] };
+  }
   const order = comparePair(a, b, traits);
   const sides = listSides(a, b, traits);
   const [first, second] = order > 0 ? [sides[1], sides[0]] : sides;
@@ -83,12 +94,13 @@ export function buildPairAnswer(
     runs: side.scorecards,
     role: order !== 0 && side === first ? 'advice' : 'other',
   }));
-  return createAnswer({
+  return {
     ...common,
     label: order === 0 ? 'Neither is better' : labelBetter(first),
     sentence: order === 0 ? explainDraw(first, second) : describeLead(first, second),
     why: order === 0 || why === '' ? '' : `With ${second.name}: ${why}`,
     caveats: [
+      ...ofCounters,
       ...(order === 0 ? [] : listRiskCaveats([{ own: first, rivals: [second] }])),
       ...listWrittenFaultCaveats(sides, order === 0 ? undefined : first),
       ...listRemovalCaveats(first, [second]),
@@ -96,7 +108,41 @@ export function buildPairAnswer(
       ...bugs,
     ],
     table: buildScorecardTable(rows, `seed ${a.ranked.seed}`),
-  });
+  };
+}
+
+/**
+ * The answer of A and B over several seeds. `better` is the index of the better side, and `identicalSeeds` the number of
+ * seeds if each gives identical runs.
+ */
+export function buildSidesAnswer(
+  facts: SweepFacts,
+  better: number | null,
+  identicalSeeds: number | null,
+): SetAnswer {
+  const ofMatrix = concludeSweep(facts);
+  const { gravity, why, do_this: advice } = ofMatrix;
+  const common = { ...describeEvidence(facts), gravity, why, do_this: advice };
+  if (identicalSeeds !== null) {
+    const sentence = `The runs are identical for all ${formatCounted(identicalSeeds, 'seed')}.`;
+    return { ...common, label: 'Same', sentence };
+  }
+  const label = better === null ? 'Neither is better' : labelBetter(facts.cells[better]!);
+  return { ...common, label, sentence: advice?.gain ?? getHeading(ofMatrix) };
+}
+
+/** For a run that only `file` has. */
+export function buildUnpairedAnswer(file: string): SetAnswer {
+  const sentence = `This run exists only in ${file}.`;
+  return {
+    label: 'Not compared',
+    gravity: 'unsure',
+    sentence,
+    why: '',
+    do_this: null,
+    remarks: [],
+    caveats: [],
+  };
 }
 
 function explainDraw(a: Contender, b: Contender): string {

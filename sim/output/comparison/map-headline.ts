@@ -1,5 +1,5 @@
 /** The sentences with which a map answers a matrix. Whatever they compare has met the same faults. */
-import type { LengthMap, LengthRow } from '../../analysis/result/length-map.ts';
+import type { LengthCell, LengthMap, LengthRow } from '../../analysis/result/length-map.ts';
 import type { SweepCell, SweepReport, Recommendation } from '../../analysis/sweep/sweep.ts';
 import {
   compareCells,
@@ -24,8 +24,10 @@ import {
   isWorseRow,
   findOwnOutcome,
   findWorstMap,
+  formatMapCell,
+  listPlacedMaps,
 } from '../sweep/map-outcomes.ts';
-import { describeFaultLengths } from '../scorecard/scorecard-words.ts';
+import { describeFaultLengths, formatLengths } from '../scorecard/scorecard-words.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
 import { list, listFew } from '../../text/phrases.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
@@ -34,9 +36,22 @@ export interface MappedFacts {
   readonly map: LengthMap;
   /** The configurations with the figures by which they were ranked. */
   readonly contenders: readonly SweepCell[];
-  readonly ranksByLightTraffic?: boolean;
+  readonly ranksByLightTraffic?: boolean | undefined;
   /** True if each contender has its worst figures of the placements that overturned a choice. */
-  readonly ranksByPlacement?: boolean;
+  readonly ranksByPlacement?: boolean | undefined;
+  /** For columns with light traffic: the same cells with the written traffic. */
+  readonly heavyCells?: readonly HeavyCell[];
+  /** True if the length at which the fault ends as it is detected could not be tried. */
+  readonly hasUnmappedRace?: boolean;
+  /** True if only the written fault ran with the written traffic. */
+  readonly isTrafficTooHeavy?: boolean;
+}
+
+interface HeavyCell {
+  readonly row: number;
+  readonly column: number;
+  /** Null if none of its runs could be made. */
+  readonly cell: Pick<LengthCell, 'scorecard'> | null;
 }
 
 /** Why the configuration at `winner` beats that at `loser`. `cells` have the figures as written. */
@@ -98,8 +113,13 @@ export function describeMapChoice(map: LengthMap, choice: Recommendation): strin
   return `Use ${best.name}, but ${loss ? `every configuration can ${loss}` : describeMapRisk(worst, best)}.`;
 }
 
+/** True if "Use X." or "No difference" alone would hide something that the map shows. */
+export function needsMap(map: LengthMap, choice: Recommendation): boolean {
+  return describeCommonLoss(map, choice) !== null || dependsOnLength(map) || map.placements !== undefined;
+}
+
 /** Null unless the best one loses messages, and each other one does too, or has its loss ahead in a partition. */
-export function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
+function describeCommonLoss(map: LengthMap, { cell, compared }: Recommendation): string | null {
   const findWorst = (nth: number) => listMapOutcomes([findWorstMap(map, nth).rows[nth]!])[0]!;
   const lossless = compared.filter((nth) => rankMapOutcome(findWorst(nth)) > rankMapOutcome('lost'));
   if (lossless.includes(cell) || lossless.some((nth) => findWorst(nth) !== 'partitioned')) return null;
@@ -159,12 +179,21 @@ export function listPlacementCaveats({ placements = [], rows: written }: LengthM
     : [`The answer depends on where the fault and the clients are: ${list(findings)}.`];
 }
 
-/** Warns if a rival did better in the written fault, which is not ranked but may alone reach a TTL. */
-export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommendation): readonly string[] {
+/** The rivals that did better in the written fault, which is not ranked but may alone reach a TTL. */
+export function listBetterAsWritten(
+  map: LengthMap,
+  { cell, compared }: Recommendation,
+): readonly LengthRow[] {
   const written = map.columns.findIndex(({ isWritten }) => isWritten);
   const own = { ...map.rows[cell]!, cells: [map.rows[cell]!.cells[written] ?? null] };
-  const better = compared.map((nth) => map.rows[nth]!).filter((row) => isWorseRow(own, row));
-  if (better.length === 0 || !isWorseRow(own, selectRanked(map).rows[cell]!)) return [];
+  if (!isWorseRow(own, selectRanked(map).rows[cell]!)) return [];
+  return compared.map((nth) => map.rows[nth]!).filter((row) => isWorseRow(own, row));
+}
+
+export function listUnrankedCaveats(map: LengthMap, choice: Recommendation): readonly string[] {
+  const own = map.rows[choice.cell]!;
+  const better = listBetterAsWritten(map, choice);
+  if (better.length === 0) return [];
   const names = listFew(
     better.map(({ name }) => name),
     'configurations',
@@ -172,6 +201,33 @@ export function listUnrankedCaveats(map: LengthMap, { cell, compared }: Recommen
   return [
     `In the written ${nameFaultKind(map.fault)}, which does not rank, ${names} did better than ${own.name}. To rank by that length, use --no-remedies.`,
   ];
+}
+
+/** What the map does not show. */
+export function listMapCaveats(mapped: MappedFacts): readonly string[] {
+  const { map, hasUnmappedRace = false, isTrafficTooHeavy = false } = mapped;
+  const fault = nameFaultKind(map.fault);
+  const rows = listPlacedMaps(map).flatMap((each) => each.rows);
+  const heavier = listHeavierOutcomes(mapped);
+  return [
+    heavier.length > 0 && `Worse with your own traffic: ${listFew(heavier, 'cells')}.`,
+    hasUnmappedRace && `Not tried: a ${fault} that ends as it is detected, because later steps depend on it.`,
+    isTrafficTooHeavy &&
+      `Only the written ${fault} ran with your traffic, which is too heavy to repeat. With it, a longer one may also fill a queue or raise an alarm.`,
+    rows.some(({ cells }) => cells.some((cell) => cell?.scorecard.isIncomplete !== false)) &&
+      'Some runs of the map did not finish, so their cells may be worse than shown.',
+  ].filter((text) => text !== false);
+}
+
+/** Where the written traffic does a worse kind of damage than its cell shows. */
+function listHeavierOutcomes({ map: { rows, columns }, heavyCells = [] }: MappedFacts): readonly string[] {
+  return heavyCells.flatMap(({ row, column, cell }) => {
+    const { label, cells } = rows[row]!;
+    const isWorse = rankMapOutcome(classifyMapCell(cell)) < rankMapOutcome(classifyMapCell(cells[column]!));
+    return isWorse
+      ? `"${label}" at ${formatLengths([columns[column]!.seconds!])} (${formatMapCell(cell, 'meaning')})`
+      : [];
+  });
 }
 
 function describeLongest({ fault, columns }: LengthMap, hasLightTraffic: boolean): string {

@@ -1,5 +1,5 @@
 /** The blocks of an `Answer`, with which nearly every document begins. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { Answer, RunAnswer, SetAnswer, ToolAnswer } from '../../analysis/result/answer.ts';
 import { type Blocks, field, paragraph } from './blocks.ts';
 import type { Tone, VerdictBlock } from './document.ts';
 import { describeAdvice, listAdviceCaveats } from './advice.ts';
@@ -17,34 +17,39 @@ interface AnswerLayout {
   readonly more?: Blocks;
 }
 
-/** The verdict, why it happened, what to do, and the caveats. A single run has `describeOutcome` instead. */
-export function describeAnswer(answer: Answer, { tone, belowAdvice, more }: AnswerLayout = {}): Blocks {
-  const { do_this: advice } = answer;
+/** A tool's verdict, why it happened, what to do, and the caveats. A single run has `describeOutcome` instead. */
+export function describeAnswer(answer: ToolAnswer, { tone, belowAdvice, more }: AnswerLayout = {}): Blocks {
+  const { why, do_this: advice } = answer;
   return [
-    describeAnswerHead(answer, tone),
-    describeWhy({ ...answer, problems: [] }),
+    describeVerdict(answer, tone),
+    describeWhy({ why }),
     describeAdvice(advice, belowAdvice),
     more,
     describeAnswerCaveats(answer, advice?.step_table === undefined ? [] : listAdviceCaveats(advice)),
   ];
 }
 
-/** The verdict, and the services that it concerns. */
-export function describeAnswerHead(answer: Answer, tone?: Tone): Blocks {
-  return [
-    describeVerdict(answer, tone),
-    answer.hit_services && field('Hit', '', listHitLines(answer.hit_services).map(paragraph)),
-  ];
+/** The services that were hit in the runs of a set. */
+export function describeHitServices({ hit_services: hits }: SetAnswer): Blocks {
+  return hits && field('Hit', '', listHitLines(hits).map(paragraph));
 }
 
-/** Lists what the answer assumed and did not cover, together with `ofAdvice`, the caveats of its fix. */
-export function describeAnswerCaveats(answer: Answer, ofAdvice: readonly string[] = []): Blocks {
+/** Lists what the answer assumed and did not cover. `ofAdvice` are the caveats of its fix, and `ofPage` come first. */
+export function describeAnswerCaveats(
+  answer: Answer & Pick<SetAnswer, 'not_covered'>,
+  ofAdvice: readonly string[] = [],
+  ofPage: readonly string[] = [],
+): Blocks {
   const assumed = formatAssumed(answer);
   const { caveats, not_covered: scope = '' } = answer;
-  return describeCaveats([assumed && `Assumed: ${assumed}`, ...caveats, ...ofAdvice, scope]);
+  return describeCaveats([assumed && `Assumed: ${assumed}`, ...ofPage, ...caveats, ...ofAdvice, scope]);
 }
 
-export function describeVerdict(answer: Answer, tone = chooseTone(answer)): VerdictBlock {
+/** What a verdict shows of an answer of any type. */
+type StatedOutcome = Pick<ToolAnswer, 'label' | 'sentence' | 'heading' | 'tone' | 'gravity'> &
+  Partial<Pick<RunAnswer, 'statements'>>;
+
+export function describeVerdict(answer: StatedOutcome, tone = chooseTone(answer)): VerdictBlock {
   const { label, sentence, statements: [first] = [] } = answer;
   return {
     kind: 'verdict',
@@ -55,6 +60,6 @@ export function describeVerdict(answer: Answer, tone = chooseTone(answer)): Verd
   };
 }
 
-export function chooseTone({ tone, gravity }: Pick<Answer, 'tone' | 'gravity'>): Tone {
+export function chooseTone({ tone, gravity }: Pick<StatedOutcome, 'tone' | 'gravity'>): Tone {
   return tone ?? gravity;
 }

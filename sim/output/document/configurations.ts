@@ -1,5 +1,5 @@
 /** Configurations side by side, for `run` and `compare`. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { SetAnswer } from '../../analysis/result/answer.ts';
 import { describeTable } from './tried-changes.ts';
 import { type Blocks, countRest } from './blocks.ts';
 import type { TextTone } from './document.ts';
@@ -9,7 +9,7 @@ import type { MapOutcome } from '../sweep/map-outcomes.ts';
 export const CONFIGURATIONS_MAX = 24;
 
 /** A row for each configuration, with the worst that any of its seeds showed. */
-export function tabulateConfigurations({ table: trials }: Answer): Blocks {
+export function tabulateConfigurations({ table: trials }: SetAnswer): Blocks {
   if (trials === undefined) return null;
   const rows = trials.rows.filter(({ role }, nth) => nth < CONFIGURATIONS_MAX || role === 'advice');
   return [describeTable({ ...trials, rows }), countRest(trials.rows.length - rows.length, 'in the report')];

@@ -1,5 +1,5 @@
 /** The lines of a first screen that follow a search: a worse variation, and what to do next. */
-import type { Advice, Answer } from '../../analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../analysis/result/answer.ts';
 import { list } from '../../text/phrases.ts';
 import { quoteArgument } from '../../scenario/text/quote-argument.ts';
 import { type Blocks, code, command, only, prose, TERMINAL, topic } from './blocks.ts';
@@ -9,7 +9,7 @@ import { findWorseClaim } from '../scorecard/worse-claim.ts';
 
 const COMMAND_CHARACTERS_MAX = 300;
 
-type VariedAnswer = Pick<Answer, 'variations' | 'do_this' | 'claims' | 'worse_run'>;
+type VariedAnswer = Pick<RunAnswer, 'variations' | 'do_this' | 'claims' | 'worse_run'>;
 
 /**
  * The "Worse" topic, if another run has a worse outcome than the user's. It lists that run's problems after a search

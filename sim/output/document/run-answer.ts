@@ -1,5 +1,5 @@
 /** The answer of one run, which the terminal, Markdown, its report, the playground and `verify` share. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { NoteSummary, RunResult } from '../../analysis/result/result.ts';
 import { compareSeverity, isSerious } from '../../analysis/scorecard/run-order.ts';
 import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
@@ -23,6 +23,7 @@ import {
 } from '../scorecard/scorecard-words.ts';
 import { describeWorstRange } from '../scorecard/risk-ranges.ts';
 import { compareSummaries } from '../../analysis/result/problem-summary.ts';
+import { omitRecovery } from './advice-steps.ts';
 
 const WORST_COLUMNS_MAX = 2;
 
@@ -31,34 +32,52 @@ export function describeOutcome(result: RunResult, worse: Blocks = null): Blocks
   return [describeIncident(result), worse, describeConclusion(result)];
 }
 
+interface IncidentView {
+  /** Goes before the headline, to tell the run from others. */
+  readonly name?: string;
+  readonly omitsLanes?: boolean;
+  /** Leaves out the sentence that stands in for a causal chain, if the run has none. */
+  readonly omitsUntraced?: boolean | undefined;
+}
+
 /** The part of the answer that does not depend on the search for a fix: the headline, the timeline and "Why". */
-export function describeIncident(result: RunResult): Blocks {
-  const { answer, lanes, services } = result;
+export function describeIncident(
+  result: RunResult,
+  { name, omitsLanes, omitsUntraced }: IncidentView = {},
+): Blocks {
+  const { answer, services } = result;
+  const lanes = omitsLanes ? undefined : result.lanes;
   const verdict = describeHeadline(result);
+  const text = name === undefined ? verdict.text : `[${name}] ${verdict.text}`;
   return [
-    { ...verdict, text: (lanes && answer.statements?.[0]?.beside_lanes) ?? verdict.text },
+    { ...verdict, text: (lanes && answer.statements[0]?.beside_lanes) ?? text },
     lanes && { kind: 'lanes', lanes, services },
-    describeReasons(result),
+    describeReasons(result, { omitsUntraced }),
   ];
 }
 
 /** "Why", which ends with what else is wrong at the end of the run. */
-export function describeReasons(result: RunResult): Blocks {
+export function describeReasons(
+  result: RunResult,
+  { omitsUntraced }: Pick<IncidentView, 'omitsUntraced'> = {},
+): Blocks {
   const append = (blocks: readonly WhyBlock[]): Blocks => {
     const stated = blocks.flatMap(({ problems, titles }) => (titles.length > 0 ? problems : []));
     const conditions = listNewConditions(result, stated).map(({ text }) => text);
     return conditions.length > 0 && item(`At the end: ${conditions.join(' ')}`);
   };
   const options = { words: findPublisherWords(result), isSystem: isSystem(result.services), append };
-  return describeWhy(result.answer, options);
+  const { why, chain, is_uneventful, problems, faults } = result.answer;
+  return describeWhy({ why: omitsUntraced ? '' : why, chain, is_uneventful, problems, faults }, options);
 }
 
-/** The advice, and then the caveats of the run and of the advice. */
-export function describeConclusion(result: RunResult): Blocks {
-  const { answer } = result;
+/** The advice, and then the caveats of the run and of the advice. `omitsRecovery` leaves only the part for next time. */
+export function describeConclusion(result: RunResult, { omitsRecovery = false } = {}): Blocks {
+  const { do_this: whole } = result.answer;
+  const advice = whole && omitsRecovery ? omitRecovery(whole) : whole;
   return [
-    describeChange(answer, { omitsCaveats: true }),
-    describeRunNotes(result, listAdviceCaveats(answer.do_this)),
+    describeChange({ do_this: advice }, { omitsCaveats: true }),
+    describeRunNotes(result, { ofAdvice: listAdviceCaveats(advice) }),
   ];
 }
 
@@ -79,7 +98,7 @@ export function describeHeadline({ answer, headline }: Pick<RunResult, 'answer' 
 export function describeVariations({
   variations = [],
   do_this: advice,
-}: Pick<Answer, 'variations' | 'do_this'>): Blocks {
+}: Pick<RunAnswer, 'variations' | 'do_this'>): Blocks {
   const [own, ...others] = variations;
   const worst = findWorstVariation(others);
   if (own === undefined || worst === undefined) return null;

@@ -1,5 +1,5 @@
 /** The caveats of a run: mistakes and guesses in its file, and the limits of a result that looks safe. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
 import { isGrave } from '../../analysis/scorecard/scorecard.ts';
 import { formatAssumed } from '../words/assumed.ts';
@@ -11,20 +11,28 @@ import { isSubstantial } from '../../analysis/result/substantial.ts';
 /** About two lines of a terminal, after the room that word wrapping leaves unused. */
 const LIMITS_CHARACTERS_MAX = 140;
 
-/** The "Caveats" topic of a run. It includes `ofAdvice`, the caveats of its fix. */
+interface NotesView {
+  /** The caveats of the run's fix. */
+  readonly ofAdvice?: readonly string[];
+  /** Leaves out what a clean result does not prove, for a list of runs that would each repeat it. */
+  readonly omitsScope?: boolean;
+}
+
+/** The "Caveats" topic of a run. */
 export function describeRunNotes(
   { answer, scorecard }: Pick<RunResult, 'answer' | 'scorecard'>,
-  ofAdvice: readonly string[] = [],
+  { ofAdvice = [], omitsScope = false }: NotesView = {},
 ): Blocks {
   const { caveats, assumed = [], limits = [] } = answer;
   const isOwn = (text: string): boolean => !limits.some((limit) => limit.text === text);
   const guesses = formatAssumed({ assumed: assumed.filter(isOwn) });
+  const scope: RunLimits = omitsScope ? { limits } : answer;
   const looksSafe = !isGrave(scorecard) && scorecard.dropped === 0;
   return describeCaveats(
     [...listUnstatedBlocks(answer), guesses && `Assumed: ${guesses}`, ...caveats.filter(isOwn), ...ofAdvice],
     looksSafe && [
-      only(['brief', 'markdown'], item(summariseLimits(answer, '--details'))),
-      only('page', item(summariseLimits(answer, 'the notes below'))),
+      only(['brief', 'markdown'], item(summariseLimits(scope, '--details'))),
+      only('page', item(summariseLimits(scope, 'the notes below'))),
     ],
   );
 }
@@ -36,8 +44,8 @@ export function describeRunNotes(
 function listUnstatedBlocks({
   service_effects: effects = [],
   chain,
-  problems = [],
-}: Answer): readonly string[] {
+  problems,
+}: RunAnswer): readonly string[] {
   const isStated =
     chain?.links.some(({ key, kind }) => key && kind === 'alarm_set') === true ||
     problems.some(({ parts = [] }) =>
@@ -48,13 +56,15 @@ function listUnstatedBlocks({
   );
 }
 
+type RunLimits = Pick<RunAnswer, 'limits' | 'not_covered'>;
+
 /** Each limit in a sentence. */
-export function listLimits({ limits = [], not_covered: scope = '' }: Answer): readonly string[] {
+export function listLimits({ limits = [], not_covered: scope = '' }: RunLimits): readonly string[] {
   return [...limits.map(({ text }) => text.replace(/\.?$/, '.')), scope].filter((text) => text !== '');
 }
 
 /** The sentences if they fit, and else their topics. */
-function summariseLimits(answer: Answer, place: string): string {
+function summariseLimits(answer: RunLimits, place: string): string {
   const whole = listLimits(answer).join(' ');
   if (whole.length <= LIMITS_CHARACTERS_MAX) return whole;
   const topics = [

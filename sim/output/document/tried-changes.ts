@@ -1,5 +1,5 @@
 /** Tables of the changes that were tried, and the lines to copy. */
-import type { AdviceLine, Answer, AnswerTable } from '../../analysis/result/answer.ts';
+import type { AdviceLine, AnswerTable, SetAnswer, ToolAnswer } from '../../analysis/result/answer.ts';
 import { formatCounted } from '../../text/phrases.ts';
 import { type Blocks, column, details, group, only, TERMINAL } from './blocks.ts';
 import type { Block, ChangesBlock, TableBlock } from './document.ts';
@@ -57,7 +57,7 @@ export function describeTable(table: AnswerTable): TableBlock {
 }
 
 /** For Markdown and pages: what helped, beside the unchanged run, and the lines to copy. */
-export function describeChoice({ table, do_this: advice }: Pick<Answer, 'table' | 'do_this'>): Block {
+export function describeChoice({ table, do_this: advice }: SetAnswer | ToolAnswer): Block {
   const shown = table && omitIneffective(table);
   return only(['markdown', 'page'], shown && describeTable(shown), describeLines(advice?.lines));
 }

@@ -1,5 +1,5 @@
 /** A run's answer opens with its worst problem, which the check may allow. That of a cell opens with what failed it. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import { type RunProblem, isBadEnding } from '../../analysis/result/problems.ts';
 import type { ScorecardColumn } from '../../analysis/scorecard/scorecard.ts';
 import { stateAll } from '../words/headline.ts';
@@ -20,13 +20,13 @@ export interface CellFocus {
 }
 
 /** The part of an answer that says what happened and why. */
-type OpeningAndWhy = Omit<Answer, 'do_this' | 'caveats'>;
+type OpeningAndWhy = Omit<RunAnswer, 'do_this' | 'caveats'>;
 
 export function focusOnFailure(ofRun: OpeningAndWhy, focus: CellFocus): OpeningAndWhy {
   const { column, isBeyondExpect, cause, takesClientsDown } = focus;
   const problem = findColumnProblem(ofRun, column);
   const answer = explainColumn(ofRun, column, problem);
-  const { statements = [] } = answer;
+  const { statements } = answer;
   if (problem !== undefined && problem.key === statements[0]?.problem && !isBeyondExpect) return answer;
   // The run's own sentence about a wait also covers the clients that went down with their zone.
   const effect = isBeyondExpect ? undefined : problem?.headline;
@@ -37,7 +37,7 @@ export function focusOnFailure(ofRun: OpeningAndWhy, focus: CellFocus): OpeningA
   const { chain: _chain, ...withoutChain } = answer;
   return {
     ...(isBeyondExpect && takesClientsDown ? withoutChain : answer),
-    ...(hasOwnCause && takesClientsDown && answer.problems && { problems: markExplained(answer.problems) }),
+    ...(hasOwnCause && takesClientsDown && { problems: markExplained(answer.problems) }),
     ...stateAll([...opening, ...statements.filter((each) => !stated.includes(each))]),
     label:
       column === 'ends' && effect
@@ -48,10 +48,7 @@ export function focusOnFailure(ofRun: OpeningAndWhy, focus: CellFocus): OpeningA
 }
 
 /** The first problem of the column that can be a headline. A bad ending stands for all that it holds up. */
-function findColumnProblem(
-  { problems = [] }: OpeningAndWhy,
-  column: ScorecardColumn,
-): RunProblem | undefined {
+function findColumnProblem({ problems }: OpeningAndWhy, column: ScorecardColumn): RunProblem | undefined {
   const stated = problems.filter(({ headline }) => headline !== undefined);
   const own = stated.find(({ kind }) => findProblemColumn(kind) === column);
   const isLasting = column === 'stuck' || column === 'not_recovered' || column === 'outage';
@@ -72,7 +69,7 @@ function explainColumn(
     ...rest,
     ...(problem && { lead: { problem: problem.key, summary: problem.headline!.problem, column } }),
     why: formatMainCause(answer, column),
-    ...(answer.problems && { problems: markExplained(answer.problems, column, cause.kind) }),
+    problems: markExplained(answer.problems, column, cause.kind),
     hazard: cause.hazard ?? '',
     rule: cause.rule ?? '',
   };

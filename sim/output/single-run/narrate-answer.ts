@@ -1,7 +1,7 @@
 /** Words the parts of an answer that need the records of its run. Neither reruns nor a fix can change them. */
 import { lastsToEnd, listWaitingWorkloads } from '../../analysis/result/wait-cause.ts';
 import type { NoteSummary } from '../../analysis/result/result.ts';
-import type { Advice, Answer, ServiceEffect } from '../../analysis/result/answer.ts';
+import type { Advice, RunAnswer, ServiceEffect } from '../../analysis/result/answer.ts';
 import { NOT_TESTED } from '../words/create-answer.ts';
 import type { LeadExplanation } from '../../analysis/diagnosis/explain-lead.ts';
 import { type StatedProblem, joinSentence, describeSymptom } from './problem-sentences.ts';
@@ -35,9 +35,9 @@ export interface AnswerFacts extends Pick<
   readonly rabbitmq?: string | undefined;
   /** One for each note of the diagnosis. */
   readonly noteSummaries: readonly NoteSummary[];
-  readonly assumed?: Answer['assumed'];
+  readonly assumed?: RunAnswer['assumed'];
   /** Caveats about steps. They come first, because the run is not the one that the scenario describes. */
-  readonly stepCaveats?: Answer['caveats'];
+  readonly stepCaveats?: RunAnswer['caveats'];
   readonly caveats?: readonly RunCaveat[];
 }
 

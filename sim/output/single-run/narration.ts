@@ -2,10 +2,10 @@
  * The sentences that only the process of a run can write, because they quote its records. They travel with the run, from
  * a worker or from the cache, and `describeRun` builds the answer from them. Types only.
  */
-import type { Advice, Answer } from '../../analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../analysis/result/answer.ts';
 
 export type RunOpening = Pick<
-  Answer,
+  RunAnswer,
   'label' | 'sentence' | 'tone' | 'statements' | 'service_effects' | 'at_end'
 >;
 
@@ -25,5 +25,5 @@ export interface Narration {
   /** What a note or a shortage advises without any test. */
   readonly advice: Advice | null;
   readonly caveats: readonly string[];
-  readonly scope: Pick<Answer, 'assumed' | 'limits' | 'not_covered'>;
+  readonly scope: Pick<RunAnswer, 'assumed' | 'limits' | 'not_covered'>;
 }

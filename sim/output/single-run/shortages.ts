@@ -55,7 +55,7 @@ function buildCrashHeadline(
   const label = SPECIFIC_LABELS.outage;
   if (statesCrash) return opening.tone === 'lost' ? opening : { ...opening, label };
   if (opening.tone === 'lost')
-    return { ...opening, ...stateAll([...(opening.statements ?? []), { text: sentence }]) };
+    return { ...opening, ...stateAll([...opening.statements, { text: sentence }]) };
   return openWith(opening, label, sentence);
 }
 
@@ -63,7 +63,7 @@ function openWith(opening: HeadlineOfProblems, label: string, sentence: string):
   return {
     ...opening,
     label,
-    ...stateAll([{ text: sentence }, ...(opening.statements ?? [])]),
+    ...stateAll([{ text: sentence }, ...opening.statements]),
   };
 }
 

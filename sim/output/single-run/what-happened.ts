@@ -21,7 +21,7 @@ import type { LongestOutage } from '../../analysis/result/measured-run.ts';
 import { describeUnroutable } from '../words/unroutable.ts';
 import { LONG_DELAY_US, MINOR_SHARE, OUTAGE_MIN_SECONDS } from '../../analysis/result/ordering.ts';
 import type { JobReason, Work } from '../../analysis/result/work.ts';
-import type { Answer, ServiceEffect, AnswerStatement } from '../../analysis/result/answer.ts';
+import type { RunAnswer, ServiceEffect, AnswerStatement } from '../../analysis/result/answer.ts';
 import { outlastsClients } from '../../analysis/causes/waits/client-endings.ts';
 import { stateAll } from '../words/headline.ts';
 import { hasFanOut } from '../words/job-table.ts';
@@ -59,7 +59,7 @@ export interface SummaryFacts extends SymptomFacts {
   readonly serviceEffects?: readonly ServiceEffect[];
 }
 
-type AnswerSummary = Pick<Answer, 'sentence' | 'statements' | 'tone'> & {
+type AnswerSummary = Pick<RunAnswer, 'sentence' | 'statements' | 'tone'> & {
   /** Absent if it is that of the headline's kind. */
   readonly label?: string;
   /** True if the sentence says that a node ran out of memory or disk space. */

@@ -1,6 +1,6 @@
 /** Arranges the problems of a run as the blocks of "Why". Each block states some problems, and then their cause. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { RunAnswer } from '../../analysis/result/answer.ts';
 import type { ChainShare } from '../../analysis/result/chain.ts';
 import type { DamageFault } from '../../analysis/result/damage-shares.ts';
 import {
@@ -41,7 +41,9 @@ export interface WhyBlocks {
   readonly otherFaults: readonly DamageFault[];
 }
 
-export type WhyAnswer = Pick<Answer, 'why' | 'chain' | 'is_uneventful' | 'problems' | 'faults'>;
+/** A set of runs and a tool have only `why`. */
+export type WhyAnswer = Pick<RunAnswer, 'why' | 'chain' | 'is_uneventful'> &
+  Partial<Pick<RunAnswer, 'problems' | 'faults'>>;
 
 const CAUSES_MAX = 3;
 const FAULT_LINES_MAX = 2;

@@ -48,7 +48,7 @@ export function listAlertableImpacts(run: ClosedRun, scenario: Scenario): readon
         queues: waitCause.queues,
         ...findStallPeriod(waitCause),
       }));
-    const { headline } = run.result.answer.problems!.find(({ key }) => key === problem.key)!;
+    const { headline } = run.result.answer.problems.find(({ key }) => key === problem.key)!;
     const period =
       headline && waitCauses.length === 0 ? findPeriod(problem, headline.problem, run, scenario) : null;
     if (!headline || period === null) return ofWaits;
@@ -118,7 +118,7 @@ function listDrops(
   { key, evidence }: RecordedProblem,
   { result, drops }: ClosedRun,
 ): readonly AlertableImpact[] {
-  const { headline } = result.answer.problems!.find((each) => each.key === key)!;
+  const { headline } = result.answer.problems.find((each) => each.key === key)!;
   return (Object.keys(DROPS) as (keyof typeof DROPS)[]).flatMap((reason) => {
     const groups = evidence.groups.filter((group) => group.reason === reason);
     const span = groups.length === 0 ? null : drops.findSpan(reason);

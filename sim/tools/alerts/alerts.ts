@@ -9,7 +9,7 @@ import { readText } from '../../inputs/text-file.ts';
 import { type SetOptions, toReaderOptions } from '../../inputs/load-options.ts';
 import type { Labels } from '../../engine/metrics/sample.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
 import { refuseDelayedMessages } from '../../scenario/delayed-exchanges.ts';
 import { requireAmqp091 } from '../../scenario/protocol-support.ts';
@@ -46,7 +46,7 @@ export interface AlertsRequest extends SetOptions {
 }
 
 export interface AlertsResult {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /** True only if the rules were evaluated, and each failure fired an alert. */
   readonly passed: boolean;
   /** `unchecked`: promtool evaluated nothing. `unproven`: a failure has no alert, or none that could be checked. */

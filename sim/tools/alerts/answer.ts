@@ -1,5 +1,5 @@
 /** The answer of `watership alerts`: undetected failures, ineffective alerts, and rules to add. */
-import type { Advice, AdviceLine, Answer, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
+import type { Advice, AdviceLine, ToolAnswer, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { measureLongestWait } from '../../analysis/result/waits.ts';
 import { listWaitCauses, lastsToEnd } from '../../analysis/result/wait-cause.ts';
@@ -32,7 +32,7 @@ export interface ImpactRow {
 }
 
 export interface AlertsAnswer {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   readonly tried: TriedRules;
   /** All alerts by their numbers. The first `ownCount` are those of the user. */
   readonly alerts: readonly PrometheusRule[];
@@ -105,8 +105,6 @@ export function buildAlertsAnswer(
     answer: {
       ...head,
       ...collectAssumed(tried.incidents.map(({ result }) => result.answer)),
-      hazard: '',
-      rule: '',
       do_this: addCorrections(buildAdvice(open, getAlertName, prerequisites), [
         ...new Set(tried.never.filter(isOwn).map(({ name }) => name)),
       ]),
@@ -142,7 +140,7 @@ type AlertsHeadline = ReturnType<typeof buildHeadline>;
 
 const PASSING: ReadonlySet<AlertsVerdict> = new Set(['detected', 'no_impact']);
 
-function buildHeadline(kind: AlertsVerdict, gravity: Answer['gravity'], sentence: string, why = '') {
+function buildHeadline(kind: AlertsVerdict, gravity: ToolAnswer['gravity'], sentence: string, why = '') {
   return { ...nameVerdict(kind), gravity, sentence, why };
 }
 

@@ -1,5 +1,5 @@
 /** The verdict of an audit. It is green only if the audit saw enough of the cluster to vouch for it. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import { formatCounted, formatNumber, list } from '../../text/phrases.ts';
 import type { AuditedCluster, AuditExamination, TriedFailure } from './audit-finding.ts';
@@ -26,7 +26,7 @@ interface AuditVerdict {
     | 'no_new_risk'
     | 'incomplete'
     | 'not_checked';
-  readonly gravity: Answer['gravity'];
+  readonly gravity: ToolAnswer['gravity'];
   readonly headline: string;
 }
 
@@ -95,7 +95,7 @@ export function buildAuditAnswer(
   examination: AuditExamination,
   findings: readonly JudgedFinding[],
   questions: readonly FactQuestion[] = [],
-): Answer {
+): ToolAnswer {
   const inSection = (key: AuditSection['key']) =>
     findings.filter((finding) => chooseSectionKey(finding) === key);
   const risks = inSection('risks');
@@ -234,11 +234,10 @@ function setAsideSentence(known: number, accepted: number): string {
   return known + accepted === 0 ? '' : `${list(parts)}.`;
 }
 
-function describeWorst(examination: AuditExamination, worst: JudgedFinding): Partial<Answer> {
-  const { proof, message, fix, hazard } = worst;
+function describeWorst(examination: AuditExamination, worst: JudgedFinding): Partial<ToolAnswer> {
+  const { proof, message, fix } = worst;
   return {
     why: `${formatTitle(examination, worst).replace(/\.$/, '')}. ${proof === null ? message : describeCost(proof)}`,
-    hazard: hazard ?? '',
     do_this: fix && {
       sentence: fix.summary,
       gain: describeGain(worst),

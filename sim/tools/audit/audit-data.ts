@@ -1,5 +1,5 @@
 /** The result of an audit, as `audit --json` prints it. Types only. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import type { AuditExamination } from './audit-finding.ts';
 import type { JudgedFinding } from './gate/gate.ts';
 import type { FactQuestion } from '../review/questions.ts';
@@ -9,7 +9,7 @@ export interface AuditData extends AuditExamination {
   readonly version: string;
   /** False if a finding fails the audit, if it is incomplete, or if a question is open. */
   readonly passed: boolean;
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /** True if the verdict depends on the answers to `questions`. */
   readonly undecided: boolean;
   /** True if a deployment was not read, or only in part, or if too little was checked or simulated to vouch for it. */

@@ -10,7 +10,7 @@ import { Deadline } from '../../runner/deadline.ts';
 import { readPackageVersion } from '../../engine/package.ts';
 import { didYouMean } from '../../scenario/text/suggest.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { canReadTwice } from '../readers/patchable-files.ts';
 import type { ReadContext } from '../readers/read-context.ts';
 import type { SourceOptions } from '../readers/sources.ts';
@@ -62,7 +62,7 @@ export interface AuditRequest extends Omit<SourceOptions, 'signal' | 'onProgress
 
 export interface AuditResult {
   readonly passed: boolean;
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   readonly findings: readonly JudgedFinding[];
   readonly assumed: readonly Remark[];
   readonly skipped: readonly Remark[];

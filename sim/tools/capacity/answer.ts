@@ -1,5 +1,5 @@
 /** The answer of `watership capacity`. */
-import type { Advice, Answer } from '../../analysis/result/answer.ts';
+import type { Advice, ToolAnswer } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import { collectAssumed } from '../../output/words/assumed.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
@@ -24,6 +24,7 @@ import type { QueueLimit } from './queue-limits.ts';
 import { listConsumedQueues } from './traffic.ts';
 import * as words from './words.ts';
 import { nameVerdict } from '../review/verdict-kind.ts';
+import type { Finding } from '../../analysis/result/finding.ts';
 
 export type CapacityVerdict =
   | 'survives'
@@ -40,8 +41,10 @@ export type CapacityVerdict =
 
 /** The answer with the parts that the terminal and the page label separately. */
 export interface CapacityAnswer {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   readonly verdict: CapacityVerdict;
+  /** The hazard behind the headline, which `watership explain` describes. */
+  readonly hazard: Finding['hazard'];
   /** Other limits that are reached, the sizes that the outage needs, and the time to catch up. Each may be empty. */
   readonly also: readonly string[];
   readonly needs: string;
@@ -59,7 +62,7 @@ interface CapacityHeadline {
   readonly limit?: QueueLimit;
 }
 
-const RATINGS: Readonly<Record<CapacityVerdict, Answer['gravity']>> = {
+const RATINGS: Readonly<Record<CapacityVerdict, ToolAnswer['gravity']>> = {
   survives: 'good',
   headroom: 'unsure',
   blocked: 'bad',
@@ -103,7 +106,6 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
     gravity: RATINGS[verdict],
     sentence,
     why: headline.why,
-    ...citeReachedLimit(headline.reached),
     do_this: isDownAlready ? adviseRoomAtRest(headline.reached) : joinAdvice(assessment, outage),
     table: buildTable(outage) ?? undefined,
     ...collectAssumed([setup.scenario]),
@@ -113,7 +115,7 @@ export function buildAnswer(assessment: Assessment): CapacityAnswer {
     awayS === null && !isDownAlready
       ? 'Pass --consumers-away 6h to size the nodes for a downtime of that length.'
       : '';
-  return { answer, verdict, also, needs, drain, next };
+  return { answer, verdict, hazard: findHazard(headline.reached), also, needs, drain, next };
 }
 
 /** Turns a passing headline into a failing one if messages may be lost in a way that no run follows. */
@@ -163,14 +165,11 @@ function listDeletedQueues({ setup: { scenario, consumers }, inflows }: Assessme
   return inflows.map(({ queue }) => queue).filter((queue) => names.has(queue) && consumed.has(queue));
 }
 
-/** The hazard and the rule that `watership explain` describes. */
-function citeReachedLimit(reached: ReachedLimit | undefined): Partial<Pick<Answer, 'hazard' | 'rule'>> {
-  if (reached === undefined || reached.retained === 'baseline' || reached.kind === 'oom') return {};
-  if (reached.kind === 'disk_full') return { hazard: 'HAZ-87', rule: 'DSK-6' };
-  if (reached.resource === 'disk') return { hazard: 'HAZ-86', rule: 'DSK-1' };
-  return reached.retained === 'roll_over_skipped'
-    ? { hazard: 'HAZ-81', rule: 'MEM-7' }
-    : { hazard: 'HAZ-55', rule: 'MEM-1' };
+function findHazard(reached: ReachedLimit | undefined): Finding['hazard'] {
+  if (reached === undefined || reached.retained === 'baseline' || reached.kind === 'oom') return null;
+  if (reached.kind === 'disk_full') return 'HAZ-87';
+  if (reached.resource === 'disk') return 'HAZ-86';
+  return reached.retained === 'roll_over_skipped' ? 'HAZ-81' : 'HAZ-55';
 }
 
 function createPlainAdvice(sentence: string, gain = ''): Advice {
@@ -211,7 +210,7 @@ function buildNoAnswer(assessment: Assessment): CapacityAnswer {
     ...collectAssumed([setup.scenario]),
     caveats: listCaveats(assessment),
   });
-  return { answer, verdict, also: [], needs: '', drain: [], next: '' };
+  return { answer, verdict, hazard: null, also: [], needs: '', drain: [], next: '' };
 }
 
 function buildHeadline(

@@ -1,7 +1,7 @@
 /** Forecasts what an outage of the consumers does to memory and disk, and what it takes to survive it. */
 import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import type { Rounds } from '../../runner/rounds.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
 import { loadCluster } from '../rules/index.ts';
 import { buildAnswer, type CapacityAnswer } from './answer.ts';
@@ -11,7 +11,7 @@ import { type CapacityRequest, type CapacityQuestion, readQuestion } from './req
 import { type Setup, buildSetup } from './setup.ts';
 
 export interface CapacityResult {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /**
    * True if the cluster survives the outage and its consumers catch up. Without `consumersAway`: true if the time was
    * found. Never true if the answer rests on guesses.
@@ -53,7 +53,7 @@ function* planCapacity(setup: Setup, question: CapacityQuestion): Rounds<Interna
 
 function buildData(
   { question, setup, inflows, outage }: Assessment,
-  answer: Answer,
+  answer: ToolAnswer,
   findings: readonly Finding[],
 ) {
   const { asItIs, sized = null, catchUps = [] } = outage ?? {};

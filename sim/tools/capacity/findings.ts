@@ -1,7 +1,6 @@
 /** The answer of `capacity` as findings, which an audit ranks with those of other features. */
 import type { Rounds } from '../../runner/rounds.ts';
 import { createSkippedFinding, type Finding, rankFindings } from '../../analysis/result/finding.ts';
-import { isHazardId } from '../../catalog/rules/hazard-id.ts';
 import { listClusters } from '../../scenario/clusters.ts';
 import { quoteFew } from '../../text/phrases.ts';
 import type { ModelledCluster } from '../rules/index.ts';
@@ -44,7 +43,7 @@ export function listFindings(assessment: Assessment, worded: CapacityAnswer): re
 
 function buildOutageFinding(
   { question, outage, setup }: Assessment,
-  { answer, verdict, also, needs }: CapacityAnswer,
+  { answer, verdict, hazard, also, needs }: CapacityAnswer,
 ): Finding {
   const { sentence: headline, why, do_this: advice } = answer;
   if (verdict === 'estimate') return skipOutage(`${guessSentence(setup.guesses)} ${headline} ${why}`);
@@ -63,7 +62,7 @@ function buildOutageFinding(
     severity: CRITICAL.has(verdict) ? 'critical' : 'warning',
     message: premise + headline,
     location: null,
-    hazard: isHazardId(answer.hazard) ? answer.hazard : null,
+    hazard,
     evidence: [why, ...also, needs, ...answer.caveats].filter((sentence) => sentence !== ''),
     fix:
       hasFailed && advice !== null

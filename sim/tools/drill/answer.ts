@@ -1,12 +1,12 @@
 /** Sums up a drill as an answer: the verdict, why, what to do, and a row for each failover. */
-import type { Answer, AnswerCell, AnswerRow } from '../../analysis/result/answer.ts';
+import type { ToolAnswer, AnswerCell, AnswerRow } from '../../analysis/result/answer.ts';
 import { createAnswer } from '../../output/words/create-answer.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import type { DrillResult, FailoverResult } from './drill.ts';
 
 type DrillFacts = Omit<DrillResult, 'answer'>;
 
-export function buildDrillAnswer(facts: DrillFacts): Answer {
+export function buildDrillAnswer(facts: DrillFacts): ToolAnswer {
   const { failovers, caveats } = facts;
   const failed = selectByOutcome(failovers, 'not_recovered');
   const [label, rating, sentence] = chooseHeadline(facts);
@@ -35,7 +35,7 @@ function selectByOutcome(
 function chooseHeadline({
   verdict,
   failovers,
-}: DrillFacts): readonly [label: string, rating: Answer['gravity'], sentence: string] {
+}: DrillFacts): readonly [label: string, rating: ToolAnswer['gravity'], sentence: string] {
   const tested = failovers.length - selectByOutcome(failovers, 'skipped').length;
   const share = (outcome: FailoverResult['outcome']): string =>
     `${selectByOutcome(failovers, outcome).length} of ${formatCounted(tested, 'failover')}`;

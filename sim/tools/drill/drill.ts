@@ -1,7 +1,7 @@
 /** Puts an application through each failover, on a fresh cluster, and reports whether it recovers. */
 import { createSecretMask } from '../../scenario/redaction/secret-mask.ts';
 import type { Observation } from '../../world/records/observation.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { classifyGroup } from '../../analysis/result/job-outcomes.ts';
 import type { JobGroup } from '../../analysis/result/work.ts';
 import type { RunResult } from '../../analysis/result/result.ts';
@@ -77,7 +77,7 @@ export interface DrillResult {
   readonly mqtt?: { readonly subscriptions: number };
   readonly failovers: readonly FailoverResult[];
   /** The result in sentences, as the command line shows it. */
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
 }
 
 /** Gives `work` a new cluster, and resolves with the result of the run. */

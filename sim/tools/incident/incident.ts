@@ -2,7 +2,7 @@
 import type { AsyncFeature, Rounds } from '../../runner/rounds.ts';
 import { type FeatureOptions, runFeature, type Session } from '../../runner/runner.ts';
 import { readText } from '../../inputs/text-file.ts';
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import type { ConfSetting } from '../readers/cluster/conf-file.ts';
 import { joinSettings, readSettingsFile } from '../readers/project/settings-file.ts';
 import type { IncidentReport, LogReport } from './answer/report-data.ts';
@@ -37,7 +37,7 @@ export interface IncidentRequest extends IncidentInputs {
 }
 
 export interface IncidentResult {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /** What `watership incident --json` prints. */
   readonly data: ReturnType<typeof buildData>;
   /** The text of a scenario that reproduces the incident; null if the logs show no fault to replay. */
@@ -111,19 +111,9 @@ function buildResult(
   replayed: Replayed | null,
 ): InternalIncidentResult {
   const report = buildIncidentReport(examination, fromLogs, replayed);
-  const { headline, leading, replay, caveats, remarks } = report;
   const explained = replayed?.explained ?? null;
   return {
-    answer: {
-      ...buildIncidentAnswer(report),
-      // The page gives messages a section of their own. Here they belong to the headline.
-      sentence: [headline.sentence, leading?.status ?? headline.status, replay?.impact]
-        .filter(Boolean)
-        .join(' '),
-      why: `${headline.why} ${replay?.why ?? ''}`.trim(),
-      ...(replay?.hasTraffic === true && (explained?.replay.losses?.most ?? 0) > 0 && { tone: 'lost' }),
-      caveats: [...caveats, ...remarks],
-    },
+    answer: buildIncidentAnswer(report, (explained?.replay.losses?.most ?? 0) > 0),
     data: buildData(examination, report, explained),
     scenario: report.scenario,
     internal: { report, explained },

@@ -1,5 +1,5 @@
 /** The answer of `watership upgrade`: whether it works, what must change first, and what each strategy costs. */
-import type { Advice, Answer, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
+import type { Advice, ToolAnswer, AnswerRow, AnswerTable } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
 import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';
@@ -20,9 +20,11 @@ import { stripRehearsal, type UpgradeStep } from './steps.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { decideVerdict } from './verdict.ts';
 import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
+import { listFirstStepCaveats, qualifyVerdict } from './first-steps.ts';
+import { collectAssumed, type WithGuesses } from '../../output/words/assumed.ts';
 
 export interface UpgradeAnswer {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   readonly plan: UpgradePlan;
   /** The recommended strategy as it reads after "upgrade". */
   readonly how: string;
@@ -54,12 +56,14 @@ export interface AnswerOptions {
   readonly gaps?: InputGaps;
   /** What `watership run` advises for the recommended trial, if that trial fails. */
   readonly fix?: Advice | null;
+  /** The cluster as it was read, for what it assumes. */
+  readonly scenario?: WithGuesses;
 }
 
 export function buildAnswer(
   plan: UpgradePlan,
   trials: readonly Rehearsal[],
-  { gaps = NO_GAPS, fix = null }: AnswerOptions = {},
+  { gaps = NO_GAPS, fix = null, scenario }: AnswerOptions = {},
 ): UpgradeAnswer {
   const strategies = trials.filter(({ kind }) => kind !== 'mistake');
   const trial = chooseRecommended(trials);
@@ -69,20 +73,18 @@ export function buildAnswer(
     plan.strategies.find(({ isForbidden }) => isForbidden !== true)!;
   const { earlyHops, from, series } = plan;
   const rehearsed = { ...plan, from: earlyHops.at(-1)?.to ?? from, series: series.slice(earlyHops.length) };
-  const first = plan.obstacles.filter(isBlocker);
   const needs = listPrerequisites(plan, strategy);
   const skipped = listSkippedChecks(plan, strategy, trial, gaps);
   return {
     answer: {
-      ...decideVerdict(rehearsed, strategy, trial, trials, gaps.unknown),
-      hazard: trial?.works === false ? '' : (first[0]?.hazard ?? ''),
-      rule: '',
+      ...qualifyVerdict(decideVerdict(rehearsed, strategy, trial, trials, gaps.unknown), earlyHops, plan.to),
       do_this:
         trial?.works === false
           ? adviseOnFailure(needs, fix, release)
           : buildAdvice(needs, strategy, trial, release),
       table: strategies.length === 0 ? undefined : buildTable(`Strategy for ${plan.to}`, strategies, trial),
-      caveats: skipped.map(({ message }) => message),
+      ...collectAssumed([scenario]),
+      caveats: [...skipped.map(({ message }) => message), ...listFirstStepCaveats(earlyHops, plan.to)],
     },
     plan,
     how: strategy.how,

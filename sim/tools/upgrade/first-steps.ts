@@ -1,5 +1,5 @@
 /** The upgrades from the series without feature flags. No real broker of them was compared, so none is rehearsed. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { UpgradeConclusion } from './verdict.ts';
 import { isUncompared, toLastRelease } from '../../catalog/versions/old-releases/releases.ts';
 import { lacks, ROLLING_UPGRADES } from '../../catalog/versions/old-releases/additions.ts';
 import type { Hop } from '../rules/index.ts';
@@ -89,30 +89,36 @@ function planHop(hop: EarlyHop, order: readonly string[]): PlannedStep {
   };
 }
 
-/** An answer about the rest of the path, with the first steps before it. A path with such steps never just works. */
-export function qualifyAnswer(answer: Answer, hops: readonly EarlyHop[], target: string): Answer {
-  if (hops.length === 0) return answer;
+/** The verdict on the rest of the path, with the first steps before it. A path with such steps never just works. */
+export function qualifyVerdict(
+  verdict: UpgradeConclusion,
+  hops: readonly EarlyHop[],
+  target: string,
+): UpgradeConclusion {
+  if (hops.length === 0) return verdict;
   const ways = hops.map((hop) =>
     needsFullStop(hop)
       ? `${hop.from} to ${hop.to} needs a full stop of the cluster.`
       : `${hop.from} to ${hop.to} goes node by node only from ${ROLLING_UPGRADES.since} on.`,
   );
   const opening = `${ways.join(' ')} That part was not rehearsed.`;
-  const isOpen = answer.gravity !== 'bad' && answer.kind !== 'change_first';
+  const isOpen = verdict.gravity !== 'bad' && verdict.kind !== 'change_first';
   const prefix = (rest: string): string =>
     isOpen && hops.at(-1)!.to === target ? opening : `${opening} After it: ${rest}`;
   return {
-    ...answer,
+    ...verdict,
     ...(isOpen && {
       ...nameVerdict(hops.some(needsFullStop) ? 'full_stop' : 'not_rehearsed'),
       gravity: 'unsure',
       why: '',
     }),
-    heading: prefix(getHeading(answer)),
-    sentence: prefix(answer.sentence),
-    caveats: [
-      ...answer.caveats,
-      `A blue-green migration to a new ${target} cluster avoids these steps. It was not planned here.`,
-    ],
+    heading: prefix(getHeading(verdict)),
+    sentence: prefix(verdict.sentence),
   };
+}
+
+export function listFirstStepCaveats(hops: readonly EarlyHop[], target: string): readonly string[] {
+  return hops.length === 0
+    ? []
+    : [`A blue-green migration to a new ${target} cluster avoids these steps. It was not planned here.`];
 }

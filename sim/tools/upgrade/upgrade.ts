@@ -5,9 +5,8 @@ import { requireHeap } from '../../engine/heap-check.ts';
 import { loadText } from '../../scenario/load.ts';
 import { answerWithRemedies } from '../../commands/remedy-probe.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
-import type { Advice, Answer } from '../../analysis/result/answer.ts';
+import type { Advice, ToolAnswer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
-import { collectAssumed } from '../../output/words/assumed.ts';
 import { requireAmqp091 } from '../../scenario/protocol-support.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import {
@@ -25,7 +24,6 @@ import { planUpgrade } from './plan.ts';
 import { findInputGaps } from './caveats.ts';
 import { type Rehearsal, rehearsalProbe } from './rehearsal.ts';
 import { listUpgradeFindings } from './findings.ts';
-import { qualifyAnswer } from './first-steps.ts';
 
 export interface UpgradeRequest extends Omit<ClusterRequest, 'allowUnmodelled'> {
   /** The version to upgrade to. */
@@ -37,7 +35,7 @@ export interface UpgradeRequest extends Omit<ClusterRequest, 'allowUnmodelled'> 
 }
 
 export interface UpgradeResult {
-  readonly answer: Answer;
+  readonly answer: ToolAnswer;
   /** False if there is a blocker. Unless `rehearse` is false, also if the upgrade fails or could not be checked. */
   readonly passed: boolean;
   /** What `watership upgrade --json` prints. */
@@ -88,12 +86,11 @@ function* rehearseUpgrade(
     rehearsalProbe,
     strategies.map((strategy) => ({ scenario: plan.baseline, input: strategy })),
   );
-  const judged = buildAnswer(plan, trials, {
+  const found = buildAnswer(plan, trials, {
     gaps: findInputGaps(cluster, plan, request),
     fix: yield* searchFix(chooseRecommended(trials)),
+    scenario: cluster.model.load(),
   });
-  const answer = qualifyAnswer(judged.answer, plan.earlyHops, to);
-  const found = { ...judged, answer: { ...answer, ...collectAssumed([cluster.model.load()]) } };
   const data = buildData(found);
   const passed = request.rehearse === false ? !plan.obstacles.some(isBlocker) : isSafe(found);
   return { answer: found.answer, passed, data, findings: data.findings, internal: found };

@@ -1,5 +1,5 @@
 /** The verdict on an upgrade: what happened in the rehearsal of the recommended strategy, and why. */
-import type { Answer } from '../../analysis/result/answer.ts';
+import type { ToolAnswer } from '../../analysis/result/answer.ts';
 import { capitalise, formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import type { DamageCounts } from './affected-jobs.ts';
 import {
@@ -15,7 +15,10 @@ import { isBlueGreen, type UpgradeStrategy } from './strategies.ts';
 import { nameVerdict } from '../review/verdict-kind.ts';
 import { getHeading } from '../../output/words/create-answer.ts';
 
-type UpgradeConclusion = Pick<Answer, 'label' | 'kind' | 'gravity' | 'heading' | 'sentence' | 'tone' | 'why'>;
+export type UpgradeConclusion = Pick<
+  ToolAnswer,
+  'label' | 'kind' | 'gravity' | 'heading' | 'sentence' | 'tone' | 'why'
+>;
 
 /** `trial` is the recommended strategy's rehearsal, or null. `unknown` are the parts that the input lacks. */
 export function decideVerdict(

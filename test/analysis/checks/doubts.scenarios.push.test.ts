@@ -273,7 +273,7 @@ describe('two versions of a service that pass one ID to a consumer without "dedu
   test('keep their doubt in the headline of a fault', () => {
     const { answer } = runVersions('4s', {}, true, [{ at: '9.2s', kill: 'mq', for: '1s' }]);
     expect(listHeadlines(answer)).not.toEqual([]);
-    expect(answer.statements![0]!.text).toContain('Consumer "clerk" processed 4 messages with an ID');
+    expect(answer.statements[0]!.text).toContain('Consumer "clerk" processed 4 messages with an ID');
   });
 
   test('raise no doubt with new IDs', () => {

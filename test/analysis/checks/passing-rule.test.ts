@@ -173,7 +173,7 @@ test.each([
   expect(accepting).toBe(`expect: { ${written.slice(0, -2)}, ${queue}: { dropped: "< 15" } } }`);
   expect(check(DROPPING, accepting!).failed).toEqual([]);
   const { problems } = simulate(parse(`name: rule\n${DROPPING}\nexpect: { ${written} }`)[0]!).result.answer;
-  expect(problems?.filter(({ fails }) => fails).map(({ service }) => service)).toEqual([consumer]);
+  expect(problems.filter(({ fails }) => fails).map(({ service }) => service)).toEqual([consumer]);
 });
 
 test.each([

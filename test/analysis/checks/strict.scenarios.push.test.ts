@@ -177,7 +177,7 @@ describe('a message that reached no queue', () => {
     expect(scorecard.lost + scorecard.unroutable).toBe(
       messages.confirmed - byWorkload['sorter']!['delivered']!,
     );
-    expect(answer.problems![0]!.causes[0]!.faults).toHaveLength(1);
+    expect(answer.problems[0]!.causes[0]!.faults).toHaveLength(1);
   });
 });
 

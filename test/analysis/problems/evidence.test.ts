@@ -61,7 +61,7 @@ workloads:
   - { name: billing, consume: { queue: orders, start: 12s } }
 chaos: [{ at: 5s, kill: rabbit1, for: 2s }]`),
   );
-  expect([nameHeadline(result.headline), result.answer.problems![0]!.key]).toEqual([
+  expect([nameHeadline(result.headline), result.answer.problems[0]!.key]).toEqual([
     'confirmed_lost',
     'lost:billing',
   ]);

@@ -9,7 +9,7 @@ import type { Exposure, SweepCell } from '../../../sim/analysis/sweep/sweep.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { readTraits } from '../../../sim/runs/read-traits.ts';
 import { buildSweepAnswer } from '../../../sim/output/comparison/answer-of-sweep.ts';
-import { mapWrittenRuns, markRows } from '../../../sim/output/sweep/map-rows.ts';
+import { mapWrittenRuns } from '../../../sim/output/sweep/map-rows.ts';
 import { formatMapCell } from '../../../sim/output/sweep/map-outcomes.ts';
 import type { LengthMap } from '../../../sim/analysis/result/length-map.ts';
 import { explainChangedChoice, explainPassedOver } from '../../../sim/output/comparison/map-headline.ts';
@@ -18,7 +18,7 @@ import { flatten } from '../../../sim/output/document/blocks.ts';
 import { listMapRemains } from '../../../sim/output/document/comparison.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { describeMap } from '../../../sim/commands/run/documents/length-map.ts';
-import { addWinnerAnswer } from '../../../sim/commands/run/map/winner-answer.ts';
+import { weighFix } from '../../../sim/commands/run/map/weigh-fix.ts';
 
 function expose(lost: Exposure, ticktimeS = 60): Partial<SweepCell> {
   const [scenario] = parse(`name: x\nnodes: [a, b, c]\nnet_ticktime: ${ticktimeS}s\n`);
@@ -171,13 +171,17 @@ test.each([
   const [winner] = parse(
     'name: x\nnodes: [a, b, c]\nmatrix: { cluster_partition_handling: [autoheal, ignore] }',
   );
-  const sweep = sampleSweep();
-  const answer = { ...sweep.answer, label };
-  const fix = { ...answer, do_this: { ...answer.do_this!, set: [change] } };
-  const joined = addWinnerAnswer({ ...sweep, answer }, fix, winner!) ?? sweep;
+  const cells = [
+    createCell('own', { lost: label === 'Least bad' ? 2 : 0 }),
+    createCell('rival', { lost: 90 }),
+  ];
+  const facts = { cells, recommendations: recommend(cells), problems: [], worst: null };
+  expect(buildSweepAnswer(facts).label).toBe(label);
+  const weighed = weighFix(facts, winner!, { set: [change] });
+  const { do_this: advice, table } = buildSweepAnswer({ ...facts, ...weighed });
   const hasChoice = advised !== 'the fix';
-  expect([joined.answer.do_this !== null, markRows(joined).includes('best')]).toEqual([hasChoice, hasChoice]);
-  expect(joined.winnerAnswer !== undefined).toBe(advised !== 'the choice');
+  expect([advice !== null, table!.rows[0]!.role === 'advice']).toEqual([hasChoice, hasChoice]);
+  expect(weighed !== null).toBe(advised !== 'the choice');
 });
 
 test.each([

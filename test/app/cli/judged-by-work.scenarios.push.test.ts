@@ -1,7 +1,7 @@
 /** Promise: the commands that rank or check runs judge them by the work that got done, and open released files. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Answer, AnswerTable } from '../../../sim/analysis/result/answer.ts';
+import type { SetAnswer, AnswerTable } from '../../../sim/analysis/result/answer.ts';
 import type { Published } from '../../../sim/output/document/json/write-answer.ts';
 import type { Comparison } from '../../../sim/commands/compare/differences.ts';
 import type { TestReport } from '../../../sim/commands/test/report.ts';
@@ -104,7 +104,7 @@ describe('many runs', () => {
     const page = inFolder('limit-matrix.html');
     const options = ['--seeds', '2', '--report', page, '--answer', 'json'];
     const { out } = await perform(['matrix', limit, '--set', `matrix.${LENGTH}=[10, 25]`, ...options]);
-    const { answer } = JSON.parse(out) as { answer: Answer };
+    const { answer } = JSON.parse(out) as { answer: SetAnswer };
     expect(listDropped(answer.table!)).toEqual([19, 4]);
     expect(answer.do_this!.command).toContain('=[25]');
     expect(readFileSync(page, 'utf8')).toContain('row-dropped');

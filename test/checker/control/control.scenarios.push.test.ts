@@ -73,7 +73,7 @@ chaos:
           ...answer,
           problems: [
             {
-              ...answer.problems![0]!,
+              ...answer.problems[0]!,
               headline: {
                 problem: { kind: 'lost', confirmed: true },
                 sentence: `2 of ${work.total} were lost.`,

@@ -44,7 +44,8 @@ function createResult(findings: readonly ReproducedFinding[], more: Partial<Best
 /** The remarks below the steps that were advised for the worst weakness. */
 function listRemarks(found: SearchResult, kind: Advice['kind']): readonly string[] {
   const advice = { sentence: 'Set mandatory.', price: '', kind, step_table: { rows: [], remarks: [] } };
-  return buildSearchAnswer(found, advice as unknown as Advice, '', []).do_this!.step_table!.remarks;
+  return buildSearchAnswer(found, { ofWorst: advice as unknown as Advice, command: '', gaps: [] }).do_this!
+    .step_table!.remarks;
 }
 
 test.each([
@@ -71,7 +72,11 @@ test('rows with the same fault differ by their queues or their hazard', () => {
     createLoss('HAZ-3', 'mail'),
     createLoss('HAZ-3', 'orders', 'elm freezes'),
   ];
-  const names = buildSearchAnswer(createResult(findings), null, '', []).table!.rows.map(({ name }) => name);
+  const names = buildSearchAnswer(createResult(findings), {
+    ofWorst: null,
+    command: '',
+    gaps: [],
+  }).table!.rows.map(({ name }) => name);
   expect(new Set(names).size).toBe(findings.length);
   expect(names.map((name) => name.includes('HAZ'))).toEqual([true, true, true, false]);
 });

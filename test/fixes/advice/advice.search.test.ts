@@ -1,7 +1,7 @@
 // The advice is the smallest change that removes the cause. It is tested in variations, and says what it does not
 // cover.
 import { describe, expect, test } from 'vitest';
-import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
 import { writePodLines } from '../../../sim/fixes/candidates/pod-lines.ts';
@@ -10,7 +10,7 @@ import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import type { BeforeAndAfter } from '../../../sim/analysis/result/claim.ts';
 import { simulate } from '../../simulation.ts';
 
-function simulateAnswer(text: string): Answer {
+function simulateAnswer(text: string): RunAnswer {
   const [scenario] = parse(`name: advice\n${text}`);
   return findFix(scenario!, simulate(scenario!), { goal: 'damage' }).result.answer;
 }

@@ -1,7 +1,7 @@
 // Every line below "Why" has runs behind it, which the answer checker repeats from their commands.
 import { describe, expect, test } from 'vitest';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
-import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import type { Claim } from '../../../sim/analysis/result/claim.ts';
 import type { MadeTrials } from '../../../sim/fixes/trials/trials.ts';
 import { checkAcceptance } from '../../../bench/checker/check-acceptance.ts';
@@ -22,7 +22,7 @@ function advise(text: string, madeTrials?: MadeTrials) {
     },
   });
   const runCommand = createCommandRunner(scenario);
-  const check = (answer: Answer) => [
+  const check = (answer: RunAnswer) => [
     ...checkClaims(answer, runCommand),
     ...checkAcceptance(answer, runCommand),
     ...checkSteps(answer, runCommand),

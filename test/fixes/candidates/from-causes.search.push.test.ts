@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { countEvaded } from '../../../sim/fixes/measures/run-metrics.ts';
 import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { simulate } from '../../simulation.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 
-function advise(text: string): Answer {
+function advise(text: string): RunAnswer {
   const [scenario] = parse(`name: causes\n${text}`);
   return findFix(scenario!, simulate(scenario!)).result.answer;
 }
@@ -24,7 +24,7 @@ workloads:
 chaos: [{ at: 5s, rolling_restart: [n1], downtime: 50s }]
 `);
   // The messages were due at 25 s, and the node is back at 61 s.
-  expect(problems![0]).toMatchObject({ kind: 'wait', size: expect.closeTo(36, -1) });
+  expect(problems[0]).toMatchObject({ kind: 'wait', size: expect.closeTo(36, -1) });
   expect(advice!.set).toBeUndefined();
   expect(JSON.stringify(advice)).not.toMatch(/\bttl\b/i);
 });
@@ -64,7 +64,7 @@ chaos: [{ at: 10500ms, kill_client: reader }]
 `,
   );
   const { out } = await perform(['run', file, '--json']);
-  const { do_this: advice } = (JSON.parse(out) as { answer: Answer }).answer;
+  const { do_this: advice } = (JSON.parse(out) as { answer: RunAnswer }).answer;
   expect(advice!.set!.join()).not.toMatch(/prefetch|concurrency|count/);
   expect(advice!.sentence).toMatch(/acknowledge or reject every delivery.*\(not tested\)/);
 });

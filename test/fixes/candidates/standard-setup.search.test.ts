@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { measureScorecard } from '../../../sim/analysis/scorecard/scorecard.ts';
 import { describeVerdict } from '../../../sim/output/document/answer.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
@@ -11,7 +11,7 @@ import { simulate } from '../../simulation.ts';
 import { listHeadlines } from '../../analysis/problem-causes.ts';
 import { nameHeadline } from '../../../sim/output/words/headline-kinds.ts';
 
-function advise(text: string): Answer {
+function advise(text: string): RunAnswer {
   const [scenario] = parse(text);
   return findFix(scenario!, simulate(scenario!), {
     command: ({ overrides }) => JSON.stringify(overrides),

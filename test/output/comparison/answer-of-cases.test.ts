@@ -1,6 +1,6 @@
 // Promise: a matrix with several cases recommends the configuration that none of them beats.
 import { expect, test } from 'vitest';
-import { judgeCases } from '../../../sim/output/comparison/answer-of-cases.ts';
+import { concludeMatrix } from '../../../sim/output/comparison/answer-of-cases.ts';
 import { buildSweepAnswer } from '../../../sim/output/comparison/answer-of-sweep.ts';
 import { recommend } from '../../../sim/analysis/sweep/recommendation.ts';
 import { createCell, sampleSweep } from '../../reports/sweep-sample.ts';
@@ -23,6 +23,6 @@ test.each([
   );
   const recommendations = recommend(cells);
   const answer = buildSweepAnswer({ cells, recommendations, problems: [], worst: null });
-  const judged = judgeCases({ ...sampleSweep(), cells, recommendations, answer })!;
-  expect(judged.answer.do_this?.sentence).toBe(sentence);
+  const judged = concludeMatrix({ ...sampleSweep(), cells, recommendations, answer });
+  expect(judged.do_this?.sentence).toBe(sentence);
 });

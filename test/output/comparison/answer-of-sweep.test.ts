@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderEachRun } from '../../../reports/risk/each-run.ts';
 import { buildSweepAnswer } from '../../../sim/output/comparison/answer-of-sweep.ts';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
+import type { SetAnswer } from '../../../sim/analysis/result/answer.ts';
 import { recommend } from '../../../sim/analysis/sweep/recommendation.ts';
 import type { SweepCell, SweepOutcome } from '../../../sim/analysis/sweep/sweep.ts';
 import { SHORT_TICK } from '../../../sim/catalog/rules/liabilities.ts';
@@ -17,7 +17,7 @@ const runs = (outcome: SweepOutcome, count: number) => ({
 const MIRRORING = { name: 'classic queue mirroring', removedIn: '4.0' };
 const lossy = cell('lossy', { lost: 1_000, ...waits(20) }, { worst: readHeadlineName('confirmed_lost') });
 
-function answerTo(...cells: readonly SweepCell[]): Answer {
+function answerTo(...cells: readonly SweepCell[]): SetAnswer {
   const problems = cells.flatMap(({ worst, runs: count }) => Array.from({ length: count }, () => worst!));
   return buildSweepAnswer({
     cells,

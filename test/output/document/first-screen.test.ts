@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { checkShownAdvice } from '../../../bench/checker/check-shown-advice.ts';
 import { measureScreen } from '../../../bench/textbook/screen.ts';
-import type { Advice, Answer } from '../../../sim/analysis/result/answer.ts';
+import type { Advice, RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { tabulateOtherRuns } from '../../../sim/output/scorecard/other-runs-table.ts';
 import { summariseOtherRuns } from '../../../sim/output/scorecard/other-runs-words.ts';
-import { createAnswer } from '../../../sim/output/words/create-answer.ts';
+import { createRunAnswer } from '../run-answer.ts';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
 import { buildScorecardTable } from '../../../sim/output/scorecard/scorecard-table.ts';
 import { describeTable } from '../../../sim/output/document/tried-changes.ts';
@@ -25,7 +25,7 @@ const before = createRuns(
   { refused: 4, ends: ['partitioned'] },
 );
 
-function vary(runs: readonly Scorecard[], options = ''): Answer['variations'] {
+function vary(runs: readonly Scorecard[], options = ''): RunAnswer['variations'] {
   return runs.map((scorecard, nth) => ({
     configuration: '',
     fault: 'partition',
@@ -81,8 +81,8 @@ const advice: Advice = {
   ],
 };
 
-function createRun(fields: Partial<Answer> = {}) {
-  const answer = createAnswer({
+function createRun(fields: Partial<RunAnswer> = {}) {
+  const answer = createRunAnswer({
     label: 'Lost',
     sentence: '120 of 1,000 confirmed messages were lost.',
     why: 'Autoheal restarted mq1.',
@@ -95,7 +95,7 @@ function createRun(fields: Partial<Answer> = {}) {
   return { ...idle, result: { ...idle.result, answer } };
 }
 
-const show = (fields?: Partial<Answer>): string => measureScreen(createRun(fields), 'a.yaml').text;
+const show = (fields?: Partial<RunAnswer>): string => measureScreen(createRun(fields), 'a.yaml').text;
 const options = { file: 'a.yaml', rerun: 'again', setFailures: [], notJudged: [], writesFiles: false };
 
 test('an answer with a fix', () => {
@@ -168,7 +168,7 @@ test('a repair is not numbered among the steps that the table shows', () => {
 
 test('only --details says that no change is needed', () => {
   const sentence = 'No change is needed.';
-  const fields: Partial<Answer> = {
+  const fields: Partial<RunAnswer> = {
     do_this: { sentence, kind: 'no_change', gain: '', price: '', lines: [], command: '' },
   };
   expect(show(fields)).not.toContain(sentence);

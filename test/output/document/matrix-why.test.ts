@@ -1,7 +1,7 @@
 // A matrix explains each configuration that it draws, and says what only its other seeds have.
 import { expect, test } from 'vitest';
 
-import { createAnswer } from '../../../sim/output/words/create-answer.ts';
+import { createRunAnswer } from '../run-answer.ts';
 import type { Scorecard } from '../../../sim/analysis/result/measured-run.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { describeSweep } from '../../../sim/commands/run/documents/sweep.ts';
@@ -24,7 +24,7 @@ function print(reasons: readonly string[], ofOtherSeed: Partial<Scorecard> = {})
   const scorecards = createRuns({}, ofOtherSeed);
   const cells = sweep.cells.map((cell, nth) => {
     const why = reasons[nth]!;
-    const answer = createAnswer({ label: 'Lost', gravity: 'bad', sentence: '', why });
+    const answer = createRunAnswer({ label: 'Lost', gravity: 'bad', sentence: '', why });
     const drawn = { seed: 8, durationSeconds: 9, lanes, scorecard: scorecards[0]!, answer };
     return { ...cell, name: 'abcd'[nth]!, drawn, scorecards };
   });

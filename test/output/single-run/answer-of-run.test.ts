@@ -1,11 +1,11 @@
 // Promise: the answer of a run says what happened and why, in sentences that are true in this run.
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { parseOverride } from '../../../sim/scenario/settings/overrides.ts';
 import { loadFile, simulate } from '../../simulation.ts';
 import { simulateResult } from '../../language/one-run.ts';
 
-function simulateAnswer(file: string, cell = 0, set: readonly string[] = []): Answer {
+function simulateAnswer(file: string, cell = 0, set: readonly string[] = []): RunAnswer {
   const scenario = loadFile(`scenarios/${file}.yaml`, { overrides: set.map(parseOverride) })[cell]!;
   return simulate(scenario, { seed: scenario.seed }).result.answer;
 }
@@ -62,7 +62,7 @@ test.each([
 });
 
 test('messages that expire in one of two queues are dropped, unless they are dead-lettered', () => {
-  const findLead = (archive: string): Answer['lead'] =>
+  const findLead = (archive: string): RunAnswer['lead'] =>
     simulateResult(`nodes: [rabbit1]
 exchanges: [{ name: all, type: fanout }]
 queues: [{ name: orders }, { name: audit, arguments: { x-message-ttl: 100${archive} } }, { name: old }]

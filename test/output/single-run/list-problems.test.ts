@@ -15,7 +15,7 @@ workloads:
   - { name: web, publish: { routing_key: events, rate: 2/s, stop: 40s, confirms: true } }
   - { name: audit, consume: { queue: events } }
 chaos: [${chaos}]`;
-  return simulate(parse(text)[0]!).result.answer.problems!;
+  return simulate(parse(text)[0]!).result.answer.problems;
 }
 
 test('a run without a fault has no problems', () => {

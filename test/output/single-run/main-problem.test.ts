@@ -29,7 +29,7 @@ chaos: [${chaos}]`;
     answer,
     scorecard,
     falsify,
-    headline: answer.statements![0]!.text,
+    headline: answer.statements[0]!.text,
     lanes: recording.run.result.lanes!,
   };
 }

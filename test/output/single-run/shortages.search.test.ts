@@ -1,6 +1,6 @@
 /** The answers of runs in which the workload fills a node's memory or disk, and the fixes that are found for them. */
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { addRemedies } from '../../../sim/commands/with-remedies.ts';
 import { checkAnswer, checkRun } from '../../../bench/checker/check.ts';
 import { RunRecording } from '../../../bench/checker/recording.ts';
@@ -28,8 +28,8 @@ function record(keys: object): RunRecording {
   return recording;
 }
 
-const simulateAnswer = (keys: object): Answer => record(keys).run.result.answer;
-const advised = ({ scenario, run }: RunRecording): Answer => addRemedies(scenario, run).result.answer;
+const simulateAnswer = (keys: object): RunAnswer => record(keys).run.result.answer;
+const advised = ({ scenario, run }: RunRecording): RunAnswer => addRemedies(scenario, run).result.answer;
 
 describe('bundled hazards', () => {
   test.each([

@@ -230,7 +230,7 @@ test('"At end" has only what still holds, with a clause for each state', () => {
 
 test('a failed expectation opens the screen, and its damage is the headline', () => {
   const { result, screen } = answer({ ...outage, expect: { outage: '< 5s' } });
-  expect(result.answer.problems![0]!.kind).toBe('nacked');
+  expect(result.answer.problems[0]!.kind).toBe('nacked');
   expect(screen).toMatch(/^FAILED .*\nSTALLED /);
 });
 

@@ -42,7 +42,7 @@ test('services that suffer alike share a block, and others get their own with th
 
 test('a wait that names a minor fault also names the main one, although an earlier block has it', () => {
   const { answer } = runPipelines('  - { at: 5s, freeze_client: a, for: 40s }');
-  const first = answer.problems!.find(({ key }) => key === 'wait:a')!;
+  const first = answer.problems.find(({ key }) => key === 'wait:a')!;
   const main = first.parts![0]!;
   const listMoments = (...times: readonly number[]) => {
     const minor = times.map((time) => ({
@@ -113,6 +113,6 @@ workloads:
 chaos:
   - { at: 3s, crash: biller, for: 1s }
   - { at: 15s, restart_client: biller, downtime: 1s }`);
-  expect(answer.problems![0]!.causes[0]!.faults).toContainEqual(expect.objectContaining({ time: 3 }));
+  expect(answer.problems[0]!.causes[0]!.faults).toContainEqual(expect.objectContaining({ time: 3 }));
   expect(blocks[0]!.lines.at(-1)!.text).toMatch(/0:03: Client "biller" crashed/);
 });

@@ -9,7 +9,7 @@ import type { HazardId } from '../../../catalog/rules/hazard-id.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import { getWorkloadQueues } from '../../../scenario/workload-clients.ts';
 import { formatDisplayName } from '../../../world/records/resource-name.ts';
-import type { Answer } from '../../result/answer.ts';
+import type { RunAnswer } from '../../result/answer.ts';
 import { computeLongestWorkUs, isSubscriber } from '../../../scenario/workload-roles.ts';
 
 export interface ShortageFacts {
@@ -22,7 +22,7 @@ interface ShortageExplanation {
   /** The context of the shortage. In a crash loop, it is the context of the first crash. */
   readonly context: ShortageContext;
   readonly crashes: readonly Shortage[];
-  readonly cited: Pick<Answer, 'hazard' | 'rule'>;
+  readonly cited: Pick<RunAnswer, 'hazard' | 'rule'>;
 }
 
 export function explainShortage(shortage: Shortage, facts: ShortageFacts): ShortageExplanation {

@@ -189,12 +189,13 @@ export class RunPrinter {
     const started = sets.filter(({ ended }) => ended > 0);
     if (this.options.json || this.isSummaryPrinted || started.length === 0) return;
     for (const set of started) if (set.ended < set.size) this.printSet(set);
+    if (!this.hasOneAnswer) return this.printSummary(started, null);
+    const { measureSweep } = await import('../../../commands/run/measure-sweep.ts');
     const { buildSweepReport } = await import('../../../commands/run/sweep-report.ts');
-    const { markInterrupted } = await import('../../../commands/run/withhold-choice.ts');
-    const sweep = this.hasOneAnswer
-      ? buildSweepReport(started, new WorstRuns(0), rerun, await rulesHook.loadRules!())
-      : null;
-    await this.printSummary(started, sweep && markInterrupted(sweep, sets));
+    const { measureInterruption } = await import('../../../commands/run/missing-runs.ts');
+    const measured = measureSweep(started, new WorstRuns(0), rerun, await rulesHook.loadRules!());
+    const objection = measureInterruption(sets);
+    await this.printSummary(started, buildSweepReport(measured, started, { objection }));
   }
 
   private printError(error: ScenarioError): void {

@@ -4,7 +4,12 @@
  */
 import { findDrawnChoice, selectDrawn } from '../../../../reports/sweep/answer.ts';
 import { rankedColumns } from '../../../analysis/result/scorecard-columns.ts';
-import { judgeCases, type JudgedCases } from '../../../output/comparison/answer-of-cases.ts';
+import {
+  concludeMatrix,
+  countWins,
+  judgeCases,
+  type JudgedCase,
+} from '../../../output/comparison/answer-of-cases.ts';
 import { nameWithinCase } from '../../../output/comparison/case-names.ts';
 import { classifyMapCell, MAP_OUTCOMES } from '../../../output/sweep/map-outcomes.ts';
 import { describeFurtherLead } from '../../../output/sweep/recommendation-words.ts';
@@ -32,6 +37,7 @@ import {
   tabulateConfigurations,
 } from '../../../output/document/configurations.ts';
 import { describeStackedRuns, explainStackedRuns } from '../../../output/document/stacked-runs.ts';
+import { isConclusive } from '../../../output/comparison/judge-choice.ts';
 
 /** A table with more figures in a row does not fit 80 columns beside the names. */
 const FIGURES_MAX = 4;
@@ -45,7 +51,7 @@ export function isOpenToOtherRuns({ cells, recommendations, isWithheld }: SweepR
 }
 
 function omitMap(sweep: SweepReport): SweepReport {
-  return { ...sweep, ...sweep.written, isWithheld: undefined };
+  return { ...sweep, ...sweep.written };
 }
 
 /**
@@ -61,13 +67,13 @@ export function describeWritten(sweep: SweepReport): Blocks {
   const named = cases && !isAllDrawn ? nameWithinCase(sweep.cells, findDrawnChoice(sweep)!) : sweep.cells;
   const runs = drawn.map((each) => ({ ...each, name: named[each.cell]!.name }));
   const timelines = describeStackedRuns(runs);
-  const verdict = describeVerdict((cases ?? written).answer);
+  const verdict = describeVerdict(concludeMatrix(written));
   const text = written.recommendations.length > 0 ? describeWrittenLead(sweep) : verdict.text;
   const inFull = tabulateConfigurations(written.answer);
   return [
     { ...verdict, text, ...(isOpenToOtherRuns(sweep) && { label: 'As written', tone: 'fault' as const }) },
     timelines,
-    cases && group(tabulateCases(cases)),
+    cases && group(tabulateCases(cases, written)),
     only('brief', !cases && !(timelines && isAllDrawn) && group(tabulateInWords(written) ?? inFull)),
     only(BEYOND_BRIEF, group(inFull)),
     timelines ? explainStackedRuns(runs) : explainWorstRun(sweep),
@@ -78,8 +84,10 @@ export function describeWrittenLead(sweep: SweepReport): string {
   const written = omitMap(sweep);
   const choice = findDrawnChoice(sweep);
   const cases = judgeCases(written);
-  const ofCase = cases?.cases.find((each) => each.choice === choice)!.sentence ?? [];
-  return [(cases ?? written).answer.sentence, ofCase, explainCloseRivals(sweep)].flat().join(' ');
+  const ofCase = cases?.find((each) => each.choice === choice)!.sentence ?? [];
+  return [cases ? countWins(cases) : written.answer.sentence, ofCase, explainCloseRivals(sweep)]
+    .flat()
+    .join(' ');
 }
 
 /**
@@ -89,8 +97,12 @@ export function describeWrittenLead(sweep: SweepReport): string {
 function explainCloseRivals(sweep: SweepReport): readonly string[] {
   const choice = findDrawnChoice(sweep);
   const written = omitMap(sweep);
-  const winners = judgeCases(written)?.cases.find((each) => each.choice === choice)!.winners;
-  if (choice === undefined || (winners ? winners.length === 0 : written.answer.do_this === null)) return [];
+  const winners = judgeCases(written)?.find((each) => each.choice === choice)!.winners;
+  if (choice === undefined) return [];
+  const hasLead = sweep.isWithheld
+    ? isConclusive(written.recommendations[0]!, written)
+    : written.answer.do_this !== null;
+  if (winners ? winners.length === 0 : !hasLead) return [];
   const cells = nameWithinCase(sweep.cells, choice);
   const own = cells[choice.cell]!;
   return selectDrawn(sweep)
@@ -101,12 +113,13 @@ function explainCloseRivals(sweep: SweepReport): readonly string[] {
 
 /** The table of cases, for a page. Null unless the matrix has several cases. */
 export function tabulateWrittenCases(sweep: SweepReport): Blocks {
-  const cases = judgeCases(omitMap(sweep));
-  return cases && tabulateCases(cases);
+  const written = omitMap(sweep);
+  const cases = judgeCases(written);
+  return cases && tabulateCases(cases, written);
 }
 
 /** A row for each case, and a column for each configuration. */
-function tabulateCases({ cases, answer }: JudgedCases): Blocks {
+function tabulateCases(cases: readonly JudgedCase[], { answer }: SweepReport): Blocks {
   const shown = cases.slice(0, CONFIGURATIONS_MAX);
   const classify = ({ scorecards }: SweepCell) => classifyMapCell({ scorecard: mergeScorecards(scorecards) });
   const describeCell = (cell: SweepCell, winners: readonly string[]) => {
@@ -160,6 +173,6 @@ function tabulateInWords({ answer: { table: trials }, cells }: SweepReport): Blo
 
 /** The "Why" of the worst run, for a matrix that has no timelines. */
 function explainWorstRun({ cells, worst: [first] }: SweepReport): Blocks {
-  const { name, worstAnswer, worstSeed } = cells[first?.cell ?? -1] ?? {};
-  return worstAnswer?.why ? remark('Why', `With ${name}, seed ${worstSeed}: ${worstAnswer.why}`) : null;
+  const { name, worstAnswer: answer } = cells[first?.cell ?? -1] ?? {};
+  return answer?.why ? remark('Why', `With ${name}, seed ${answer.seed}: ${answer.why}`) : null;
 }

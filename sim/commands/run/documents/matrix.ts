@@ -1,9 +1,9 @@
 /** The first screen of a matrix: the answer as written, the map of other lengths, the conclusion and the fix. */
 import { findOnlyChoice } from '../../../../reports/sweep/answer.ts';
 import { describeCircumstances } from '../../../output/comparison/case-names.ts';
-import { explainChangedChoice } from '../../../output/comparison/map-headline.ts';
-import { judgeCases } from '../../../output/comparison/answer-of-cases.ts';
-import { listChoiceLines } from '../../../output/comparison/answer-of-sweep.ts';
+import { explainChangedChoice, needsMap } from '../../../output/comparison/map-headline.ts';
+import { concludeMatrix, judgeCases } from '../../../output/comparison/answer-of-cases.ts';
+import { listChoiceLines } from '../../../output/comparison/choice-words.ts';
 import {
   classifyMapCell,
   dependsOnLength,
@@ -46,7 +46,7 @@ export const AS_TEXT: readonly Medium[] = [...TERMINAL, 'markdown'];
 export function describeComparison(sweep: SweepReport): Blocks {
   const { length_map: map } = sweep.answer;
   const taken = findOnlyChoice(sweep);
-  const verdict = describeVerdict((judgeCases(sweep) ?? sweep).answer);
+  const verdict = describeVerdict(concludeMatrix(sweep));
   return [
     only(
       'page',
@@ -79,8 +79,10 @@ function describeBelowHeadline(sweep: SweepReport, headline: string | undefined)
 }
 
 function describeConclusion(sweep: SweepReport): Blocks {
-  const whole = sweep.isWithheld ? sweep.answer : judgeCases(sweep)?.answer;
-  if (whole) return group({ ...describeVerdict(whole), text: getHeading(whole) });
+  if (sweep.isWithheld || judgeCases(sweep)) {
+    const whole = concludeMatrix(sweep);
+    return group({ ...describeVerdict(whole), text: getHeading(whole) });
+  }
   const { answer, written, recommendations } = sweep;
   const change = explainChangedChoice(sweep);
   const isExplained = written === undefined || written.answer.sentence === answer.sentence;
@@ -99,7 +101,7 @@ function describeConclusion(sweep: SweepReport): Blocks {
  */
 function addPrice({ answer, cells, recommendations: [choice] }: SweepReport): string {
   const outcome = classifyMapCell({ scorecard: mergeScorecards(cells[choice!.cell]!.scorecards) });
-  return outcome === 'clean' || getHeading(answer) !== answer.do_this?.sentence
+  return outcome === 'clean' || (answer.length_map && needsMap(answer.length_map, choice!))
     ? getHeading(answer)
     : `${getHeading(answer).slice(0, -1)}, but this fault can still ${MAP_OUTCOMES[outcome].effect}.`;
 }
@@ -108,7 +110,7 @@ function describeNotes(sweep: SweepReport): Blocks {
   const { answer, written, winnerAnswer } = sweep;
   const fix = winnerAnswer?.do_this ?? null;
   // These notes are omitted if the table of cases shows the choice for each case, and no map can change it.
-  const ofChoices = written === undefined && judgeCases(sweep) ? [] : (answer.remarks ?? []);
+  const ofChoices = written === undefined && judgeCases(sweep) ? [] : answer.remarks;
   return describeCaveats([
     ...ofChoices,
     ...listAssumedLines(answer),
@@ -137,9 +139,8 @@ function describeSettings(sweep: SweepReport): Blocks {
     winnerAnswer,
     recommendations: [choice],
   } = sweep;
-  const { answer } = judgeCases(sweep) ?? sweep;
   const fix = winnerAnswer?.do_this && omitRecovery(winnerAnswer.do_this);
-  if (!fix?.set?.length) return describeLines(answer.do_this?.lines);
+  if (!fix?.set?.length) return describeLines(concludeMatrix(sweep).do_this?.lines);
   const replaced = fix.set.map((change) => parseOverride(change)[0]);
   return describeLines([...listChoiceLines(cells[choice!.cell]!, choice!, replaced), ...fix.lines]);
 }

@@ -70,7 +70,7 @@ export function describeRunDetails(run: ScenarioRun, { file, rerun }: RunSetting
 
 /** Each problem by cause, and then what is no problem of its own: wait causes, and the order of messages. */
 function describeAllCauses({ result, causes }: ScenarioRun): Blocks {
-  const { problems = [] } = result.answer;
+  const { problems } = result.answer;
   const words = findPublisherWords(result);
   const ofProblems = problems.flatMap((problem) =>
     problem.causes.map((cause) => {

@@ -2,7 +2,6 @@
 import { shortenTexts } from '../../../../reports/data/short-names.ts';
 import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
 import type { Failure, RunResult } from '../../../analysis/result/result.ts';
-import { omitRecovery } from '../../../output/document/advice-steps.ts';
 import { describeLines } from '../../../output/document/tried-changes.ts';
 import { describeChangeInFull } from '../../../output/document/advice.ts';
 import {
@@ -78,10 +77,7 @@ export function buildRunDocument(run: ScenarioRun, options: RunDocumentOptions):
         !omitsHead && describeRunHead(result, file, setFailures, options.acceptance),
         !options.omitsRecovery && describeRunRecovery(result.answer.do_this?.first_step, result),
         describeWorseRun(answer),
-        describeConclusion({
-          ...result,
-          answer: { ...answer, do_this: answer.do_this && omitRecovery(answer.do_this) },
-        }),
+        describeConclusion({ ...result, answer }, { omitsRecovery: true }),
         describeChangeInFull(result.answer.do_this, answer.do_this),
         only(TERMINAL, describeNotJudged(notJudged, file), options.pass),
         !writesFiles && pointToNext(answer.do_this, {}, { rerun, first: options.nextCommand }),

@@ -96,13 +96,10 @@ export function describeRunInShort(
   isQuiet: boolean,
 ): Blocks {
   const { plan, failing } = set;
-  const { sentence: inShort, statements: [first = { text: inShort }, ...rest] = [] } = result.answer;
-  const statements = [{ ...first, text: `[${name}] ${first.text}` }, ...rest];
-  const answer = { ...result.answer, statements, why: '', not_covered: '' };
   const failures = [...listRunFailures(result), ...set.setFailures()];
   return [
-    describeIncident({ ...result, answer, lanes: isQuiet ? undefined : result.lanes }),
-    describeRunNotes({ ...result, answer }),
+    describeIncident(result, { name, omitsLanes: isQuiet, omitsUntraced: true }),
+    describeRunNotes(result, { omitsScope: true }),
     failures.slice(0, FAILURES_MAX).map((failure) => announceFailure(failure, plan.file)),
     describeNotJudged(set.notJudged(), plan.file),
     failing.length > 0 && command('Rerun', rerun(result.seed)),

@@ -36,10 +36,10 @@ export function describeEachWorstRun({ cells }: SweepReport): Blocks {
     cells
       .slice(0, CONFIGURATIONS_MAX)
       .map(
-        ({ name, worstSeed, worstAnswer: answer, worstCommand }) =>
+        ({ name, worstAnswer: answer, worstCommand }) =>
           answer &&
           section(
-            `${name}, seed ${worstSeed}`,
+            `${name}, seed ${answer.seed}`,
             paragraph(answer.sentence),
             describeWhy({ why: answer.why, chain: answer.chain }),
             command('Rerun', worstCommand),

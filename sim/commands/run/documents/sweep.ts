@@ -9,7 +9,11 @@ import { formatCounted, formatNumber, formatShortList } from '../../../text/phra
 import { toExcerpt } from '../../../text/printable.ts';
 import { describeChoice, describeTried } from '../../../output/document/tried-changes.ts';
 import { describeChange, describeChangeInFull, listAdviceCaveats } from '../../../output/document/advice.ts';
-import { describeAnswerCaveats, describeAnswerHead } from '../../../output/document/answer.ts';
+import {
+  describeAnswerCaveats,
+  describeHitServices,
+  describeVerdict,
+} from '../../../output/document/answer.ts';
 import { describeWhy } from '../../../output/document/why.ts';
 import {
   aside,
@@ -118,7 +122,8 @@ function describeSpread({ answer, cells: [cell] }: SweepReport, rerun: string | 
   const { do_this: advice, table: trials } = answer;
   return [
     figure('key figures'),
-    describeAnswerHead(answer),
+    describeVerdict(answer),
+    describeHitServices(answer),
     figure('each run'),
     figure('examples'),
     only(AS_TEXT, describeWhy(answer)),

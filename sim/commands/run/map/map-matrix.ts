@@ -1,6 +1,6 @@
 /** Runs all configurations of a matrix with the same lengths of their fault, and then the fix for the best one. */
 import { seriousColumns } from '../../../analysis/scorecard/run-order.ts';
-import type { SweepCell, SweepReport } from '../../../analysis/sweep/sweep.ts';
+import type { SweepCell } from '../../../analysis/sweep/sweep.ts';
 import { hasProblem, mergeScorecards } from '../../../analysis/scorecard/scorecard.ts';
 import type { SeedSet } from '../seed-set.ts';
 import type { SetRunner } from '../run-sets.ts';
@@ -13,31 +13,28 @@ import { lightenTraffic, listRates } from './stage-length.ts';
 import { describeOwnRun } from '../../../runs/fault-lengths.ts';
 import { applyAdvice } from '../apply-advice.ts';
 import { tryIfValid } from '../../../fixes/edits/change.ts';
-import { nameFaultKind } from '../../../output/words/fault-nouns.ts';
-import { listFew } from '../../../text/phrases.ts';
-import { addWinnerAnswer } from './winner-answer.ts';
 import { type OtherPlacements, type SampledMap, tryPlacements } from './try-placements.ts';
-import { addMap } from '../sweep-report.ts';
 import { labelConfigurations } from '../set-names.ts';
 import {
   buildMapRow,
   describeWrittenWorst,
-  isInconclusive,
+  hasWinner,
   type LengthSample,
   toMapContender,
 } from '../../../output/sweep/map-rows.ts';
-import { buildRangesField } from '../../../output/scorecard/risk-ranges.ts';
 import {
   classifyMapCell,
   findWorstColumn,
-  formatMapCell,
   isCleanRow,
-  listPlacedMaps,
   nameMapRun,
   rankMapOutcome,
 } from '../../../output/sweep/map-outcomes.ts';
-import { formatLengths } from '../../../output/scorecard/scorecard-words.ts';
-import { requireOtherLengths } from '../withhold-choice.ts';
+import { recommend } from '../../../analysis/sweep/recommendation.ts';
+import { isConclusive, type RankedCells } from '../../../output/comparison/judge-choice.ts';
+import type { MappedFacts } from '../../../output/comparison/map-headline.ts';
+import { lacksOtherLengths } from '../missing-runs.ts';
+import type { SweepFindings } from '../sweep-report.ts';
+import { weighFix } from './weigh-fix.ts';
 
 /** A column of the map, with a sample for each configuration. */
 interface SampledColumn {
@@ -55,12 +52,11 @@ interface MapOptions {
 }
 
 interface MappedMatrix extends Required<Pick<MapOptions, 'adviser'>> {
-  readonly written: SweepReport;
   readonly sets: readonly SeedSet[];
   readonly sampled: readonly SampledColumn[] | null;
   readonly others: OtherPlacements;
   /** With the map, but without a fix. */
-  readonly sweep: SweepReport;
+  readonly ranking: RankedCells;
   readonly best: SeedSet;
 }
 
@@ -69,37 +65,42 @@ type RunToFix = Pick<SeedSet, 'plan' | 'worstSeed'> & { readonly name?: string }
 const AS_WRITTEN: OtherPlacements = { sampled: [] };
 
 export async function* mapMatrix(
-  written: SweepReport,
+  cells: readonly SweepCell[],
   sets: readonly SeedSet[],
   options: MapOptions = {},
-): AsyncFeature<SweepReport> {
+): AsyncFeature<SweepFindings> {
   const ranked = sets.some(({ runs }) => runs.length === 0) ? null : yield* sampleRanked(sets, options);
-  const sampled = ranked && (yield* addWrittenColumn(ranked, written.cells, sets));
-  const inPlace = sampled ? assemble(written, sets, sampled) : written;
+  const sampled = ranked && (yield* addWrittenColumn(ranked, cells, sets));
+  const inPlace = rankCells(cells, sampled ? assemble(cells, sets, sampled) : undefined);
   const plans = sets.map(({ plan }) => plan);
   const others =
     ranked && inPlace.recommendations.length > 0
-      ? yield* tryPlacements(plans, written.cells, toSampledMap(ranked), inPlace.recommendations)
+      ? yield* tryPlacements(plans, cells, toSampledMap(ranked), inPlace.recommendations)
       : AS_WRITTEN;
-  const sweep = sampled && others.sampled.length > 0 ? assemble(written, sets, sampled, others) : inPlace;
+  const ranking =
+    sampled && others.sampled.length > 0 ? rankCells(cells, assemble(cells, sets, sampled, others)) : inPlace;
 
-  const [choice, other] = sweep.recommendations;
-  if (choice === undefined || other !== undefined || options.adviser === undefined) return sweep;
-  if (isInconclusive(requireOtherLengths(sweep, sets, true))) return sweep;
-  const row = sweep.answer.length_map?.rows[choice.cell];
+  const { mapped, recommendations } = ranking;
+  const [choice, other] = recommendations;
+  if (choice === undefined || other !== undefined || options.adviser === undefined) return { mapped };
+  if (mapped === undefined && lacksOtherLengths(cells, sets)) return { mapped };
+  if (hasWinner(choice) && !isConclusive(choice, ranking)) return { mapped };
+  const row = mapped?.map.rows[choice.cell];
   const best = sets[choice.cell]!;
   const isClean = row === undefined || (isCleanRow(row) && classifyMapCell(mergeRuns(best)) === 'clean');
   // The fix is for the written placement, in which a clean draw leaves nothing to cure.
-  if ([inPlace, sweep].some((each) => each.answer.do_this === null && !isInconclusive(each)) && isClean)
-    return sweep;
-  const mapped = { written, sets, sampled, others, sweep, best, adviser: options.adviser };
-  const { length_map: map } = sweep.answer;
-  const advised = yield* addFixRow(mapped, chooseRunToFix(best, map, choice.cell));
+  if (isClean && ![inPlace.recommendations[0]!, choice].every(hasWinner)) return { mapped };
+  const matrix = { sets, sampled, others, ranking, best, adviser: options.adviser };
+  const advised = yield* addFixRow(matrix, chooseRunToFix(best, mapped?.map, choice.cell));
   const lossy = row?.cells[findWorstColumn(row) ?? -1];
   if (!losesWithFix(advised) || !lossy || lossy.scorecard.lost === 0) return advised;
   // The cure of one length leaves a loss at another, which then matters more.
-  const second = yield* addFixRow(mapped, toRunToFix(best, map!, choice.cell, lossy));
+  const second = yield* addFixRow(matrix, toRunToFix(best, mapped!.map, choice.cell, lossy));
   return losesWithFix(second) === false ? second : advised;
+}
+
+function rankCells(cells: readonly SweepCell[], mapped: MappedFacts | undefined): RankedCells {
+  return { cells, recommendations: recommend(mapped?.contenders ?? cells), mapped };
 }
 
 function toSampledMap(sampled: readonly SampledColumn[]): SampledMap {
@@ -110,28 +111,29 @@ function toSampledMap(sampled: readonly SampledColumn[]): SampledMap {
 }
 
 /** Undefined if the map has no row for a fix. */
-function losesWithFix({ answer }: SweepReport): boolean | undefined {
-  return answer.length_map?.rows
-    .find(({ isFix }) => isFix)
-    ?.cells.some((cell) => (cell?.scorecard.lost ?? 0) > 0);
+function losesWithFix({ mapped }: SweepFindings): boolean | undefined {
+  return mapped?.map.rows.find(({ isFix }) => isFix)?.cells.some((cell) => (cell?.scorecard.lost ?? 0) > 0);
 }
 
 /** Searches for the fix of one run of the best configuration, and tries it with every length. */
 async function* addFixRow(
-  { written, sets, sampled, others, sweep, best, adviser }: MappedMatrix,
+  { sets, sampled, others, ranking, best, adviser }: MappedMatrix,
   toFix: RunToFix,
-): AsyncFeature<SweepReport> {
+): AsyncFeature<SweepFindings> {
   const plans = sets.map(({ plan }) => plan);
-  const winnerAnswer = yield* adviser.adviseOnWorstRun(toFix);
-  if (winnerAnswer === null) return sweep;
+  const withoutFix = { mapped: ranking.mapped };
+  const answer = yield* adviser.adviseOnWorstRun(toFix);
+  if (answer === null) return withoutFix;
 
-  const advise = (report: SweepReport): SweepReport =>
-    addWinnerAnswer({ ...report, winnerRun: toFix.name }, winnerAnswer, best.plan.scenario) ?? sweep;
-  const { set = [] } = winnerAnswer.do_this ?? {};
+  const advise = (ranked: RankedCells): SweepFindings => {
+    const weighed = weighFix(ranked, best.plan.scenario, answer.do_this);
+    return weighed ? { ...weighed, mapped: ranked.mapped, winner: { answer, name: toFix.name } } : withoutFix;
+  };
+  const { set = [] } = answer.do_this ?? {};
   // An operator's step has its time, which suits only one length.
   const isOfSettings = set.length > 0 && set.every((change) => !change.startsWith('chaos.'));
   const scenario = isOfSettings ? tryIfValid(() => applyAdvice(best.plan.scenario, set)) : null;
-  if (sampled === null || scenario === null) return advise(sweep);
+  if (sampled === null || scenario === null) return advise(ranking);
   // A fix that changes the tick time must not look safe only because its own race is off the map.
   const race = findUnmappedRace(
     scenario,
@@ -150,7 +152,7 @@ async function* addFixRow(
       })),
     );
   }
-  return advise(assemble(written, sets, all, others, fix));
+  return advise(rankCells(ranking.cells, assemble(ranking.cells, sets, all, others, fix)));
 }
 
 /**
@@ -253,13 +255,12 @@ function toRunToFix({ plan }: SeedSet, map: LengthMap, nth: number, cell: Length
 
 /** `fix` has a row for the written placement, and then one for each of `others`. */
 function assemble(
-  written: SweepReport,
+  cells: readonly SweepCell[],
   sets: readonly SeedSet[],
   sampled: readonly SampledColumn[],
   others = AS_WRITTEN,
   fix: SampledMap['rows'] = [],
-): SweepReport {
-  const { cells } = written;
+): MappedFacts {
   const inPlace = toSampledMap(sampled);
   const { columns } = inPlace;
   const labels = labelConfigurations(cells);
@@ -296,62 +297,22 @@ function assemble(
     weakRow: each.weakRow,
   }));
   const map = { ...buildMap(inPlace, fix[0]), ...(placements.length > 0 && { placements }) };
-  const ranksByLightTraffic = sampled.every(
+  const isTrafficTooHeavy = sampled.every(
     ({ column, heavySamples }) => column.isWritten || (column.hasLightTraffic && !heavySamples),
   );
-  const sweep = addMap(written, sets, {
+  return {
     map,
     contenders,
-    ranksByLightTraffic,
-    ...(others.contenders && { ranksByPlacement: true, ranksByLightTraffic: columns[0]!.hasLightTraffic }),
-  });
-  const runs = sampled.flatMap(({ column: { seconds: faultSeconds }, samples, heavySamples = [] }) =>
-    samples.flatMap((sample, row) =>
-      [...sample.runs, ...(heavySamples[row]?.runs ?? [])].map(({ scorecard }) => ({
-        configuration: cells[row]!.name,
-        fault,
-        faultSeconds,
-        scorecard,
-      })),
+    ranksByLightTraffic: others.contenders ? columns[0]!.hasLightTraffic : isTrafficTooHeavy,
+    ranksByPlacement: others.contenders !== undefined,
+    isTrafficTooHeavy,
+    heavyCells: sampled.flatMap(({ heavySamples = [] }, column) =>
+      heavySamples.map((sample, row) => ({ row, column, cell: mergeRuns(sample) })),
     ),
-  );
-  const caveats = [
-    ...listHeavierOutcomes(map, sampled),
-    ...listGaps(map, sets, ranksByLightTraffic),
-    ...sweep.answer.caveats,
-  ];
-  return { ...sweep, answer: { ...sweep.answer, ...buildRangesField(runs), caveats } };
+    hasUnmappedRace: sets.some(({ plan }) => findUnmappedRace(plan.scenario, columns) !== null),
+  };
 }
 
 function mergeRuns({ runs }: Pick<LengthSample, 'runs'>) {
   return runs.length === 0 ? null : { scorecard: mergeScorecards(runs.map(({ scorecard }) => scorecard)) };
-}
-
-/** Where the written traffic does a worse kind of damage than its cell shows. */
-function listHeavierOutcomes({ rows }: LengthMap, sampled: readonly SampledColumn[]): readonly string[] {
-  const worse = sampled.flatMap(({ column, heavySamples = [] }, nth) =>
-    heavySamples.map(mergeRuns).flatMap((heavy, row) => {
-      const { label, cells } = rows[row]!;
-      const isWorse = rankMapOutcome(classifyMapCell(heavy)) < rankMapOutcome(classifyMapCell(cells[nth]!));
-      return isWorse
-        ? `"${label}" at ${formatLengths([column.seconds!])} (${formatMapCell(heavy, 'meaning')})`
-        : [];
-    }),
-  );
-  return worse.length === 0 ? [] : [`Worse with your own traffic: ${listFew(worse, 'cells')}.`];
-}
-
-/** What the map cannot show. */
-function listGaps(map: LengthMap, sets: readonly SeedSet[], ranksByLightTraffic: boolean): readonly string[] {
-  const { columns } = map;
-  const fault = nameFaultKind(map.fault);
-  const rows = listPlacedMaps(map).flatMap((each) => each.rows);
-  return [
-    sets.some(({ plan }) => findUnmappedRace(plan.scenario, columns) !== null) &&
-      `Not tried: a ${fault} that ends as it is detected, because later steps depend on it.`,
-    ranksByLightTraffic &&
-      `Only the written ${fault} ran with your traffic, which is too heavy to repeat. With it, a longer one may also fill a queue or raise an alarm.`,
-    rows.some(({ cells }) => cells.some((cell) => cell?.scorecard.isIncomplete !== false)) &&
-      'Some runs of the map did not finish, so their cells may be worse than shown.',
-  ].filter((text) => text !== false);
 }

@@ -1,6 +1,6 @@
 /** Writes the public form of an answer, for a run's result, `--answer json` and the reports of commands. */
 import type { AdviceStep, StepEffect } from '../../../analysis/result/advice-steps.ts';
-import type { Advice, Answer } from '../../../analysis/result/answer.ts';
+import type { Advice, CommandAnswer, RunAnswer, SetAnswer } from '../../../analysis/result/answer.ts';
 import type {
   JsonAdvice,
   JsonAnswer,
@@ -28,7 +28,11 @@ export type Published<Result> = Result extends { readonly headline: unknown }
 
 /** Leaves alone what has no answer, or has a `headline` already. */
 export function publishAnswers<Result extends object>(result: Result): Published<Result> {
-  const { answer, data, headline } = result as { answer?: Answer | null; data?: object; headline?: unknown };
+  const { answer, data, headline } = result as {
+    answer?: CommandAnswer | null;
+    data?: object;
+    headline?: unknown;
+  };
   if (answer === undefined || headline !== undefined) return result as Published<Result>;
   return {
     ...result,
@@ -38,28 +42,37 @@ export function publishAnswers<Result extends object>(result: Result): Published
   } as Published<Result>;
 }
 
-export function writeHeadline({ label, sentence, statements, gravity, kind }: Answer): JsonHeadline {
-  return { label, sentence: statements?.[0]?.text ?? sentence, ...(kind && { kind }), gravity };
+export function writeHeadline(answer: CommandAnswer): JsonHeadline {
+  const { label, sentence, gravity } = answer;
+  const first = 'statements' in answer ? answer.statements[0] : undefined;
+  const kind = 'kind' in answer && answer.kind;
+  return { label, sentence: first?.text ?? sentence, ...(kind && { kind }), gravity };
 }
 
 /** `notes` are further caveats. */
-export function writeAnswer(answer: Answer, notes: readonly string[] = []): JsonAnswer {
-  const { problems, why, do_this: advice, table, remarks = [], length_map: map, hit_services: hits } = answer;
+export function writeAnswer(answer: CommandAnswer, notes: readonly string[] = []): JsonAnswer {
+  const { why, do_this: advice } = answer;
+  const isOfRun = 'problems' in answer;
   const assumed = formatAssumed(answer);
-  const worse = answer.claims?.find(({ kind }) => kind === 'worse');
   const caveats = [
     assumed && `Assumed: ${assumed}`,
     ...answer.caveats,
     ...notes,
-    worse?.text,
+    isOfRun && answer.claims?.find(({ kind }) => kind === 'worse')?.text,
     ...listAdviceCaveats(advice),
-    answer.not_covered,
+    'not_covered' in answer && answer.not_covered,
   ];
   return {
-    ...(problems === undefined ? { why } : { problems: writeProblems(answer) }),
+    ...(isOfRun ? { problems: writeProblems(answer) } : { why }),
     do_this: advice && writeAdvice(advice),
     caveats: [...new Set(caveats.flatMap((text) => text || []))],
-    ...(table && { table }),
+    ...(!isOfRun && answer.table && { table: answer.table }),
+    ...('remarks' in answer && writeSetFields(answer)),
+  };
+}
+
+function writeSetFields({ remarks, length_map: map, hit_services: hits }: SetAnswer): Partial<JsonAnswer> {
+  return {
     ...(remarks.length > 0 && { remarks }),
     ...(map && { length_map: map }),
     ...(hits && { hit_services: hits }),
@@ -70,7 +83,7 @@ export function writeProblems({
   problems = [],
   chain,
   lead,
-}: Pick<Answer, 'problems' | 'chain' | 'lead'>): readonly JsonProblem[] {
+}: Partial<Pick<RunAnswer, 'problems' | 'chain' | 'lead'>>): readonly JsonProblem[] {
   const explained = problems.findIndex(({ key, in_chain: inChain }) =>
     lead ? key === lead.problem : inChain,
   );

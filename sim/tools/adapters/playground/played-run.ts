@@ -120,7 +120,7 @@ export class PlayedRun {
           ...report,
           result: {
             ...report.result,
-            answer: buildRunAnswer(run.result.diagnosis, run.narration, { search: step.value }),
+            answer: buildRunAnswer(run.result, run.narration, { search: step.value }),
           },
         },
         isChanged(experiment),

@@ -1,5 +1,5 @@
-/** The answer about an incident, which its page and `--answer` share. */
-import type { Answer } from '../../../analysis/result/answer.ts';
+/** The answer about an incident, for programs. */
+import type { ToolAnswer } from '../../../analysis/result/answer.ts';
 import { createAnswer } from '../../../output/words/create-answer.ts';
 import type { IncidentReport, LogReport } from './report-data.ts';
 
@@ -10,16 +10,19 @@ export function describeImpacts({ diagnoses }: LogReport): readonly string[] {
     .map(({ summary, delay }) => (delay === '' ? summary : `${summary.slice(0, -1)} (${delay}).`));
 }
 
-export function buildIncidentAnswer({ headline, caveats, replay }: IncidentReport): Answer {
-  const { kind, label, gravity: rating, sentence, status = '', why, doThis } = headline;
-
+/** `hasLoss` is true if a replay of the incident lost messages. */
+export function buildIncidentAnswer(report: IncidentReport, hasLoss: boolean): ToolAnswer {
+  const { headline, leading, replay, caveats, remarks } = report;
+  const { kind, label, gravity, sentence, status, why, doThis } = headline;
   return createAnswer({
     kind,
     label,
-    gravity: rating,
+    gravity,
     heading: sentence,
-    sentence: `${sentence} ${status}`.trim(),
-    why,
+    // The page gives messages a section of their own. Here they belong to the headline.
+    sentence: [sentence, leading?.status ?? status, replay?.impact].filter(Boolean).join(' '),
+    ...(replay?.hasTraffic === true && hasLoss && { tone: 'lost' }),
+    why: `${why} ${replay?.why ?? ''}`.trim(),
     do_this:
       doThis === ''
         ? null
@@ -31,6 +34,6 @@ export function buildIncidentAnswer({ headline, caveats, replay }: IncidentRepor
             command: '',
             ...(replay?.recovery && { first_step: replay.recovery }),
           },
-    caveats,
+    caveats: [...caveats, ...remarks],
   });
 }

@@ -194,7 +194,7 @@ test('a mirror that crashes over the separation of two other nodes is traced to 
 
 test('messages that are parked for two reasons are not all blamed on one', () => {
   const { answer } = new RunRecording(loadFile('scenarios/broker/dead-letter-reasons.yaml')[0]!).run.result;
-  expect(answer.problems!.find(({ kind, causes }) => kind === 'parked' && causes.length > 1)).toMatchObject({
+  expect(answer.problems.find(({ kind, causes }) => kind === 'parked' && causes.length > 1)).toMatchObject({
     causes: [{ count: 50 }, { count: 10 }],
   });
 });

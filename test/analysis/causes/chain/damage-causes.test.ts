@@ -1,15 +1,15 @@
 // The first screen names who repeated or held up messages, and why.
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../../sim/analysis/result/answer.ts';
 import { listClaims } from '../../../../sim/analysis/causes/chain/blame.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 import { listCauses } from '../../problem-causes.ts';
 
 const run = (version: string, text: string) =>
   simulateResult(`rabbitmq: "${version}"\nnodes: [oak, elm, ash]\n${text}`);
-const listLinks = ({ chain }: Answer) => chain!.links.filter(({ key }) => key);
-const listKinds = (answer: Answer) => listLinks(answer).map(({ kind }) => kind);
-const listSettings = (answer: Answer) =>
+const listLinks = ({ chain }: RunAnswer) => chain!.links.filter(({ key }) => key);
+const listKinds = (answer: RunAnswer) => listLinks(answer).map(({ kind }) => kind);
+const listSettings = (answer: RunAnswer) =>
   listLinks(answer).flatMap(({ settings }) => settings.map(({ key, value }) => `${key}: ${value}`));
 
 const TILL = '{ name: till, publish: { routing_key: jobs, via: oak, rate: 4/s, stop: 15s, confirms: true } }';
@@ -198,7 +198,7 @@ workloads: [${TILL}, { name: clerk, consume: { queue: jobs, poison: 10% } }]
 chaos: [{ at: 10s, dependency_down: clerk, for: 5s }]`,
     );
     expect(listLinks(answer).map(({ time }) => Math.floor(time))).toEqual([10, 10, 10]);
-    expect(answer.statements![0]!.text).toContain(`${scorecard.parked - answer.lead!.count!} poison`);
+    expect(answer.statements[0]!.text).toContain(`${scorecard.parked - answer.lead!.count!} poison`);
   });
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../../sim/analysis/result/answer.ts';
 
 import { AnswerTrial } from '../../../../bench/laws/trial.ts';
 import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts';
@@ -38,7 +38,7 @@ chaos:
 ${incident.steps.map((step) => `  - { ${step} }\n`).join('')}`);
 }
 
-const listStepTimes = ({ chain }: Answer) =>
+const listStepTimes = ({ chain }: RunAnswer) =>
   chain!.links.flatMap(({ key, fault }) => (key && fault?.time) || []);
 const SPLIT = 'at: 5s, partition: [ash], for: 15s';
 

@@ -1,6 +1,6 @@
 // Promise: "Why" explains what failed, says how much of it, and blames a timer only if it ended a part of a wait.
 import { describe, expect, test } from 'vitest';
-import type { Answer } from '../../../../sim/analysis/result/answer.ts';
+import type { RunAnswer } from '../../../../sim/analysis/result/answer.ts';
 import { listWhyLines } from '../../../../sim/output/words/why-lines.ts';
 import { checkBlame } from '../../../../sim/commands/run/check-blame.ts';
 import { checkShare } from '../../../../bench/checker/check-chain.ts';
@@ -28,9 +28,9 @@ ${rest}`;
 
 type PostSetup = Parameters<typeof load>[0];
 
-const explain = (setup: PostSetup): Answer => simulate(load(setup)).result.answer;
+const explain = (setup: PostSetup): RunAnswer => simulate(load(setup)).result.answer;
 
-async function confirm(setup: PostSetup): Promise<Answer> {
+async function confirm(setup: PostSetup): Promise<RunAnswer> {
   const scenario = load(setup);
   const rounds = checkBlame(scenario, simulate(scenario));
   for (let step = await rounds.next(); ; step = await rounds.next()) {
@@ -39,11 +39,11 @@ async function confirm(setup: PostSetup): Promise<Answer> {
   }
 }
 
-const listBlamed = ({ chain, problems = [] }: Answer) =>
+const listBlamed = ({ chain, problems }: RunAnswer) =>
   [...chain!.links, ...problems.flatMap(({ causes }) => causes)].flatMap(({ settings }) =>
     settings.map(({ key }) => key),
   );
-const listKinds = ({ chain }: Answer) => chain!.links.flatMap(({ key, kind }) => (key ? kind : []));
+const listKinds = ({ chain }: RunAnswer) => chain!.links.flatMap(({ key, kind }) => (key ? kind : []));
 
 const OUTBOX = 'republish_unconfirmed: true, buffer: outbox';
 const SLOW = 'prefetch: 1, processing_time: 1500ms';
@@ -175,7 +175,7 @@ test('competing consumers are not all said to have repeated a message', () => {
   }).source;
   const [scenario] = loadText('post.yaml', text.replace('chaos:', `  - ${rival}\nchaos:`));
   const { problems } = simulate(scenario!).result.answer;
-  expect(problems!.find(({ kind }) => kind === 'duplicates')!.headline!.sentence).not.toMatch(
+  expect(problems.find(({ kind }) => kind === 'duplicates')!.headline!.sentence).not.toMatch(
     /"mailer"|"spare"/,
   );
 });

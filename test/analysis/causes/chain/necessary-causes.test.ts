@@ -5,7 +5,7 @@ import type { RunResult } from '../../../../sim/analysis/result/result.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 const findProblem = ({ answer }: RunResult, key: string): RunProblem =>
-  answer.problems!.find((problem) => problem.key === key)!;
+  answer.problems.find((problem) => problem.key === key)!;
 const listCauseKinds = (result: RunResult, key: string): readonly string[] =>
   findProblem(result, key).causes.map(({ kind }) => kind);
 

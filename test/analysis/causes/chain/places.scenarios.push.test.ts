@@ -39,7 +39,7 @@ chaos: [{ at: 2s, restart: elm }]`);
     expect(answer.chain!.share).toMatchObject({ messages: 20, of: 20 });
     expect(answer.why).toContain('"bills"');
     expect(entries).toEqual([expect.stringMatching(/^20 messages for "mailer" were lost: .*"mails"/)]);
-    expect(checkPlaces({ ...answer, problems: answer.problems!.slice(1) }, services)).toHaveLength(1);
+    expect(checkPlaces({ ...answer, problems: answer.problems.slice(1) }, services)).toHaveLength(1);
   });
 
   test('one queue causes the nacks, and another holds up the connection', () => {
@@ -132,7 +132,7 @@ chaos: [{ at: 5.5s, kill: oak, for: 15s }]`);
   - { name: meter, publish: { routing_key: fares, via: ash, rate: 1/s, stop: 40s, confirms: true } }
   - { name: cashier, consume: { queue: fares, via: oak } }
 chaos: [{ at: 5.5s, partition: [ash], for: 20s }]`);
-    const wait = answer.problems!.find(({ key }) => key === 'wait:meter')!;
+    const wait = answer.problems.find(({ key }) => key === 'wait:meter')!;
     expect(wait.causes).toHaveLength(1);
     expect(wait.size).toBeGreaterThan(19);
   });
@@ -300,7 +300,7 @@ describe('with many services', () => {
     )}
 chaos: [{ at: 1s, delay: { between: [elm, oak], latency: 400ms }, for: 35s }]`);
     expect(services!.nodes.filter(({ lateness }) => lateness?.substantial)).toHaveLength(23);
-    expect(answer.problems!.filter(({ kind }) => kind === 'late')).toHaveLength(23);
+    expect(answer.problems.filter(({ kind }) => kind === 'late')).toHaveLength(23);
   });
 
   test('the least lateness comes first if an expectation fails on it', () => {
@@ -320,7 +320,7 @@ expect: { workloads: { c0: { end_to_end_latency_max: "<= 1" } } }`);
       () => 'start: 3s',
     )}
 expect: { workloads: { c0: { dropped: any }, c1: { unprocessed: 0 } } }`);
-    expect(answer.problems!.filter(({ fails }) => fails)).toMatchObject([{ service: 'c1', size: 2 }]);
+    expect(answer.problems.filter(({ fails }) => fails)).toMatchObject([{ service: 'c1', size: 2 }]);
   });
 });
 
@@ -421,6 +421,6 @@ workloads:
   - { name: fast, consume: { queue: bills, prefetch: 10, processing_time: 10ms, start: 1s } }
 expect: { availability: { end_to_end_latency_max: "<= 5" } }`);
     expect(listCauses(answer, 'late')).toMatchObject([{ kind }]);
-    expect(lanes!.until).toBeGreaterThan(answer.problems!.find((each) => each.kind === 'late')!.size);
+    expect(lanes!.until).toBeGreaterThan(answer.problems.find((each) => each.kind === 'late')!.size);
   },
 );

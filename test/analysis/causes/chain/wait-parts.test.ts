@@ -11,7 +11,7 @@ import { findMainCause } from '../../../../sim/analysis/diagnosis/main-cause.ts'
 const findWait = (result: RunResult, workload: string): DividedWait =>
   listDividedWaits(result).find(({ workloads }) => workloads.includes(workload))!;
 const findProblem = ({ answer }: RunResult, service: string) =>
-  answer.problems!.find(({ key }) => key === `wait:${service}`)!;
+  answer.problems.find(({ key }) => key === `wait:${service}`)!;
 const listKinds = ({ parts }: DividedWait): readonly string[] => parts.map(({ kind }) => kind);
 const listSettings = ({ parts }: DividedWait): readonly string[] =>
   parts.flatMap(({ settings }) => settings.map(({ key, value }) => `${key}: ${value}`));
@@ -76,7 +76,7 @@ describe('the parts of a wait', () => {
 
   test('are shown in lengths that add up to the heading', () => {
     const { answer } = run('{ at: 10s, partition: [oak], for: 15s }', { type: 'classic' });
-    const wait = answer.problems!.find(({ kind }) => kind === 'wait')!;
+    const wait = answer.problems.find(({ kind }) => kind === 'wait')!;
     const { parts } = describeWaitParts([wait]);
     const total = parts.reduce((sum, { length }) => sum + Number.parseFloat(length), 0);
     expect(parts).toHaveLength(2);

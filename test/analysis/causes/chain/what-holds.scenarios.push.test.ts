@@ -263,7 +263,7 @@ workloads:
   - { name: clerk, consume: { queue: bills, start: 30s } }
 chaos: [{ at: 13s, power_off: oak, for: 5s }]`);
     const counts = /^(\d+) .*: (\d+) of \d+ at "tally" and (\d+) of \d+ at "clerk"\.$/.exec(
-      statements![0]!.text,
+      statements[0]!.text,
     );
     const [whole, ...parts] = counts!.slice(1).map(Number);
     expect([whole, parts[0]! + parts[1]!]).toEqual([result.scorecard.lost, result.scorecard.lost]);
@@ -279,7 +279,7 @@ workloads:
   - { name: tally, consume: { queue: scans, via: [oak, elm, ash], prefetch: 5 } }
   - { name: clerk, consume: { queue: bills, via: [ash, elm], prefetch: 5 } }
 chaos: [{ at: 10s, partition: [oak], for: 90s }]`);
-    expect(statements![0]!.text).toContain('were not confirmed, and consumer "clerk" missed them.');
+    expect(statements[0]!.text).toContain('were not confirmed, and consumer "clerk" missed them.');
   });
 });
 

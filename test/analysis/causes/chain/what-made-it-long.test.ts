@@ -7,7 +7,7 @@ import { arrangeWhy } from '../../../../sim/output/words/why-blocks.ts';
 import { simulateResult } from '../../../language/one-run.ts';
 
 const findProblem = ({ answer }: RunResult, key: string): RunProblem =>
-  answer.problems!.find((problem) => problem.key === key)!;
+  answer.problems.find((problem) => problem.key === key)!;
 const listKinds = ({ parts }: RunProblem): readonly string[] => parts!.map(({ kind }) => kind);
 const listTitles = ({ answer }: RunResult): readonly string[] =>
   arrangeWhy(answer, 5, false).blocks.flatMap(({ titles }) => titles);
@@ -138,7 +138,7 @@ workloads:
 chaos: [${steps}]`);
   const [KILL, ALARM] = ['{ at: 5s, kill: oak, for: 25s }', '{ at: 45s, fill_memory: oak, for: 15s }'];
   const result = run(`${KILL},\n  ${ALARM}`);
-  const listFurther = ({ answer }: RunResult) => answer.problems!.filter((each) => each.is_further);
+  const listFurther = ({ answer }: RunResult) => answer.problems.filter((each) => each.is_further);
 
   test('is a problem if it has another cause, and a consumer inherits it', () => {
     const [own, inherited] = ['till', 'packer'].map((name) =>
@@ -151,7 +151,7 @@ chaos: [${steps}]`);
   });
 
   test('is no gain of a fix that only makes it the longest', () => {
-    const { gains } = compareProblems(result.answer.problems!, run(ALARM).answer.problems!);
+    const { gains } = compareProblems(result.answer.problems, run(ALARM).answer.problems);
     expect(gains.map(({ key }) => key)).toContain('wait:till');
     expect(gains.map(({ key }) => key)).not.toContain(listFurther(result)[0]!.key);
   });

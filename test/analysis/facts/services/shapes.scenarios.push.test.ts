@@ -263,7 +263,7 @@ test('a subscriber that takes two stages with one ID for repeats does not look c
     workloads: [consume('post', 'a', { dedupe: 'shared' })],
     clerk,
   });
-  expect(result.answer.statements![0]!.text).toMatch(/"post" may have missed messages/);
+  expect(result.answer.statements[0]!.text).toMatch(/"post" may have missed messages/);
   expect(get('post')).toMatchObject({ due: 42, completions: 21, may_have_missed_more: true });
 });
 

@@ -124,8 +124,8 @@ test('a consumer that stops and leaves messages keeps the wait that a fault caus
   const chaos = [{ at: '1s', freeze_client: 'blue', for: '12s' }];
   const measure = (keys: object) => {
     const { scorecard, services, answer } = run([publish({ stop: '30s' }), consume('blue', keys)], { chaos });
-    const waits = answer
-      .problems!.filter(({ kind }) => kind !== 'stuck')
+    const waits = answer.problems
+      .filter(({ kind }) => kind !== 'stuck')
       .map(({ kind, size }) => [kind, size]);
     return { outage: scorecard.outage, wait: services!.nodes[1]!.wait, waits };
   };

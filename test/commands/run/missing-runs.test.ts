@@ -1,10 +1,10 @@
 // Promise: a matrix recommends nothing without other lengths of its fault, or after Ctrl-C.
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../sim/analysis/result/answer.ts';
-import type { SweepReport } from '../../../sim/analysis/sweep/sweep.ts';
+import type { SetAnswer } from '../../../sim/analysis/result/answer.ts';
 import { runScenarios } from '../../../sim/commands/run/run.ts';
+import { measureInterruption } from '../../../sim/commands/run/missing-runs.ts';
 import type { SeedSet } from '../../../sim/commands/run/seed-set.ts';
-import { markInterrupted } from '../../../sim/commands/run/withhold-choice.ts';
+import { buildSweepReport } from '../../../sim/commands/run/sweep-report.ts';
 import { fileWith, perform } from '../../app/cli/captured.ts';
 
 const SHELF = `name: shelf
@@ -24,17 +24,17 @@ test('without other lengths of its fault, a matrix says how it ranks as written,
   expect(out).toMatch(/^AS WRITTEN .*50 .* beats .*INCONCLUSIVE Only the written \w+ ran/);
   expect(out).not.toMatch(/\b(?:Use|Prefer) /);
   const json = await perform(['run', faulty, '--seeds', '2', '--answer', 'json']);
-  const { table, do_this: advice } = (JSON.parse(json.out) as { answer: Answer }).answer;
+  const { table, do_this: advice } = (JSON.parse(json.out) as { answer: SetAnswer }).answer;
   expect([advice ?? null, table!.rows.map(({ role }) => role)]).toEqual([null, ['other', 'other']]);
 });
 
 test('a matrix without a fault recommends a configuration, unless it was interrupted', async () => {
-  const { internal } = await runScenarios('run', { files: [calm], remedies: false }, { jobs: 1 });
-  const sweep: SweepReport = internal.sweep!;
-  expect(sweep.answer.do_this?.sentence).toContain('50');
-  const sets = [1, 1, 0].map((ended) => ({ ended, size: 1 }) as SeedSet);
-  expect(markInterrupted(sweep, sets).answer).toMatchObject({
-    do_this: null,
-    heading: expect.stringContaining('2 of 3 configurations'),
-  });
+  const sets: SeedSet[] = [];
+  const listener = { onSet: (set: SeedSet) => void sets.push(set) };
+  const { internal } = await runScenarios('run', { files: [calm], remedies: false }, { jobs: 1 }, listener);
+  expect(internal.sweep!.answer.do_this?.sentence).toContain('50');
+  const objection = measureInterruption([1, 1, 0].map((ended) => ({ ended, size: 1 })));
+  const { answer, written } = buildSweepReport(internal.sweep!, sets, { objection });
+  expect(answer).toMatchObject({ do_this: null, heading: expect.stringContaining('2 of 3 configurations') });
+  expect(written!.answer.do_this).toBeNull();
 });
