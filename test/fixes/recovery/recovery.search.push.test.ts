@@ -14,6 +14,8 @@ import { recoverRun } from '../../../sim/fixes/cure-run.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { auditPlan, plantDefinitions } from '../../../bench/recovery/oracle.ts';
 import { listSacrifices, planRecovery } from '../../../sim/fixes/recovery/recover.ts';
+import { readDataOnly } from '../../../sim/engine/run-reader.ts';
+import { runToVerdict } from '../../../sim/engine/run-to-verdict.ts';
 import { Trials } from '../../../sim/fixes/trials/trials.ts';
 import { openRehearsals, performTrials } from '../../../bench/recovery/rehearse.ts';
 import { loadText, simulate } from '../../simulation.ts';
@@ -95,6 +97,23 @@ test('publishers that go on are moved away, and messages without a consumer are 
   const { result, clientLanes } = simulate(applyAdvice(scenario, plan.set), { forReport: true }).report!('');
   expect(result.scorecard).toMatchObject({ lost: 0, stuck: 0 });
   expect(clientLanes.find(({ name }) => name === 'rescue-q')!.waits).toEqual([]);
+});
+
+test('runs without sentences lead to the same plan, which is plain data', () => {
+  const scenario = read(split(publish('shop', 'n1, n2'), consume('n2')), '3.7.8');
+  const [worded, bare] = [simulate, (each: Scenario) => runToVerdict(readDataOnly, each)].map((run) => {
+    const trials = new Trials(scenario, run(scenario), createReader(scenario));
+    return performTrials(
+      planRecovery(trials, () => '', 'nothing'),
+      run,
+    ).plan!;
+  });
+  expect(bare!.steps[0]!.move).toEqual({
+    kind: 'consume',
+    subjects: { consumers: ['depot'], node: 'n1', queues: ['q'] },
+  });
+  expect(bare!.site.needsAdminTool).toBe(true);
+  expect(structuredClone(bare)).toEqual(worded);
 });
 
 test('with assumed traffic, even an empty side is rescued, and loss stays unknown', () => {
