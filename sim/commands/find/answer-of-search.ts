@@ -1,4 +1,4 @@
-/** The answer of a search: the worst weakness, its fix, and the change that prevents the most weaknesses. */
+/** The answer of a search: the worst finding, its fix, and the change that prevents the most findings. */
 import type { BestRemedy, ClusterRemedy } from './cluster-remedies.ts';
 import { OWN_FAULTS } from './own-faults.ts';
 import type { SearchResult } from './search.ts';
@@ -117,7 +117,7 @@ function concludeWithErrors(tried: number, errors: number, gaps: readonly string
   };
 }
 
-/** A share of the weaknesses, as the object of "prevents". */
+/** A share of the findings, as the object of "prevents". */
 function describeShare(some: number, findings: number): string {
   if (findings === 1) return 'the weakness';
   if (some < findings) return `${some} of the ${findings} weaknesses`;
@@ -171,7 +171,7 @@ function buildAdvice(
 const CHANGES_SHOWN = 2;
 const CHANGE_CHARACTERS = 20;
 
-/** The weaknesses, and which change prevents each. */
+/** The findings, and which change prevents each. */
 function buildTable({ findings, remedies }: SearchResult): AnswerTable {
   const shown = remedies.filter(({ change }) => change.length <= CHANGE_CHARACTERS).slice(0, CHANGES_SHOWN);
   const buildCell = (remedy: ClusterRemedy, nth: number) =>

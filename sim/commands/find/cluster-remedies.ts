@@ -1,4 +1,4 @@
-/** Judges for the search of `fixes` whether a change prevents a weakness, and searches again with the best one. */
+/** Judges for the search of `fixes` whether a change prevents a finding, and searches again with the best one. */
 import {
   applyChanges,
   type FailureJudge,
@@ -26,7 +26,7 @@ export interface ClusterRemedy {
   readonly change: string;
   readonly changes: readonly Change[];
   readonly lines: readonly AdviceLine[];
-  /** The indexes of the weaknesses that the change prevents. */
+  /** The indexes of the findings that the change prevents. */
   readonly prevents: readonly number[];
   /** The cost of the change across these experiments: the longest outage in seconds, and the duplicates. */
   readonly outage: { readonly before: number; readonly after: number };
@@ -34,8 +34,8 @@ export interface ClusterRemedy {
 }
 
 /**
- * The changes that prevent a weakness in the user's whole scenario, the most effective first. `shares` has the share of
- * seeds that reproduce each weakness.
+ * The changes that prevent a finding in the user's whole scenario, the most effective first. `shares` has the share of
+ * seeds that reproduce each finding.
  */
 export function* testRemedies(
   scenario: Scenario,
@@ -64,7 +64,7 @@ export function* testRemedies(
   return fixes.map((fix) => describeRemedy(fix, before));
 }
 
-/** The results of each weakness's faults, and their problems with other seeds, which must not be blamed on a change. */
+/** The results of each finding's faults, and their problems with other seeds, which must not be blamed on a change. */
 function* runWithoutChange(
   stage: Stage,
   findings: readonly SearchFinding[],
@@ -89,7 +89,7 @@ function* runWithoutChange(
         if (run === null) return;
         // Other problems hide the failed expectations, which would look new once those are prevented.
         problems[nth]!.push(...filter.selectFailures(run.result));
-        // The scenario's own seed is the one with which each weakness was found.
+        // The scenario's own seed is the one with which each finding was found.
         if (seed === scenario.seed) before.push(run.result);
         else problems[nth]!.push(...filter.select(run, findings[nth]!.placed));
       },
@@ -153,14 +153,14 @@ function countDuplicated(results: readonly AnalysedResult[]): number {
 // --- the best remedy -------------------------------------------------------------------------------------
 
 export interface BestRemedy extends ClusterRemedy {
-  /** The number of faults that the remedy was retested against. `left` has the weaknesses that remain. */
+  /** The number of faults that the remedy was retested against. `left` has the findings that remain. */
   readonly tried: number;
   readonly left: readonly SearchFinding[];
   /** How many of these are unlike any that the search had seen without the remedy. */
   readonly unseen: number;
 }
 
-/** Runs every single fault with the remedy. Null if it then prevents none of the `known` weaknesses. */
+/** Runs every single fault with the remedy. Null if it then prevents none of the `known` findings. */
 export function* retestRemedy(
   scenario: Scenario,
   remedy: ClusterRemedy,
@@ -206,7 +206,7 @@ export function dropDisproved(
     .filter(({ prevents }) => prevents.length > 0);
 }
 
-/** The remedies that prevent the weakness with this index, without those of which a part suffices. */
+/** The remedies that prevent the finding with this index, without those of which a part suffices. */
 export function listSmallestRemedies(
   remedies: readonly ClusterRemedy[],
   nth: number,

@@ -1,4 +1,4 @@
-/** A search: the answer, each weakness, and the effects of the best change. */
+/** A search: the answer, each finding, and the effects of the best change. */
 import {
   formatCounted,
   list,
@@ -54,12 +54,12 @@ import { rateProblem } from './counted-problem.ts';
 
 const SENTENCE_CHARACTERS_MAX = 400;
 const COMMAND_CHARACTERS_MAX = 2_000;
-/** The short answer names at most this many files and weaknesses. */
+/** The short answer names at most this many files and findings. */
 const FILES_MAX = 2;
-const WEAKNESSES_MAX = 3;
+const FINDINGS_MAX = 3;
 
 export interface FindDocumentOptions {
-  /** The scenario file that was written for each weakness; null where there is none. */
+  /** The scenario file that was written for each finding; null where there is none. */
   readonly files?: readonly (string | null)[];
   /** The file of the page. */
   readonly report?: string | null;
@@ -87,7 +87,7 @@ export function describeSearch(
       firstScreen(
         describeAnswer(answer, {
           more: [
-            only(TERMINAL, answer.table && group({ ...describeTable(answer.table), limit: WEAKNESSES_MAX })),
+            only(TERMINAL, answer.table && group({ ...describeTable(answer.table), limit: FINDINGS_MAX })),
             only([...TERMINAL, 'markdown'], remark('Tested', `${listCoverage(tested)}.`)),
             only(TERMINAL, remark('Files', formatShortList(written, FILES_MAX))),
           ],
@@ -149,12 +149,8 @@ function describeFinding({ problem, placed }: SearchFinding, nth: number, more: 
   );
 }
 
-function describeEvidence(
-  weakness: ReproducedFinding,
-  remedy: string,
-  written: string | null = null,
-): Blocks {
-  const { shown, file, map, problem } = weakness;
+function describeEvidence(finding: ReproducedFinding, remedy: string, written: string | null = null): Blocks {
+  const { shown, file, map, problem } = finding;
   const reproduced =
     file === null ? '' : ` The minimal scenario reproduces it with ${file.shown} of ${file.of} seeds.`;
   const events = (file?.story ?? []).map(({ timeUs, sentence }) => ({
@@ -184,9 +180,9 @@ function describeEvidence(
   ];
 }
 
-function describeBest(best: BestRemedy, weaknesses: number, rerun: string | null): Blocks {
+function describeBest(best: BestRemedy, findings: number, rerun: string | null): Blocks {
   const { prevents, change, tried, left, outage, duplicated } = best;
-  const share = prevents.length === weaknesses ? 'all' : `${prevents.length} of ${weaknesses}`;
+  const share = prevents.length === findings ? 'all' : `${prevents.length} of ${findings}`;
   const waits =
     Math.abs(outage.after - outage.before) < significantSeconds
       ? 'The longest outage is unchanged'

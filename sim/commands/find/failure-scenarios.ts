@@ -1,4 +1,4 @@
-/** Turns the weaknesses of a cluster into scenarios, without minimising them or testing fixes. */
+/** Turns the findings of a cluster into scenarios, without minimising them or testing fixes. */
 import { ENGINE } from '../../runner/engine-key.ts';
 import type { AsyncFeature } from '../../runner/rounds.ts';
 import type { Session } from '../../runner/runner.ts';

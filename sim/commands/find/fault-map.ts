@@ -19,7 +19,7 @@ export interface FaultMapReport {
   /** Start times and lengths of the fault, in seconds. */
   readonly starts: readonly number[];
   readonly lengths: readonly number[];
-  /** Affected messages, by duration and then by start time; null where the weakness did not appear. */
+  /** Affected messages, by duration and then by start time; null where the finding did not appear. */
   readonly messages: readonly (readonly (number | null)[])[];
 }
 

@@ -1,4 +1,4 @@
-/** The figures on the page of a search: its worst weakness, or else how much was tested. */
+/** The figures on the page of a search: its worst finding, or else how much was tested. */
 import { type Html, html } from '../../../reports/page/markup.ts';
 import type { Drawings } from '../../../reports/page/render-page.ts';
 import { renderReplayBox } from '../../../reports/replay/box.ts';
@@ -46,8 +46,8 @@ function drawCoverage(covered: readonly SearchCoverage[]): Html {
 }
 
 /** Runs the minimal scenario once more, this time recording what the pictures need. */
-function reproduce(weakness: ReproducedFinding | undefined, handlers: HandlerModules): RunReport | null {
-  const file = weakness?.file ?? null;
+function reproduce(finding: ReproducedFinding | undefined, handlers: HandlerModules): RunReport | null {
+  const file = finding?.file ?? null;
   if (file === null || file.seed === null) return null;
   const [scenario] = loadText(`${file.name}.yaml`, file.text, { handlers });
   return simulate(scenario!, { seed: file.seed, forReport: true }).report?.('') ?? null;

@@ -65,7 +65,7 @@ export interface FindResult {
   readonly complete: boolean;
   /** What `watership find --json` prints. */
   readonly data: ReturnType<typeof findData> & { readonly complete: boolean };
-  /** The weaknesses, and the parts of the search that were skipped. */
+  /** The findings, and the parts of the search that were skipped. */
   readonly findings: readonly Finding[];
   readonly brokenRuns: readonly BrokenRun[];
 }

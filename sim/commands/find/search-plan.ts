@@ -41,7 +41,7 @@ export interface SearchSettings extends SetOptions {
   readonly budget?: Budget | undefined;
   /** A client that waits longer than this counts as a finding. */
   readonly maxOutageSeconds?: number | undefined;
-  /** If true, duplicate deliveries count as a weakness. */
+  /** If true, duplicate deliveries count as a finding. */
   readonly duplicates?: boolean;
   /** Groups of nodes that fail together. */
   readonly racks?: Racks | undefined;
@@ -90,7 +90,7 @@ export async function planSearch(
   deadline?: Deadline,
 ): Promise<SearchPlan> {
   const { budget = { experiments: DEFAULT_EXPERIMENTS }, duplicates = false, racks = null } = request;
-  // An empty search would find nothing, which looks like a cluster without weaknesses.
+  // An empty search would find nothing, which looks like a cluster without findings.
   if (typeof budget !== 'object' || !('ms' in budget ? budget.ms > 0 : budget.experiments >= 1))
     throw new UsageError(
       'the budget must allow at least one experiment',

@@ -1,5 +1,5 @@
 /**
- * Searches a cluster for weaknesses. The search yields rounds of experiments and receives their results in order, so
+ * Searches a cluster for findings. The search yields rounds of experiments and receives their results in order, so
  * its answer does not depend on where or how fast they run.
  */
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
@@ -49,7 +49,7 @@ export interface SearchOptions extends FilterOptions, Effort {
 
 /** A finding with its file and its fault map. */
 export interface ReproducedFinding extends SearchFinding {
-  /** The smallest scenario that shows the weakness; null if none was made. */
+  /** The smallest scenario that shows the finding; null if none was made. */
   readonly file: ReproductionFile | null;
   /** The map of the worst finding, if its cause is a single fault with a duration; null for all others. */
   readonly map: FaultMapReport | null;
@@ -77,7 +77,7 @@ const DEADLINES = { files: 0.45, remedies: 0.95, map: 1 } as const;
 /** Length of the traffic in which states of messages are searched. */
 const WATCHED_US = 20_000_000;
 
-/** The weaknesses of a search, before they are minimised and fixes are tested. */
+/** The findings of a search, before they are minimised and fixes are tested. */
 export interface Exploration {
   readonly stage: Stage;
   readonly findings: readonly SearchFinding[];
@@ -126,7 +126,7 @@ export function* examine(
   };
 }
 
-/** Taken for the share of seeds that reproduce a weakness, if there was no time to measure it. */
+/** Taken for the share of seeds that reproduce a finding, if there was no time to measure it. */
 const UNKNOWN_SHARE = 0.5;
 
 function* findRemedies(
@@ -269,15 +269,15 @@ interface ReproductionFile {
   /** Name of the scenario, also used as file name. */
   readonly name: string;
   readonly text: string;
-  /** The first seed that reproduces the weakness, and the timeline of that run; null and empty if none does. */
+  /** The first seed that reproduces the finding, and the timeline of that run; null and empty if none does. */
   readonly seed: number | null;
   readonly story: readonly { readonly timeUs: number; readonly sentence: string }[];
-  /** Number of runs that show the weakness, out of `of` runs with different seeds. */
+  /** Number of runs that show the finding, out of `of` runs with different seeds. */
   readonly shown: number;
   readonly of: number;
 }
 
-/** Number of runs with different seeds. They show whether the weakness depends on chance. */
+/** Number of runs with different seeds. They show whether the finding depends on chance. */
 const SEEDS = 10;
 
 function* buildReproductionFile(
@@ -324,7 +324,7 @@ function* buildReproductionFile(
 /** The expectations that detect the problem. For a failed expectation, the draft already has them. */
 function draftExpectations({ kind, expect }: CountedProblem, shown: number): Draft {
   if (kind === 'expectation') return shown === SEEDS ? {} : { seeds: SEEDS };
-  // The scenario demonstrates this weakness, whatever else goes wrong in it.
+  // The scenario demonstrates this finding, whatever else goes wrong in it.
   const rest = { other_damage: 'any' };
   return shown === SEEDS
     ? { expect: { ...expect, ...rest } }

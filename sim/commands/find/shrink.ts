@@ -1,6 +1,6 @@
 /**
- * Makes the smallest scenario that still shows a weakness for the same cause. Parts are removed, and the rest is
- * simplified, as long as the run shows the weakness. Each step first removes all parts of a kind at once, then tries
+ * Makes the smallest scenario that still shows a finding for the same cause. Parts are removed, and the rest is
+ * simplified, as long as the run shows the finding. Each step first removes all parts of a kind at once, then tries
  * each part alone, and then removes together all parts that are not needed.
  */
 import type { ScenarioRun } from '../../output/scenario-run.ts';
@@ -133,7 +133,7 @@ class Shrinker {
     return problems.find((each) => isContainedIn(each, this.problem)) ?? null;
   }
 
-  /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the weakness prevents that. */
+  /** A cut can lose messages itself, as that of a publisher's only queue does. No fix of the finding prevents that. */
   private isNewLoss(problem: CountedProblem): boolean {
     return losesMessages(problem) && !this.beside.some((each) => toCauseKey(each) === toCauseKey(problem));
   }

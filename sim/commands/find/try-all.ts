@@ -35,7 +35,7 @@ export interface Effort {
   readonly isOver?: () => boolean;
   /** Abandons work in progress. `isOver` must be true from then on. */
   readonly deadline?: Deadline | undefined;
-  /** Called before each round with the planned number of experiments and the weaknesses found so far. */
+  /** Called before each round with the planned number of experiments and the findings found so far. */
   readonly onProgress?: (planned: number, found: SearchFindings) => void;
 }
 

@@ -21,7 +21,7 @@ export function formatFinding({ problem, placed }: Pick<SearchFinding, 'problem'
   return `${nameProblem(problem).clause} ${describeWhen(placed)}`;
 }
 
-/** One fault can fail several expectations, each of which is a weakness. */
+/** One fault can fail several expectations, each of which is a finding. */
 export function nameProblem(problem: CountedProblem): Pick<FindingKind, 'label' | 'clause'> {
   const [expected] = problem.subjects;
   return problem.kind === 'expectation'
@@ -75,7 +75,7 @@ export function describeUnfinished({ unfinished }: SearchResult): readonly strin
     : [`The time budget did not suffice for ${list(unfinished.map((each) => FOLLOW_UPS[each]))}.`];
 }
 
-/** Names the changes that prevent the weakness with this index. */
+/** Names the changes that prevent the finding with this index. */
 export function describeRemedy(
   { remedies, unfinished }: Pick<SearchResult, 'remedies' | 'unfinished'>,
   placed: readonly TimedFault[],

@@ -1,5 +1,4 @@
 /** Labels that replace those of `headline-kinds.ts` where a single run shows more. The manual lists both tables. */
-
 export const SPECIFIC_LABELS = {
   outage: 'Outage',
   notRecovered: 'Not recovered',
