@@ -11,7 +11,7 @@ import { toEffort, type TriedRun } from '../fixes/trials/trials.ts';
 import { addRemediesInSteps } from './with-remedies.ts';
 import type { FixSearchOptions } from '../fixes/search-request.ts';
 
-interface RemedyRequest extends FixSearchOptions {
+interface RemedyRequest extends Omit<FixSearchOptions, 'onRecovery'> {
   readonly seed: number;
   /** The scenario file for the commands that repeat a trial; absent or null if there is none. */
   readonly file?: string | null;

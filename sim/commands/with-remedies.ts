@@ -1,36 +1,26 @@
 /** Searches for the changes that would have prevented the problem of a run, and tests them with the same seed. */
-import type { RereadOptions } from '../fixes/edits/change.ts';
-import { createReader } from '../fixes/edits/reread.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { SimulateOptions } from '../engine/scenario-run.ts';
 import { simulate } from '../runner/simulate.ts';
-import type { Representatives } from '../fixes/edits/representatives.ts';
-import { cureRun } from '../fixes/cure-run.ts';
-import type { ScenarioRunner } from '../fixes/trials/trials.ts';
-import type { Pausing } from '../fixes/trials/perform-steps.ts';
-import type { FixSearchOptions } from '../fixes/search-request.ts';
-import { keepOneOfEachClass } from '../fixes/large-clusters/groups.ts';
+import { type Pausing, finishWork } from '../fixes/trials/perform-steps.ts';
 import type { ScenarioRun } from '../output/scenario-run.ts';
 import { describeRun } from '../output/describe-run.ts';
+import { type FixFinderOptions, findFixInSteps } from '../fixes/find-fix.ts';
+import { describeFix } from '../output/advice/describe-fix.ts';
+import { focusDiagnosis } from '../analysis/diagnosis/focus-diagnosis.ts';
+import type { RecoveryPlan } from '../analysis/result/recovery.ts';
+import { describeRecoveryPlan } from '../output/recovery/describe-plan.ts';
 
-export interface RemedyOptions extends FixSearchOptions {
-  /** Returns the command that repeats the run with a change, for people to copy. */
-  readonly command?: (reading: RereadOptions, seed?: number) => string;
-  /** Called before each trial with about the most runs that can follow it. */
-  readonly onRunsLeft?: (runs: number) => void;
+export interface RemedyOptions extends Omit<FixFinderOptions, 'onRecovery'> {
+  /** Gets the way out of a bad ending, before the search for a fix begins. */
+  readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
   /** Function that runs a scenario; `simulate` if absent. */
   readonly runScenario?: (scenario: Scenario, options: SimulateOptions) => ScenarioRun;
-  /** For Watership's own search, whose scenario has already been reduced to these representatives. */
-  readonly representatives?: Representatives | undefined;
 }
 
 /** Returns the run with its fix as `result.answer.do_this`. */
 export function addRemedies(scenario: Scenario, run: ScenarioRun, options: RemedyOptions = {}): ScenarioRun {
-  const steps = addRemediesInSteps(scenario, run, options);
-  for (;;) {
-    const { done, value } = steps.next();
-    if (done === true) return value;
-  }
+  return finishWork(addRemediesInSteps(scenario, run, options));
 }
 
 /**
@@ -42,16 +32,23 @@ export function* addRemediesInSteps(
   run: ScenarioRun,
   options: RemedyOptions = {},
 ): Pausing<ScenarioRun> {
-  const { command = () => '', runScenario = simulate } = options;
-  const { seed } = run.result;
-  const createRunner = (searched: Scenario): ScenarioRunner => ({
-    read: createReader(searched),
-    run: (changed, own = seed) => runScenario(changed, { seed: own }),
-    command,
-    onRunsLeft: options.onRunsLeft,
-    representatives: options.representatives,
-  });
-  const tools = { createRunner, keepQueues: keepOneOfEachClass };
-  const search = yield* cureRun(scenario, run, tools, options);
+  const { runScenario = simulate, onRecovery } = options;
+  const fix = yield* findFixInSteps(
+    scenario,
+    focusOnCell(run),
+    (changed, seed) => runScenario(changed, { seed }),
+    {
+      ...options,
+      onRecovery: onRecovery && ((plan) => onRecovery(describeRecoveryPlan(plan))),
+    },
+  );
+  const search = fix ? describeFix(fix) : {};
   return Object.keys(search).length === 0 ? run : describeRun(run, { search });
+}
+
+/** The fix for the run of one cell is for what has failed that cell, which need not be the run's worst problem. */
+function focusOnCell(run: ScenarioRun): ScenarioRun {
+  const failure = run.findings?.cell?.failure;
+  if (failure === undefined) return run;
+  return { ...run, result: { ...run.result, diagnosis: focusDiagnosis(run.result.diagnosis, failure) } };
 }

@@ -1,6 +1,5 @@
 /** Searches for one fix with which a setup survives several failures. The caller sets up and judges each failure. */
 import { getOrInsert } from '../kernel/get-or-insert.ts';
-import type { Advice } from '../analysis/result/answer.ts';
 import { summedKinds } from '../analysis/result/problem-order.ts';
 import type { AnalysedResult } from '../analysis/result/result.ts';
 import type { RunTotals } from '../analysis/result/totals.ts';
@@ -31,6 +30,8 @@ import {
 } from './trials/trials.ts';
 import { findProblemColumn } from '../analysis/result/problem-column.ts';
 import type { AnalysedRounds } from '../runs/analysed-rounds.ts';
+import type { FoundAdvice } from './found-fix.ts';
+import { makeCaseSubject } from './trials/case-subject.ts';
 
 export interface JudgedFailure<Run> {
   /** A noun phrase. */
@@ -59,7 +60,7 @@ export interface CuredFailures<Run> {
   readonly edits: Edits;
   /** The steps that are safe by themselves. */
   readonly listParts: () => AnalysedRounds<readonly Edits[], Run>;
-  readonly advise: () => AnalysedRounds<Advice | null, Run>;
+  readonly advise: () => AnalysedRounds<FoundAdvice | null, Run>;
 }
 
 /** Searches for one fix of all the failures. Returns null if no change helps. */
@@ -79,10 +80,14 @@ export function* cureFailures<Run extends TriedRun>(
   const toCase = ({ name, seed, stage, judge }: JudgedFailure<Run>): FixCase => {
     const measure = ({ edits, run: { result } }: Trial) =>
       measureFailed(result, judge(fix(edits)!, wholeRuns.get(result)!));
-    return createCase(trials, { subject: name, traffic: 'own', judge: measure }, (_, edits) => {
-      const fixed = fix(edits);
-      return fixed === null ? undefined : { seed, changes: [], stage: () => stage(fixed) };
-    });
+    return createCase(
+      trials,
+      { subject: makeCaseSubject('judged', name), traffic: 'own', judge: measure },
+      (_, edits) => {
+        const fixed = fix(edits);
+        return fixed === null ? undefined : { seed, changes: [], stage: () => stage(fixed) };
+      },
+    );
   };
   const own: FixCase = { ...toCase(failed[0]!), check: 'same_fault' };
   const others = [...failed.slice(1), ...passed].map(toCase);
@@ -131,7 +136,7 @@ export function* cureFailures<Run extends TriedRun>(
 }
 
 function* runOnce(scenario: Scenario): Steps<TriedRun | null> {
-  const [run = null] = yield { scenarios: [scenario], change: '', events: 0 };
+  const [run = null] = yield { scenarios: [scenario], edits: [], events: 0 };
   return run;
 }
 

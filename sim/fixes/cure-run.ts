@@ -1,12 +1,11 @@
-/** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and writes the advice. */
+/** Finds the recovery and the fix for one run: reduces it, searches, confirms at full size, and measures the fix. */
 import { summedKinds, failureKinds } from '../analysis/result/problem-order.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { hasOwnGuesses } from '../scenario/series.ts';
 import { formatChange } from './edits/change.ts';
-import { type Edits, createEdit } from './edits/edit.ts';
+import type { Edits } from './edits/edit.ts';
 import { adviseOnCure } from './advice/advise.ts';
-import { type CureContext, listPatchedMoves, toWorded } from './advice/context.ts';
-import { describeVariedRuns } from './advice/varied-runs.ts';
+import { type CureContext, listPatchedMoves, recordRun } from './advice/context.ts';
 import { findWorseCase } from './advice/worse-run.ts';
 import { isWorseRun } from './search/compare.ts';
 import { findRunCure } from './search/cure.ts';
@@ -31,22 +30,22 @@ import { SafetyGate } from './safety/safety-gate.ts';
 import type { FixSearchOptions } from './search-request.ts';
 import { type Pausing, performSteps } from './trials/perform-steps.ts';
 import { type ScenarioRunner, type Steps, Trials, type TriedRun } from './trials/trials.ts';
-import type { SearchOutcome } from '../output/describe-run.ts';
-import { addRecovery } from '../output/recovery/add-recovery.ts';
-import { describeRecoveryPlan } from '../output/recovery/describe-plan.ts';
+import type { FoundFix } from './found-fix.ts';
+import { listVariedRuns } from './advice/varied-runs.ts';
 
 type WrittenRun = Pick<CureContext, 'scenario' | 'run'> & {
   readonly runner: ScenarioRunner;
   readonly options: FixSearchOptions;
 };
 
+/** Null if a limit has ended the run. */
 export function* cureRun(
   scenario: Scenario,
   run: CheckedRun,
   tools: ReductionTools,
   options: FixSearchOptions,
-): Pausing<SearchOutcome> {
-  if (run.result.verdict === 'unknown') return {};
+): Pausing<FoundFix | null> {
+  if (run.result.verdict === 'unknown') return null;
   const runner = tools.createRunner(scenario);
   const limits = listDamageLimits(scenario, run, options.goal ?? 'hardening');
   const present = summedKinds.filter(
@@ -54,19 +53,13 @@ export function* cureRun(
   );
   const reduction = runner.representatives ? null : yield* reduceScenario(scenario, run, present, tools);
   const recovery = yield* recoverRun({ scenario, run, runner, options }, reduction);
-  if (recovery?.plan) options.onRecovery?.(describeRecoveryPlan(recovery.plan));
+  if (recovery?.plan) options.onRecovery?.(recovery.plan);
   const written = { scenario, run, runner, options: { ...options, hasRecovery: Boolean(recovery?.plan) } };
   const context = reduction
     ? yield* searchReduced(written, reduction, limits)
     : yield* searchAsWritten(written, limits);
   const { trials } = context.cure.searcher;
-  const outcome = yield* performSteps(writeOutcome(context), trials, runner);
-
-  if (recovery === null) return outcome;
-  return {
-    ...outcome,
-    do_this: addRecovery(outcome.do_this ?? toWorded(run.result).answer.do_this, recovery),
-  };
+  return { ...(yield* performSteps(measureCure(context), trials, runner)), recovery };
 }
 
 /** Plans the recovery. It only uses a reduction that has all queues, because a plan names those that it rescues. */
@@ -86,7 +79,7 @@ export function* recoverRun(
   const planned = yield* performSteps(steps, trials, { ...runner, onRunsLeft: undefined });
   if (reduced === null || planned.plan === null) return planned;
   const set = [...reduced.changes!.map(formatChange), ...planned.plan.set];
-  return { plan: { ...planned.plan, set, reduction: reduced.words } };
+  return { plan: { ...planned.plan, set, reduction: reduced.savings } };
 }
 
 function* searchAsWritten(
@@ -95,17 +88,14 @@ function* searchAsWritten(
   toFullSize?: (reduced: Trials) => FullSize,
 ): Pausing<CureContext> {
   const { scenario, run, runner, options } = written;
-  const { effort, madeTrials, listFindings, goal = 'hardening', proposed = [], undo = [] } = options;
+  const { effort, madeTrials, listFindings, goal = 'hardening', undo = [] } = options;
   const trials = new Trials(scenario, run, runner.read, effort, madeTrials);
   const steps = findRunCure(trials, new SafetyGate(trials, listFindings), {
     limits,
     variationsMax: options.variationsMax,
     fullSize: toFullSize?.(trials),
     hardens: goal === 'hardening',
-    proposed: [
-      ...listUndoMoves(scenario, undo),
-      ...proposed.map((fix) => [createEdit({ ...fix, isWritten: true, isCited: true })]),
-    ],
+    proposed: listUndoMoves(scenario, undo),
   });
   return { ...written, cure: yield* performSteps(steps, trials, runner) };
 }
@@ -146,9 +136,17 @@ function isWorse(before: TriedRun, after: TriedRun): boolean {
   return isWorseRun(measureTotals(before.result), sizes, failureKinds);
 }
 
-function* writeOutcome(context: CureContext): Steps<SearchOutcome> {
+function* measureCure(context: CureContext): Steps<Omit<FoundFix, 'recovery'>> {
+  const { reduced, ...whole } = context;
   const worse = yield* findWorseCase(context);
   const advice = yield* adviseOnCure(context, worse);
-  const varied = { ...(yield* describeVariedRuns(context)), ...(worse && { worse_run: worse.run }) };
-  return { ...varied, ...(advice && { do_this: advice }) };
+  return {
+    set: advice?.patch?.set ?? [],
+    scenario: whole.scenario,
+    written: { run: whole.run, record: recordRun(whole, whole) },
+    advice,
+    variations: yield* listVariedRuns(context),
+    areVariationsRepeatable: reduced?.changes !== null,
+    worse: worse?.found ?? null,
+  };
 }

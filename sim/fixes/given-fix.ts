@@ -6,6 +6,7 @@ import { createReader } from './edits/reread.ts';
 import { type TriedRun, Trials } from './trials/trials.ts';
 import { isWorseRun } from './search/compare.ts';
 import { measureTotals } from './search/sizes.ts';
+import { makeAction } from './edits/edit-kinds.ts';
 
 interface FixOutcome {
   readonly run: TriedRun;
@@ -24,7 +25,7 @@ export async function testGivenFix(
   simulate: (fixed: Scenario) => Promise<TriedRun>,
 ): Promise<FixOutcome | null> {
   const trials = new Trials(scenario, run, createReader(scenario));
-  const steps = trials.test([createEdit({ label: 'the given fix', instruction: '', changes })]);
+  const steps = trials.test([createEdit({ action: makeAction('given'), changes })]);
   let step = steps.next();
   while (step.done !== true) step = steps.next([await simulate(step.value.scenarios[0]!)]);
   const trial = step.value;

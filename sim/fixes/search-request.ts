@@ -1,14 +1,10 @@
 /** Declares the options of the search for a fix. */
-import type { RecoveryPlan } from '../analysis/result/recovery.ts';
 import type { Scenario } from '../scenario/model.ts';
 import type { AdviceOptions } from './advice/advice-options.ts';
-import type { Edit } from './edits/edit.ts';
 import type { MadeTrials } from './trials/trials.ts';
 import type { Change } from './edits/change.ts';
 import type { SearchGoalName } from './search/goals.ts';
-
-/** A fix that the caller expects to help. It is plain data, because it is sent to workers. */
-export type ProposedFix = Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Pick<Edit, 'lines'>>;
+import type { PlannedRecovery } from './recovery/plan.ts';
 
 export interface FixSearchOptions extends AdviceOptions {
   /** `damage` stops once the damage is fixed, like `run` without `--harden`. The default is `hardening`. */
@@ -18,9 +14,7 @@ export interface FixSearchOptions extends AdviceOptions {
   /** If true, what only ends this outage, such as starting a node, is not tried. */
   readonly onlyPrevention?: boolean | undefined;
   /** Gets the way out of a bad ending, before the search for a fix begins. */
-  readonly onRecovery?: ((plan: RecoveryPlan) => void) | undefined;
-  /** The caller's own candidates. The search tries them first, and checks them like any other. */
-  readonly proposed?: readonly ProposedFix[] | undefined;
+  readonly onRecovery?: ((plan: PlannedRecovery) => void) | undefined;
   /** The share of the usual budget of trials; 1 if absent. */
   readonly effort?: number | undefined;
   /** The most runs with other seeds and fault lengths; by default as many as the size of the scenario allows. */

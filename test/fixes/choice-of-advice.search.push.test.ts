@@ -1,7 +1,6 @@
 // Advice repairs the cause that it names, and keeps no step that does damage or gains nothing.
 import { expect, test } from 'vitest';
-import type { FixSearchOptions } from '../../sim/fixes/search-request.ts';
-import { addRemedies } from '../../sim/commands/with-remedies.ts';
+import { addRemedies, type RemedyOptions } from '../../sim/commands/with-remedies.ts';
 import { listComparedRuns } from '../../bench/checker/compared-runs.ts';
 import { loadText, simulate } from '../simulation.ts';
 
@@ -11,7 +10,7 @@ function load(text: string) {
   return loadText('choice.yaml', `name: choice\n${text}`)[0]!;
 }
 
-function advise(text: string, options: FixSearchOptions = OWN_RUN) {
+function advise(text: string, options: RemedyOptions = OWN_RUN) {
   const scenario = load(text);
   const usual = { goal: 'damage', onlyPrevention: true } as const;
   const advice = addRemedies(scenario, simulate(scenario), { ...usual, ...options }).result.answer.do_this;

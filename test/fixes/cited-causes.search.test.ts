@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../sim/app/shared/find-fix.ts';
 import { parse } from '../../sim/inputs/load.ts';
-import { listCosts } from '../../sim/fixes/advice/step-reasons.ts';
+import { listCosts } from '../../sim/output/fix-text/step-reasons.ts';
 import { simulate } from '../simulation.ts';
 import { offerSettings } from './offered-edits.ts';
 

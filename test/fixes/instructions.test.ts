@@ -1,8 +1,9 @@
 // Which edits a setting or recipe offers, and how they read.
 import { expect, test } from 'vitest';
 import { parse } from '../../sim/inputs/load.ts';
-import { formatInstruction, listChanges } from '../../sim/fixes/edits/edit.ts';
+import { listChanges } from '../../sim/fixes/edits/edit.ts';
 import { offerRecipe, offerSettings } from './offered-edits.ts';
+import { formatInstruction } from '../../sim/output/fix-text/instructions.ts';
 
 const load = (text: string, version = '4.1') =>
   parse(`name: edits\nrabbitmq: "${version}"\nnodes: 3\n${text}`)[0]!;

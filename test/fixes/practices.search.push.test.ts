@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { checkSteps } from '../../bench/checker/check-steps.ts';
 import { adviseWithCommands, createCommandRunner } from '../../bench/checker/commands.ts';
-import type { FixSearchOptions } from '../../sim/fixes/search-request.ts';
 import { loadText, simulate } from '../simulation.ts';
+import type { RemedyOptions } from '../../sim/commands/with-remedies.ts';
 
-function advise(text: string, options: FixSearchOptions = {}) {
+function advise(text: string, options: RemedyOptions = {}) {
   const scenario = loadText('practice.yaml', `name: practice\n${text}`)[0]!;
   const usual = { goal: 'damage', variationsMax: 2 } as const;
   const { answer } = adviseWithCommands(scenario, simulate(scenario), { ...usual, ...options }).result;

@@ -1,11 +1,10 @@
 // Advice that cures a run is still one that an operator would sign.
 import { expect, test } from 'vitest';
 import { suggestUntested } from '../../sim/fixes/advice/suggest-untested.ts';
-import { describeUntested } from '../../sim/fixes/advice/untested-advice.ts';
-import type { FixSearcher } from '../../sim/fixes/search/searcher.ts';
 import { addRemedies } from '../../sim/commands/with-remedies.ts';
 import { loadText, simulate } from '../simulation.ts';
 import { offerSettings } from './offered-edits.ts';
+import { describeSuggestion, describeUntested } from '../../sim/output/advice/untested.ts';
 
 const REFUSED = `rabbitmq: "4.3"
 workloads: [{ name: drone, consume: { queue: inbox, declare: { durable: false, auto_delete: true } } }]
@@ -68,7 +67,8 @@ chaos: [{ at: 7s, wipe_disk: n1 }, { at: 9s, start: n1 }]`);
 
 test('an untested suggestion passes the vetoes', () => {
   const scenario = load(REFUSED.replace('queue: inbox,', 'queue: inbox, reconnect: 1s,'));
-  expect(suggestUntested(scenario, simulate(scenario))?.sentence).toBe(
+  const run = simulate(scenario);
+  expect(describeSuggestion(suggestUntested(scenario, run), run.result)?.sentence).toBe(
     'Let "drone" declare a durable queue.',
   );
 });
@@ -79,7 +79,7 @@ test('a candidate that got no run is named with its mildest value', () => {
   );
   const untested = offerSettings(scenario, /concurrency$/);
   expect(untested[0]!.changes[0]!.value).toBe(200);
-  expect(describeUntested({ untested, trials: { scenario } } as FixSearcher)).toMatch(
+  expect(describeUntested({ scenario, untested, patch: null, hasSkippedRuns: true })).toMatch(
     /handle 3 messages at once\.$/,
   );
 });

@@ -15,7 +15,7 @@ export type InstructionCondition =
   | { readonly link: string }
   | { readonly after: readonly string[] };
 
-interface CatalogInstruction {
+export interface CatalogInstruction {
   readonly when: InstructionCondition;
   /** One imperative sentence, without its full stop. */
   readonly text: string;

@@ -7,7 +7,7 @@ import {
 } from '../../fixes/across-failures.ts';
 import { formatChange, type Change } from '../../fixes/edits/change.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
-import { formatLabel, listChanges, listLines } from '../../fixes/edits/edit.ts';
+import { listChanges } from '../../fixes/edits/edit.ts';
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { selectSearchFaults } from '../../faults/selections/search.ts';
@@ -20,6 +20,8 @@ import { computeSettledUs, Stage } from './stage.ts';
 import type { RunResult, AnalysedResult } from '../../analysis/result/result.ts';
 import type { CountedProblem } from './counted-problem.ts';
 import { toTraitsKey } from '../../analysis/problems/problem-traits.ts';
+import { formatLabel } from '../../output/fix-text/instructions.ts';
+import { listLines } from '../../output/fix-text/edit-lines.ts';
 
 export interface ClusterRemedy {
   /** The change in words: `quorum queues`. */

@@ -15,7 +15,6 @@ import type { Deadline } from '../../runner/deadline.ts';
 import { guardPlanning, guardRuns, startDeadline } from './time-limit.ts';
 import { buildSearchAnswer, buildUnreadAnswer } from './answer-of-search.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import { expandResult, expandFinding } from './result-for-all.ts';
 import { runWithin } from './run-within.ts';
 import { findData } from './data.ts';
@@ -40,6 +39,7 @@ import { selectSearchFaults } from '../../faults/selections/search.ts';
 import { countErrors } from './try-all.ts';
 import { listOldReleaseCaveats } from '../../output/caveats/version-caveats.ts';
 import { rateProblem } from './counted-problem.ts';
+import { describeGrouping } from '../../output/fix-text/grouped-queues.ts';
 
 /** The work on the findings gets this share of a time budget, but rarely needs more than three minutes. */
 const FOLLOW_UP_SHARE = 0.6;

@@ -7,7 +7,6 @@ import {
   createSkippedFinding,
 } from '../../analysis/result/finding.ts';
 import { formatCounted } from '../../text/phrases.ts';
-import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import type { SearchPlan } from './search-plan.ts';
 import type { SearchResult } from './search.ts';
 import { describeCoverage, describeUnfinished, formatFinding } from './wording.ts';
@@ -15,6 +14,7 @@ import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { countLeftOut } from './try-all.ts';
 import { getFindingKind } from '../../output/words/finding-kinds.ts';
 import { rateProblem } from './counted-problem.ts';
+import { describeGrouping } from '../../output/fix-text/grouped-queues.ts';
 
 export function listSearchFindings(
   found: SearchResult,

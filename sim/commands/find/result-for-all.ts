@@ -3,12 +3,8 @@ import type { ClusterRemedy } from './cluster-remedies.ts';
 import { addQueues } from './describe-problem.ts';
 import type { SearchResult } from './search.ts';
 import type { SearchFinding } from './search-findings.ts';
-import {
-  expandChanges,
-  expandLines,
-  expandQueues,
-  type Representatives,
-} from '../../fixes/edits/representatives.ts';
+import { expandChanges, expandQueues, type Representatives } from '../../fixes/edits/representatives.ts';
+import { expandLines } from '../../output/fix-text/grouped-queues.ts';
 
 export function expandResult(representatives: Representatives, found: SearchResult): SearchResult {
   const finding = <Found extends SearchFinding>(each: Found): Found => expandFinding(representatives, each);

@@ -9,15 +9,15 @@ import type { BrokenTrial } from './trial-command.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { selectCritical } from '../../runs/setup-risks.ts';
-import type { FixSearchOptions } from '../../fixes/search-request.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import type { RemedyOptions } from '../with-remedies.ts';
 
 /** Returns the run with its fix as the advice of its answer. */
 export async function addFix(
   run: ScenarioRun,
   { file, scenario }: Pick<PlannedSet, 'file' | 'scenario'>,
   session: Session,
-  options: Pick<FixSearchOptions, 'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'> & {
+  options: Pick<RemedyOptions, 'goal' | 'undo' | 'effort' | 'madeTrials' | 'onRecovery'> & {
     /** Gets a trial that throws, before the error is passed on. */
     readonly onBrokenTrial?: (trial: BrokenTrial) => void;
   } = {},
@@ -27,6 +27,7 @@ export async function addFix(
   // Loaded on demand, because sweeps and passing tests do not need it.
   const { addRemediesInSteps } = await import('../with-remedies.ts');
   const { awaitTrial } = await import('../../fixes/trials/perform-steps.ts');
+  const { formatLabel } = await import('../../output/fix-text/instructions.ts');
   const { offerFixedRun } = await import('./fixed-run.ts');
   const findRisks = hasMoreToTry(scenario, run) ? await loadRules?.() : undefined;
   const { seed } = run.result;
@@ -46,7 +47,7 @@ export async function addFix(
     }
   };
   const runBatch = async (batch: TrialBatch): Promise<BatchRuns> => {
-    session.announce({ unconfirmed: batch.change });
+    session.announce({ unconfirmed: formatLabel(batch.edits) });
     const runs = paysForWorkers(batch, session) ? [...(await runOnWorkers(batch, session))] : [];
     trials += runs.length;
     for (const changed of batch.scenarios.slice(runs.length)) runs.push(await awaitTrial(runHere(changed)));

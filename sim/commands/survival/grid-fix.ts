@@ -20,6 +20,7 @@ import type { Scenario } from '../../scenario/model.ts';
 import type { CuredFailures, JudgedFailure } from '../../fixes/cure-failures.ts';
 import { adviseOnHazard } from '../../output/words/unavoidable-hazards.ts';
 import type { ScenarioRun } from '../../output/scenario-run.ts';
+import { describeFoundAdvice } from '../../output/advice/describe-advice.ts';
 
 interface JudgedFix {
   /** With the fix. */
@@ -58,7 +59,8 @@ export async function* findGridFix(
 
 /** A value that is the user's to choose is named with the change, because the cells only pass with both. */
 function* adviseOnCells(check: SurvivalCheck, cured: CuredFailures<ScenarioRun> | null): Rounds<Advice> {
-  const advice = cured && (yield* cured.advise());
+  const found = cured && (yield* cured.advise());
+  const advice = found && describeFoundAdvice(found);
   const judged = advice && (yield* judgeFix(check, { ...advice, ...advice.choice }));
   if (advice === null || judged === null || judged.remaining.length === check.failedCells.length)
     return toUntestedAdvice(NONE_FOUND);

@@ -2,7 +2,6 @@
 import { SECOND_US } from '../../time.ts';
 import { chooseVerb, formatNounWithNames, list } from '../../text/phrases.ts';
 import { groupQueues } from '../../fixes/large-clusters/groups.ts';
-import { describeGrouping } from '../../fixes/edits/representatives.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -37,6 +36,7 @@ import { computeDetectionUs, stageBacklog } from '../../faults/catalog.ts';
 import { findFaultScope, type SurvivalScope, addedFaultKinds } from '../../scenario/results.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { describeUnconsumedQueues } from './failover.ts';
+import { describeGrouping } from '../../output/fix-text/grouped-queues.ts';
 
 /** From the last start, handover or step until the cluster works steadily. */
 const WARM_UP_US = 3 * SECOND_US;

@@ -1,30 +1,18 @@
-/** Defines the context from which the advice is written, and the helpers that format its edits and runs. */
-import type { BeforeAndAfter, ClaimedMeasure, RunWithScorecard } from '../../analysis/result/claim.ts';
-import { capitalise, formatNumber } from '../../text/phrases.ts';
+/** Defines the context in which a fix is measured, and records its edits and runs so that users can repeat them. */
+import type { RunWithScorecard } from '../../analysis/result/claim.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { AdviceOptions } from './advice-options.ts';
-import { expandChanges } from '../edits/representatives.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { formatChange, toRereadOptions } from '../edits/change.ts';
-import { type Edits, listChanges } from '../edits/edit.ts';
+import type { Edits } from '../edits/edit.ts';
 import type { FoundCure } from '../search/cure.ts';
 import { listMoves } from '../search/choose-steps.ts';
 import type { ScenarioReduction } from '../search/reduction.ts';
-import { findOtherMetric } from '../measures/beyond-scorecard.ts';
 import type { ChangeWriter, Trial, TriedRun } from '../trials/trials.ts';
-import { contrastScorecards } from '../../output/scorecard/scorecard-words.ts';
 import { findProblemColumn } from '../../analysis/result/problem-column.ts';
-import type { AnalysedResult, RunResult } from '../../analysis/result/result.ts';
-
-/** A change as the arguments of `--set`, and as the command that runs it. */
-interface FormattedEdits {
-  readonly set: readonly string[];
-  readonly command: string;
-}
-
-/** `expectations` counts the failed ones. `other_metric` is a figure without a column, such as latency. */
-type StepMeasure = ClaimedMeasure | 'expectations' | 'other_metric';
+import type { StepFigure, TestedPatch } from '../found-fix.ts';
+import { listScopedChanges, scopeEdits } from '../edits/scoped-edits.ts';
 
 export interface CureContext {
   readonly cure: FoundCure;
@@ -34,7 +22,7 @@ export interface CureContext {
   readonly runner: ChangeWriter;
   readonly options: AdviceOptions;
   /** How the scenario was made smaller, if the search ran on a reduced one. */
-  readonly reduced?: Pick<ScenarioReduction, 'runner' | 'words' | 'changes'> & {
+  readonly reduced?: Pick<ScenarioReduction, 'runner' | 'savings' | 'changes'> & {
     /** Extends edits of the reduced scenario to all queues. */
     readonly extend: (edits: Edits) => Edits;
     /** The trial of the whole fix on the user's scenario at full size. */
@@ -47,13 +35,13 @@ export function listPatchedMoves({ steps, hardening }: FoundCure): Plan {
   return listMoves([...steps, ...(hardening?.steps ?? [])]);
 }
 
-export function extendEdits({ reduced }: CureContext, edits: Edits): Edits {
-  return reduced?.extend(edits) ?? edits;
-}
-
-/** Formats edits as overrides and a command for the user's full scenario. */
-export function formatEdits(context: CureContext, edits: Edits): FormattedEdits {
-  return formatChanges(context.scenario, context.runner, extendEdits(context, edits));
+/** Formats edits as the `--set` arguments and the command that repeat them on the user's scenario. */
+export function formatEdits(
+  { scenario, runner, reduced }: CureContext,
+  edits: Edits,
+): Pick<TestedPatch, 'set' | 'command'> {
+  const changes = listScopedChanges(scopeEdits(edits, reduced?.extend), runner.representatives);
+  return { set: changes.map(formatChange), command: runner.command(toRereadOptions(scenario, changes)) };
 }
 
 export function recordRun(
@@ -74,50 +62,8 @@ export function recordRun(
   };
 }
 
-/** Adds to a title how the scenario was reduced, if it was. */
-export function qualifyTitle({ reduced }: CureContext, title: string): string {
-  return capitalise([title, reduced?.words].filter(Boolean).join(', '));
-}
-
-/** Formats a damage before and after a change: `lost 70 → 0`. */
-export function contrastRuns({ before, after }: BeforeAndAfter<Trial>, measure: StepMeasure): string {
-  const [from, to] = [before.run.result, after.run.result];
-  if (measure === 'expectations')
-    return `failed expectations ${from.failures.length} → ${to.failures.length}`;
-  if (measure === 'at_stake')
-    return `at stake in a split-brain ${formatNumber(from.scorecard.atStake ?? 0)} → ${formatNumber(to.scorecard.atStake ?? 0)}`;
-  if (measure !== 'other_metric') return contrastScorecards([from.scorecard], [to.scorecard], [measure]);
-  const [had, has] = findOtherMetric(from, to, true).remarks;
-  return has.other_metric === undefined
-    ? `redelivered ${formatNumber(from.messages.redelivered)} → ${formatNumber(to.messages.redelivered)}`
-    : `${had.remark} → ${has.other_metric.text}`;
-}
-
 /** The figure of a result that shows a total of the search. */
-export function toStepMeasure(kind: SummedKind, { run }: Trial): StepMeasure {
+export function toStepFigure(kind: SummedKind, { run }: Trial): StepFigure {
   if (kind === 'lost' && run.result.scorecard.lost === 0) return 'at_stake';
   return kind === 'expectations' ? kind : (findProblemColumn(kind) ?? 'other_metric');
-}
-
-export function joinSentences(...sentences: readonly (string | false | undefined)[]): string {
-  return sentences.filter(Boolean).join(' ');
-}
-
-/** Formats edits as the `--set` arguments and the command that repeat them on the user's scenario. */
-function formatChanges(
-  scenario: Scenario,
-  { representatives, whole, command }: ChangeWriter,
-  edits: Edits,
-): FormattedEdits {
-  const tested = listChanges(whole?.extend(edits) ?? edits);
-  const changes = representatives === undefined ? tested : expandChanges(representatives, tested);
-  return {
-    set: changes.map(formatChange),
-    command: command(toRereadOptions(whole?.scenario ?? scenario, changes)),
-  };
-}
-
-/** The result with its sentences. */
-export function toWorded(result: AnalysedResult): RunResult {
-  return result as RunResult;
 }

@@ -1,5 +1,4 @@
-/** Builds the table that compares the fix with the original over other seeds, fault lengths and nodes. */
-import type { OtherRuns } from '../../analysis/result/other-runs.ts';
+/** Compares the fix with the original over other seeds, fault lengths and nodes. */
 import { findLongestWaitProblem } from '../../analysis/result/problem-column.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { describeOwnRun } from '../../runs/fault-lengths.ts';
@@ -7,7 +6,7 @@ import type { FixCase } from '../search/fix-case.ts';
 import type { DamageLimit } from '../search/goals.ts';
 import { type Steps, type Trial, joinSteps } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves, recordRun } from './context.ts';
-import { tabulateOtherRuns } from '../../output/scorecard/other-runs-table.ts';
+import type { FixEvidence } from '../found-fix.ts';
 
 export interface PairedRuns {
   readonly each: FixCase;
@@ -32,12 +31,9 @@ export function* compareCases(
   });
 }
 
-/** Builds the table of the other runs. Undefined if there are too few, or if the caller judges them itself. */
-export function tabulateEvidence(
-  context: CureContext,
-  compared: readonly PairedRuns[],
-): OtherRuns | undefined {
-  if (compared.length < 2 || compared.some(({ each }) => each.judge)) return undefined;
+/** Records the other runs. Null if there are too few, or if the caller judges them itself. */
+export function collectEvidence(context: CureContext, compared: readonly PairedRuns[]): FixEvidence | null {
+  if (compared.length < 2 || compared.some(({ each }) => each.judge)) return null;
   const parksHealthy = compared.some(({ before }) => before.run.result.work.parked_healthy > 0);
   const runs = compared.map(({ each, before, after }) => ({
     fault: each.subject,
@@ -48,7 +44,7 @@ export function tabulateEvidence(
     before: recordRun(context, before),
     after: recordRun(context, after),
   }));
-  return tabulateOtherRuns(runs, parksHealthy);
+  return { runs, parksHealthy };
 }
 
 function backsOff({ run }: Trial): boolean {

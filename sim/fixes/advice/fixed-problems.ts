@@ -1,6 +1,4 @@
 /** Measures how much of each problem in the user's run is left with the whole fix. */
-import type { StepTable } from '../../analysis/result/advice-steps.ts';
-import type { Claim } from '../../analysis/result/claim.ts';
 import {
   doesDamage,
   measureProblem,
@@ -16,10 +14,10 @@ import {
 } from '../../analysis/scorecard/compare-problems.ts';
 import { type Edits, onlyContains } from '../edits/edit.ts';
 import { DETECTED_OUTAGE_S, LONG_OUTAGE_S } from '../measures/run-metrics.ts';
-import { findProblemColumn } from '../../analysis/result/problem-column.ts';
 import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
 import type { Trial } from '../trials/trials.ts';
-import { toWorded } from './context.ts';
+import type { FixedProblems } from '../found-fix.ts';
+import type { Unworded } from '../../analysis/result/unworded.ts';
 
 /**
  * Compares the problems of the run as written with those after the fix. With `listsFixed`, the fixed ones are listed
@@ -29,11 +27,10 @@ export function compareFixed(
   written: AnalysedResult,
   { scenario, run: { result: fixed } }: Pick<Trial, 'scenario' | 'run'>,
   patch: Edits,
-  claims: readonly Claim[],
   listsFixed: boolean,
-): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
-  const [before, after] = [toWorded(written).answer.problems, toWorded(fixed).answer.problems];
-  if (before === undefined || after === undefined || !isQuotable(fixed)) return {};
+): FixedProblems | null {
+  const [before, after] = [written.diagnosis.problems, fixed.diagnosis.problems];
+  if (!isQuotable(fixed)) return null;
   const gains = omitWaivedTimeouts(compareProblems(before, after).gains, scenario);
   const remaining = listRemainingProblems(before, after);
   const left = new Set(remaining.map(({ key }) => key));
@@ -42,36 +39,29 @@ export function compareFixed(
   const unhelped = gains.some(({ key }) => key === lead?.key)
     ? undefined
     : remaining.find(({ key }) => key === lead?.key);
-  const isQuick = (wait: RunProblem): boolean =>
+  const isQuick = (wait: RunProblem<Unworded>): boolean =>
     measureProblem(wait) < (gains.some(({ key }) => key === wait.key) ? DETECTED_OUTAGE_S : LONG_OUTAGE_S);
   // Quick failovers, planned downtime and messages that the fix parks on purpose are not open problems.
-  const isOpen = (problem: RunProblem): boolean =>
+  const isOpen = (problem: RunProblem<Unworded>): boolean =>
     needsAttention(problem) &&
     doesDamage(problem.kind) &&
     !problem.planned &&
     (problem.kind !== 'wait' || problem.fails === true || !isQuick(problem)) &&
     (problem.kind !== 'parked' || !patch.some(onlyContains));
-  const open = after.filter(isOpen);
-  const findWayOut = (problem: RunProblem): string | undefined => {
-    const column = findProblemColumn(problem.kind);
-    const isFirst = open.find(({ kind }) => findProblemColumn(kind) === column) === problem;
-    return claims.find(({ is_own: isOwn, measure }) => isOwn && isFirst && measure === column)?.way_out;
-  };
   return {
     remaining: [...remaining, ...fixedProblems],
     overall: { gains: listsFixed ? gains : [], costs: listGrownProblems(before, after) },
-    open: open.map((problem) => {
-      const wayOut = findWayOut(problem);
-      const isExplained = before.some(
+    open: after.filter(isOpen).map((problem) => ({
+      problem,
+      isExplained: before.some(
         (each) => needsAttention(each) && identifyCauses(each) === identifyCauses(problem),
-      );
-      return { problem, ...(isExplained && { is_explained: true }), ...(wayOut && { way_out: wayOut }) };
-    }),
+      ),
+    })),
     ...(unhelped && { unhelped }),
   };
 }
 
-function identifyCauses({ key, parts, causes, end }: RunProblem): string {
+function identifyCauses({ key, parts, causes, end }: RunProblem<Unworded>): string {
   const reasons = parts !== undefined && end === undefined ? parts : causes;
   return [key, ...reasons.map(({ kind }) => kind)].join();
 }

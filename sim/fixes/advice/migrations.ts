@@ -29,16 +29,15 @@ export function listGrownQueues(before: Scenario, after: Scenario): readonly str
   );
 }
 
-/** Returns the migration guide if a mirrored queue becomes a quorum queue. */
-export function findMigrationGuide(before: Scenario, after: Scenario): string | undefined {
+/** True if a mirrored queue becomes a quorum queue. */
+export function leavesMirroring(before: Scenario, after: Scenario): boolean {
   const converted = listNamedQueues(after).filter((queue) => queue.arguments['x-queue-type'] === 'quorum');
-  const leavesMirrors = listNamedQueues(before).some(
+  return listNamedQueues(before).some(
     (queue) =>
       queue.arguments['x-queue-type'] !== 'quorum' &&
       findPolicy(before, queue)?.definition['ha-mode'] !== undefined &&
       converted.some(({ vhost, name }) => vhost === queue.vhost && name === queue.name),
   );
-  return leavesMirrors ? 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq' : undefined;
 }
 
 /** Keys each queue by its declaration. It omits temporary queues, and replica counts, which change online. */

@@ -7,7 +7,7 @@ import { compareStep } from '../search/compare.ts';
 import type { FixSearcher } from '../search/searcher.ts';
 import type { Steps, Trial } from '../trials/trials.ts';
 import { type CureContext, listPatchedMoves } from './context.ts';
-import { isSameChange } from './step-parts.ts';
+import { isSameChange } from '../edits/same-change.ts';
 
 export interface CureRow {
   readonly role: NonNullable<AdviceStep['role']>;

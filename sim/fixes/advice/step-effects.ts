@@ -1,5 +1,4 @@
 /** Measures what each step of a fix gains and costs, by comparing the problems of the runs before and after it. */
-import type { StepEffect } from '../../analysis/result/advice-steps.ts';
 import type { SummedKind } from '../../analysis/result/problem-order.ts';
 import type { ProblemChange, ProblemMetrics } from '../../analysis/result/problems.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
@@ -10,6 +9,7 @@ import type { Steps, Trial } from '../trials/trials.ts';
 import { type CureContext, recordRun } from './context.ts';
 import type { CureRow } from './rows.ts';
 import { chooseFullTraffic, hasLightTraffic, type WorseCase } from './worse-run.ts';
+import type { MeasuredEffect } from '../found-fix.ts';
 
 type MadeRun = Pick<Trial, 'scenario' | 'run'>;
 
@@ -21,8 +21,8 @@ export function* measureSteps(
   context: CureContext,
   rows: readonly CureRow[],
   worse: WorseCase | undefined,
-): Steps<readonly (readonly StepEffect[])[]> {
-  const all: (readonly StepEffect[])[] = [];
+): Steps<readonly (readonly MeasuredEffect[])[]> {
+  const all: (readonly MeasuredEffect[])[] = [];
   for (const [nth, row] of rows.entries()) {
     const userRunEffect = measureOwn(context, rows, nth);
     const edits = [rows[nth - 1]?.applied ?? [], row.applied] as const;
@@ -47,7 +47,7 @@ function measureOwn(
   rows: readonly CureRow[],
   nth: number,
   includesMinor = false,
-): StepEffect | undefined {
+): MeasuredEffect | undefined {
   const { reduced, ...whole } = context;
   if (reduced?.confirmed && rows.length === 1)
     return compareRuns(whole, whole, reduced.confirmed, includesMinor);
@@ -61,11 +61,11 @@ type StepEdits = readonly [before: CureRow['applied'], after: CureRow['applied']
 /** Measures a step in the worse run. Undefined unless it shrinks a problem that makes that run worse. */
 function* measureWorse(
   context: CureContext,
-  { each, run }: WorseCase,
+  { each, found }: WorseCase,
   [before, after]: StepEdits,
-): Steps<StepEffect | undefined> {
+): Steps<MeasuredEffect | undefined> {
   const isWorse = ({ kind }: Pick<ProblemMetrics, 'kind'>): boolean =>
-    run.problems.some((problem) => problem.kind === kind);
+    found.problems.some((problem) => problem.kind === kind);
   const trial = yield* each.run(before);
   if (!trial?.run.result.diagnosis.problems.some((problem) => problem.substantial && isWorse(problem)))
     return undefined;
@@ -78,7 +78,7 @@ function* measureNeed(
   context: CureContext,
   { steps }: CureRow,
   edits: StepEdits,
-): Steps<StepEffect | undefined> {
+): Steps<MeasuredEffect | undefined> {
   const { searcher, fullSize } = context.cure;
   const need = steps.flatMap((step) => step.need ?? []).find(({ each }) => each !== searcher.own);
   if (need === undefined || need.each.judge) return undefined;
@@ -99,7 +99,7 @@ function* measureCase(
   context: CureContext,
   each: FixCase,
   [before, after]: StepEdits,
-): Steps<StepEffect | undefined> {
+): Steps<MeasuredEffect | undefined> {
   const effect = compareRuns(context, yield* each.run(before), yield* each.run(after));
   return (
     effect && { ...effect, fault: each.subject, ...(hasLightTraffic(context, each) && { is_light: true }) }
@@ -115,7 +115,7 @@ export function compareRuns(
   before: MadeRun | null,
   after: MadeRun | null,
   includesMinor = false,
-): StepEffect | undefined {
+): MeasuredEffect | undefined {
   if (before === null || after === null || !isQuotable(after.run.result)) return undefined;
   const [from, to] = [before, after].map(({ run }) => run.result.diagnosis.problems);
   const record = (trial: MadeRun) => {
@@ -137,7 +137,7 @@ export function compareRuns(
 }
 
 /** Leaves out what the user's run shows already. Undefined if no gain is left. */
-function omitKnown(effect: StepEffect, own: StepEffect | undefined): StepEffect | undefined {
+function omitKnown(effect: MeasuredEffect, own: MeasuredEffect | undefined): MeasuredEffect | undefined {
   const omit = (changes: readonly ProblemChange[], known: readonly ProblemChange[] = []) =>
     changes.filter(({ key, kind }) => kind === 'lost' || !known.some((each) => each.key === key));
   const gains = omit(effect.gains, own?.gains);

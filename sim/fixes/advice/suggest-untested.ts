@@ -1,20 +1,17 @@
 /** Suggests a change without testing it, for a run that cannot be repeated. */
-import { noteLacking } from '../../catalog/versions/old-releases/needs.ts';
-import { listNeeds, translateLines } from '../../catalog/versions/old-releases/translate-lines.ts';
-import type { Advice } from '../../analysis/result/answer.ts';
 import { summedKinds } from '../../analysis/result/problem-order.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { listCandidates } from '../candidates/candidates.ts';
 import { tryIfValid } from '../edits/change.ts';
-import { findIntent, formatInstruction, listLines } from '../edits/edit.ts';
+import { findIntent, type Edits } from '../edits/edit.ts';
 import { isAdvisable } from '../search/offers.ts';
 import { measureTotals } from '../search/sizes.ts';
 import { admitMove } from '../search/vetoes.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { toMildest } from './untested-advice.ts';
 
-/** Takes the first change on the causal chain, or else the first prevention, that no veto refuses. */
-export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | null {
+/** Takes the first change on the causal chain, or else the first prevention, that no veto refuses. Empty if there is none. */
+export function suggestUntested(scenario: Scenario, run: TriedRun): Edits {
   const candidates = tryIfValid(() => listCandidates(scenario, run));
   const moves =
     candidates === null
@@ -29,21 +26,9 @@ export function suggestUntested(scenario: Scenario, run: TriedRun): Advice | nul
     kind: summedKinds.find((each) => sizes[each] > 0) ?? 'wait',
     hasChoice: moves.some((move) => findIntent(move) !== undefined),
   };
-  const edits = toMildest(
+  return toMildest(
     moves
       .map((move) => admitMove(move, offer))
       .find((move) => move.length > 0 && findIntent(move) === undefined) ?? [],
   );
-  if (edits.length === 0) return null;
-  const coverage = 'This fix was not tested, because the run cannot be repeated with different settings.';
-  const { release } = run.result;
-  const lines = listLines(edits);
-  return {
-    sentence: `${formatInstruction(edits)}${noteLacking(release, ...listNeeds(release, lines))}.`,
-    gain: '',
-    price: '',
-    coverage,
-    lines: translateLines(release, lines),
-    command: '',
-  };
 }

@@ -1,18 +1,18 @@
 /** Finds the other run of the user's fault that ends worst, and sizes its problems at the user's traffic. */
-import type { WorseRun } from '../../analysis/result/other-runs.ts';
 import { needsAttention, rankProblem, type RunProblem } from '../../analysis/result/problems.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { compareSeverity } from '../../analysis/scorecard/run-order.ts';
 import { findWorseKind } from '../../analysis/scorecard/claims.ts';
-import { findPublisherWords, storeVocabulary } from '../../output/words/vocabulary.ts';
 import type { FixCase } from '../search/fix-case.ts';
 import { joinSteps, type Steps, type Trial } from '../trials/trials.ts';
-import { type CureContext, recordRun, toWorded } from './context.ts';
+import { type CureContext, recordRun } from './context.ts';
+import type { FoundWorseRun } from '../found-fix.ts';
+import type { Unworded } from '../../analysis/result/unworded.ts';
 
 export interface WorseCase {
   readonly each: FixCase;
-  readonly run: WorseRun;
+  readonly found: FoundWorseRun;
 }
 
 /**
@@ -34,22 +34,16 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
     .toSorted((a, b) => compareSeverity(b.trial.run.result.scorecard, a.trial.run.result.scorecard));
   const [worst] = found;
   if (worst === undefined) return undefined;
-  const describe = (each: FixCase, trial: Trial): WorseCase => {
-    const { seed, command } = recordRun(context, trial);
-    const isLight = hasLightTraffic(context, each);
-    const problems = listWorseProblems(trial, userResult);
-    return {
-      each,
-      run: {
-        fault: each.subject,
-        seed,
-        command,
-        ...(isLight && { is_light: true }),
-        ...storeVocabulary(findPublisherWords(userResult)),
-        problems,
-      },
-    };
-  };
+  const record = (each: FixCase, trial: Trial): WorseCase => ({
+    each,
+    found: {
+      subject: each.subject,
+      run: trial.run,
+      record: recordRun(context, trial),
+      isLight: hasLightTraffic(context, each),
+      problems: listWorseProblems(trial, userResult),
+    },
+  });
   const rank = (trial: Trial | null): number => {
     const [first] = listWorseProblems(trial, userResult);
     return first === undefined ? Infinity : rankProblem(first);
@@ -59,10 +53,10 @@ export function* findWorseCase(context: CureContext): Steps<WorseCase | undefine
     .slice(0, REPEATED_MAX)) {
     const full = chooseFullTraffic(context, each);
     const repeated = full === each ? trial : yield* full.run([]);
-    if (rank(repeated) <= rank(worst.trial)) return describe(full, repeated!);
+    if (rank(repeated) <= rank(worst.trial)) return record(full, repeated!);
     if (searcher.trials.countRunsLeft() === 0) break;
   }
-  return describe(worst.each, worst.trial);
+  return record(worst.each, worst.trial);
 }
 
 /** Returns this case at the user's traffic, unless the budget has no room for its runs. */
@@ -82,14 +76,12 @@ export function hasLightTraffic({ reduced }: CureContext, { traffic }: FixCase):
 }
 
 /** The problems of a worse kind than any that the user's run has. */
-function listWorseProblems(trial: Trial | null, own: AnalysedResult): readonly RunProblem[] {
+function listWorseProblems(trial: Trial | null, own: AnalysedResult): readonly RunProblem<Unworded>[] {
   if (trial === null) return [];
   const { result } = trial.run;
   if (!isQuotable(result) || findWorseKind(result.scorecard, own.scorecard) === undefined) return [];
   const ranks = own.diagnosis.problems.filter(needsAttention).map(rankProblem);
-  return toWorded(result)
-    .answer.problems.filter(
-      (problem) => needsAttention(problem) && ranks.every((rank) => rankProblem(problem) < rank),
-    )
+  return result.diagnosis.problems
+    .filter((problem) => needsAttention(problem) && ranks.every((rank) => rankProblem(problem) < rank))
     .slice(0, PROBLEMS_MAX);
 }

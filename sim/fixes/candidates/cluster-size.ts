@@ -1,10 +1,6 @@
 /** Builds the edits that add nodes to a cluster, and replicas to its quorum queues. */
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
-import { writeFrameworkAddresses } from '../../scenario/frameworks/frameworks.ts';
 import type { Scenario } from '../../scenario/model.ts';
-import { formatShellCommand, toFullNodeName } from '../../scenario/settings/shell-commands.ts';
 import { type DataMap, toList, toMap } from '../../scenario/text/document.ts';
 import { listZones } from '../../scenario/zones.ts';
 import type { Change } from '../edits/change.ts';
@@ -18,12 +14,12 @@ import {
   GROUP_SIZE,
   isQuorum,
   REPLICAS_MAX,
-  writeGrowCommand,
-  writeGrowth,
+  planGrowth,
 } from './replica-count.ts';
 import { rehearsesUpgrade } from './upgrade-edits.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
 import { extendFaults } from './extend-faults.ts';
+import { type LineSource, makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** The smallest cluster that keeps a majority without one node, and the default size of a quorum queue. */
 export const MAJORITY_NODES = 3;
@@ -52,10 +48,9 @@ export function growQueue(scenario: Scenario, queue: NamedQueue): Edit | null {
   return createEdit({
     target: changes[0]!.path,
     entryName: queue.name,
-    label: `${REPLICAS_MAX} replicas`,
-    instruction: `give {name} ${REPLICAS_MAX} replicas`,
+    action: makeAction('replicas', REPLICAS_MAX),
     changes,
-    lines: writeGrowth(scenario, queue, REPLICAS_MAX),
+    lines: [planGrowth(scenario, queue, REPLICAS_MAX)],
   });
 }
 
@@ -101,19 +96,12 @@ export function growCluster(
   const hasDiscovery = nodes[0]!.config.discovery !== undefined;
   const formation = hasDiscovery ? discovery : [];
   const direct = workloads.filter(({ via }) => via[0]?.kind === 'node');
-  const ofFrameworks = direct
-    .flatMap(({ framework }) => writeFrameworkAddresses(framework?.name, names) ?? [])
-    .map((line) => ({ place: 'clients', ...line }) as const);
   const addresses = direct.map(({ name, kind, via }) => ({
     path: `workloads.${name}.${kind}.via`,
     value: [...new Set([...via.map((target) => target.name), ...names])],
   }));
   const isSmall = size === MAJORITY_NODES;
   const hasOwnZones = new Set(nodes.flatMap(({ zone }) => zone || [])).size === nodes.length;
-  const details = [
-    ...(replicas.length > 0 ? [`${REPLICAS_MAX} replicas of each quorum queue`] : []),
-    ...(addresses.length > 0 ? ['every address in clients'] : []),
-  ];
   const changes = [
     ...listNewNodes(scenario, added),
     ...listNewLinks(scenario, added),
@@ -124,42 +112,36 @@ export function growCluster(
   ];
   return createEdit({
     target: 'nodes',
-    label: isSmall ? 'three nodes' : `${size} nodes`,
-    instruction: isSmall
-      ? `run three nodes${hasOwnZones ? ' in three zones' : ''} that clients fail over between`
-      : `run ${size} nodes in three failure domains${details.length > 0 ? `, with ${details.join(' and ')}` : ''}`,
+    action: isSmall
+      ? makeAction('threeNodes', hasOwnZones)
+      : makeAction('moreNodes', size, replicas.length > 0 ? REPLICAS_MAX : null, addresses.length > 0),
     changes,
     lines: [
-      ...(hasDiscovery ? [] : added.map((name) => writeJoin(name, names[0]!))),
-      ...writeClusterGrowth(scenario, names, queues, enlarged),
-      ...buildAdviceLines([...formation, ...ofNewQueues, ...addresses], scenario.rabbitmq),
-      ...ofFrameworks,
+      ...(hasDiscovery ? [] : added.map((name) => makeLineSource('join', name, names[0]!))),
+      ...planClusterGrowth(scenario, names, queues, enlarged),
+      makeLineSource('changes', [...formation, ...ofNewQueues, ...addresses], scenario.rabbitmq),
+      ...direct.map(({ framework }) => makeLineSource('frameworkAddresses', framework?.name, names)),
     ],
     cost: 'high',
   });
 }
 
-function writeJoin(node: string, seed: string): AdviceLine {
-  const join = formatShellCommand('rabbitmqctl', 'join_cluster', toFullNodeName(seed));
-  return { place: 'shell', text: `rabbitmqctl stop_app && ${join} && rabbitmqctl start_app # on ${node}` };
-}
-
-/** Writes the commands that add replicas. Real queues need them, whereas a run declares its queues anew. */
-function writeClusterGrowth(
+/** Plans the commands that add replicas. Real queues need them, whereas a run declares its queues anew. */
+function planClusterGrowth(
   scenario: Scenario,
   names: readonly string[],
   all: readonly NamedQueue[],
   enlarged: readonly NamedQueue[],
-): readonly AdviceLine[] {
+): readonly LineSource[] {
   const larger = { ...scenario, nodes: names.map((name) => ({ ...scenario.nodes[0]!, name })) };
   const count = (queue: NamedQueue): number =>
     enlarged.includes(queue) ? REPLICAS_MAX : countReplicas(larger, queue);
   const queues = all.filter(isQuorum);
   return queues.length > 0 && queues.every((queue) => count(queue) === names.length)
-    ? names.map((name) => writeGrowCommand(name))
+    ? names.map((name) => makeLineSource('growAllQueues', name))
     : queues
         .filter((queue) => count(queue) > countReplicas(scenario, queue))
-        .flatMap((queue) => writeGrowth(larger, queue, count(queue)));
+        .map((queue) => planGrowth(larger, queue, count(queue)));
 }
 
 /** Gives a node in a new failure domain the same latency that the existing nodes have between them. */

@@ -26,6 +26,7 @@ import { listSites } from '../edits/sites.ts';
 import type { MissingParts } from './standard-setup.ts';
 import type { Trials } from '../trials/trials.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
+import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** A fix as a list of moves. A move is one indivisible change for a class of queues or clients. */
 export type Plan = readonly Edits[];
@@ -92,14 +93,14 @@ export class Completer {
       );
       const target = `workloads.${name}.publish.confirm_timeout`;
       if (!isWatched || confirmTimeoutUs === null) return [];
+      const action = makeAction('noConfirmTimeout');
       return createEdit({
         target,
         key: 'confirm_timeout',
         entryName: name,
         changes: [{ path: target, value: 'never' }],
-        label: 'no confirm timeout',
-        instruction: 'remove the confirm timeout of {name}',
-        lines: [{ place: 'clients', text: `remove the confirm timeout of "${name}"` }],
+        action,
+        lines: [makeLineSource('instruction', action, name)],
       });
     });
   }

@@ -5,7 +5,6 @@
 import { DELAY_HEADER, readDelayMs } from '../../rabbitmq/broker/routing/delayed-exchange.ts';
 import { DELAYED_MESSAGE, DELAYED_TYPE } from '../../rabbitmq/broker/routing/exchange.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import { getRoutingType, listExchangeUsers } from '../../scenario/delayed-exchanges.ts';
 import type { Exchange, Scenario, Workload } from '../../scenario/model.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
@@ -13,6 +12,7 @@ import { isSubscriber, listOwnHeaders } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
 import { createEdit, type Edits } from '../edits/edit.ts';
 import { locate } from '../edits/policies.ts';
+import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 const isDelaying = (workload: Workload): boolean =>
   listOwnHeaders(workload).some((headers) => readDelayMs(headers) > 0);
@@ -83,17 +83,15 @@ export function replaceDelayedExchanges(scenario: Scenario): Edits {
     const { vhost, name, type } = exchange;
     const changes = type === DELAYED_MESSAGE ? planDelayQueues(scenario, formatDisplayName(vhost, name)) : [];
     if (changes.length === 0) return [];
-    const redeclaration = `# once its messages are delivered, delete "${name}", then declare it as ${getRoutingType(exchange)} and bind it again`;
     return createEdit({
-      label: 'delay queues',
-      instruction: 'replace the plugin behind {name} with delay queues of quorum type',
+      action: makeAction('delayQueues'),
       entryName: name,
       cost: 'high',
       changes,
       lines: [
-        { place: 'shell', text: redeclaration },
-        ...buildAdviceLines(changes, scenario.rabbitmq),
-        { place: 'clients', text: `publish delayed messages to exchange "${nameEntrance(exchange)}"` },
+        makeLineSource('redeclareExchange', name, getRoutingType(exchange)),
+        makeLineSource('changes', changes, scenario.rabbitmq),
+        makeLineSource('delayExchange', nameEntrance(exchange)),
       ],
     });
   });

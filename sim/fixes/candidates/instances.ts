@@ -8,6 +8,7 @@ import { formatTime } from '../../scenario/units.ts';
 import { getWorkloadClients, getWorkloadQueues } from '../../scenario/workload-clients.ts';
 import { createEdit, type Edits } from '../edits/edit.ts';
 import { toWrittenForm } from '../edits/sites.ts';
+import { type ActionSubjects, makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** The time that a restarted instance gets to connect and subscribe, before the next one stops. */
 const READY_US = 5 * SECOND_US;
@@ -34,12 +35,10 @@ export function staggerDeployments(scenario: Scenario): Edits {
     const stopUs = shutdown ? Math.min(graceUs, shutdown.timeoutUs ?? graceUs) : 0;
     const [first, ...later] = divideInstances(workload);
     const path = `chaos.${index}.restart_client`;
-    const pace = workload.count > BATCHES_MAX ? 'a quarter of its instances' : 'one instance';
-    const instruction = `deploy {name} ${pace} at a time`;
+    const deployment = makeAction('rollingDeployment', workload.count > BATCHES_MAX);
     return createEdit({
       entryName: workload.name,
-      label: 'a rolling deployment',
-      instruction,
+      action: deployment,
       changes: [
         { path, value: first! },
         ...later.map((batch, before) => ({
@@ -51,7 +50,7 @@ export function staggerDeployments(scenario: Scenario): Edits {
           },
         })),
       ],
-      lines: [{ place: 'clients', text: instruction.replace('{name}', () => `"${workload.name}"`) }],
+      lines: [makeLineSource('instruction', deployment, workload.name)],
       cost: 'low',
       isWritten: true,
       isCited: true,
@@ -88,20 +87,19 @@ export function addSecondInstances(scenario: Scenario, { diagnosis }: AnalysedRe
     const move = moveToOtherZone(scenario, workload) ?? moveToOtherNode(scenario, workload, row);
     if (move === undefined) return [];
     const { count: _, ...single } = row;
-    const instruction = `run another instance of {name} ${move.where}`;
+    const action = makeAction('secondInstance', move.where);
     return createEdit({
       target: `workloads.${workload.name}.${workload.kind}.instances`,
       entryName: workload.name,
-      label: `an instance ${move.where}`,
-      instruction,
+      action,
       changes: [{ path: 'workloads.+', value: { ...single, ...move.keys, name: `${workload.name}-2` } }],
-      lines: [{ place: 'clients', text: instruction.replace('{name}', () => `"${workload.name}"`) }],
+      lines: [makeLineSource('instruction', action, workload.name)],
     });
   });
 }
 
 interface InstancePlace {
-  readonly where: string;
+  readonly where: ActionSubjects['secondInstance'][0];
   /** The keys in which the new workload differs. */
   readonly keys: DataMap;
 }
@@ -115,7 +113,7 @@ function moveToOtherZone({ chaos, nodes }: Scenario, { zone: own }: Workload): I
   const { zone } = nodes.find((node) => node.zone !== undefined && !failing.includes(node.zone)) ?? {};
   return own === undefined || zone === undefined || !failing.includes(own)
     ? undefined
-    : { where: `in zone ${zone}`, keys: { zone } };
+    : { where: { zone }, keys: { zone } };
 }
 
 /**
@@ -137,5 +135,5 @@ function moveToOtherNode(
   if (connectedNode === undefined || !isolated.includes(connectedNode.name) || others.length === 0)
     return undefined;
   const via = [...others, ...peers.filter((name) => isolated.includes(name))];
-  return { where: `on ${others[0]}`, keys: { [workload.kind]: { ...toMap(row[workload.kind]), via } } };
+  return { where: { node: others[0]! }, keys: { [workload.kind]: { ...toMap(row[workload.kind]), via } } };
 }

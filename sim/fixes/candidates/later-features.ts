@@ -7,6 +7,7 @@ import { createEdit, type Edits, findIntent, listChanges } from '../edits/edit.t
 import type { Trials } from '../trials/trials.ts';
 import { listCandidates } from './candidates.ts';
 import { rehearsesUpgrade } from './upgrade-edits.ts';
+import { makeAction, makeDrawback } from '../edits/edit-kinds.ts';
 
 export function listLaterFeatures(trials: Trials): readonly Edits[] {
   const { scenario, baseline } = trials;
@@ -14,11 +15,10 @@ export function listLaterFeatures(trials: Trials): readonly Edits[] {
   if (!isOldRelease(release) || rehearsesUpgrade(scenario)) return [];
   const upgrade = createEdit({
     target: 'rabbitmq',
-    label: `RabbitMQ ${MIGRATION_SERIES}`,
-    instruction: `upgrade to RabbitMQ ${MIGRATION_SERIES}`,
+    action: makeAction('upgrade', MIGRATION_SERIES),
     changes: [{ path: 'rabbitmq', value: MIGRATION_SERIES }],
     cost: 'high',
-    drawback: `the upgrade takes several steps${lacks(release, ROLLING_UPGRADES) ? ' and a full stop' : ''}, which "watership upgrade" plans`,
+    drawback: makeDrawback('longUpgrade', lacks(release, ROLLING_UPGRADES)),
   });
   const upgraded = trials.apply(upgrade.changes);
   return (upgraded === null ? [] : listCandidates(upgraded, baseline.run).preventions)

@@ -12,6 +12,7 @@ import type { TriedRun } from '../trials/trials.ts';
 import { listNamedQueues } from '../edits/declarations.ts';
 import { createEdit, type Edits } from '../edits/edit.ts';
 import { changePolicy, locate } from '../edits/policies.ts';
+import { makeAction, makeDrawback } from '../edits/edit-kinds.ts';
 
 /** Lifts the default delivery limit of queues that dropped messages. A limit that the user set is kept. */
 export function liftDeliveryLimits(scenario: Scenario, { work }: AnalysedResult): Edits {
@@ -30,10 +31,9 @@ export function liftDeliveryLimits(scenario: Scenario, { work }: AnalysedResult)
     .map((queue) =>
       createEdit({
         entryName: queue.name,
-        label: 'delivery-limit: -1',
-        instruction: 'remove the delivery limit of source queue {name} (delivery-limit: -1)',
+        action: makeAction('noDeliveryLimit'),
         changes: changePolicy(scenario, queue, { 'delivery-limit': -1 }),
-        drawback: 'the link retries without a pause for as long as its destination refuses messages',
+        drawback: makeDrawback('endlessRetries'),
       }),
     );
 }
@@ -53,10 +53,9 @@ export function replicateUpstreamQueues(scenario: Scenario, { problems }: TriedR
     if (getVersion(rabbitmq).upstreamsHaveQueueType)
       return createEdit({
         entryName: name,
-        label: 'queue-type: quorum',
-        instruction: 'set queue-type of upstream {name} to quorum',
+        action: makeAction('quorumUpstream'),
         changes: [{ path: `parameters.${name}.value.queue-type`, value: 'quorum' }],
-        drawback: "the link's existing queue has to be drained and deleted first",
+        drawback: makeDrawback('redeclaredLinkQueue'),
       });
     // In this release the link can only declare a classic queue, so a policy mirrors it.
     const vhost = queue.slice(0, Math.max(0, queue.indexOf(FEDERATION_PREFIX) - 1)) || '/';
@@ -68,8 +67,7 @@ export function replicateUpstreamQueues(scenario: Scenario, { problems }: TriedR
       definition: { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' },
     };
     return createEdit({
-      label: 'mirrored federation queues',
-      instruction: `mirror the link's queue with a policy for "${policy.pattern}" in the upstream cluster`,
+      action: makeAction('mirroredUpstream', policy.pattern),
       changes: [{ path: 'policies.+', value: policy }],
     });
   });

@@ -7,6 +7,7 @@ import { findMisspelling } from '../../scenario/text/suggest.ts';
 import { createEdit, type Edit, type Edits } from '../edits/edit.ts';
 import { listPathSteps, listSites, type SettingSite, toWrittenForm } from '../edits/sites.ts';
 import { createSettingEdit } from './setting-edits.ts';
+import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 interface ExistingNames {
   readonly queues: readonly string[];
@@ -74,14 +75,14 @@ function repairPublishers(scenario: Scenario, { queues }: ExistingNames): Edits 
     if (nearest === undefined) return [];
     const target = `workloads.${steps[nth]}.${ofService === undefined ? '' : 'service.'}publish.routing_key`;
     const entryName = scenario.workloads[nth]!.name;
+    const action = makeAction('routingKey', nearest);
     return createEdit({
       target,
       key: 'routing_key',
       entryName,
-      label: `routing_key: ${nearest}`,
-      instruction: `let {name} publish with the routing key "${nearest}"`,
+      action,
       changes: [{ path: target, value: nearest }],
-      lines: [{ place: 'clients', text: `let "${entryName}" publish with the routing key "${nearest}"` }],
+      lines: [makeLineSource('instruction', action, entryName)],
       cost: 'low',
     });
   });

@@ -1,6 +1,5 @@
 /** Builds the structural changes, which no single setting describes. Each applies wherever the scenario allows it. */
 import type { RecipeName } from '../../catalog/rules/practice-row.ts';
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
 import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { losesDependency } from '../../scenario/dependency-outages.ts';
@@ -29,6 +28,7 @@ import { addSecondInstances, staggerDeployments } from './instances.ts';
 import { listNameRepairs } from './nearest-names.ts';
 import { listPatchUpgrades, listUpgrades } from './upgrade-edits.ts';
 import { lacks, QUORUM_QUEUES } from '../../catalog/versions/old-releases/additions.ts';
+import { makeAction, makeDrawback, makeLineSource } from '../edits/edit-kinds.ts';
 
 export interface Ingredients {
   readonly scenario: Scenario;
@@ -64,10 +64,9 @@ function addMirrors(ingredients: Ingredients): Edits {
         target: `queues.${queue.name}.ha-mode`,
         key: 'mirrors',
         entryName: queue.name,
-        label: 'mirrors',
-        instruction: 'mirror {name} on all nodes, with automatic synchronisation',
+        action: makeAction('mirrors'),
         changes: changePolicy(scenario, queue, { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' }),
-        drawback: 'mirrored queues can lose confirmed messages in a network partition',
+        drawback: makeDrawback('mirrors'),
       }),
     );
   // The strategy changes too, because under `ignore` a partition would leave a mirrored queue with two leaders.
@@ -106,7 +105,10 @@ function createQueueRow(
 /** Creates an edit with a line for each change. `listLines` adds the lines for an existing policy. */
 function deriveEdit({ rabbitmq }: Scenario, edit: Parameters<typeof createEdit>[0]): Edit {
   const changes = edit.changes.filter(({ use }) => use === undefined);
-  return createEdit({ ...edit, lines: [...(edit.lines ?? []), ...buildAdviceLines(changes, rabbitmq)] });
+  return createEdit({
+    ...edit,
+    lines: [...(edit.lines ?? []), makeLineSource('changes', changes, rabbitmq)],
+  });
 }
 
 const failOver: FixRecipe = (ingredients) => [pick(ingredients, 'via')];
@@ -169,10 +171,7 @@ function planDeadLetterQueue(
 export function addDeadLetterQueue(scenario: Scenario, queue: NamedQueue): Edits {
   if (hasDeadLetterExchange(scenario, queue)) return [];
   const changes = planDeadLetterQueue(scenario, queue);
-  const instruction = 'give {name} a dead-letter queue';
-  return [
-    deriveEdit(scenario, { label: 'a dead-letter queue', instruction, entryName: queue.name, changes }),
-  ];
+  return [deriveEdit(scenario, { action: makeAction('deadLetterQueue'), entryName: queue.name, changes })];
 }
 
 /** A dead-letter queue for each converted queue that the default delivery limit could make drop failed messages. */
@@ -235,12 +234,10 @@ export function secureDelayQueues(ingredients: Ingredients): Edits {
       isOpen && has('message-ttl') && has('dead-letter-exchange')
         ? changeArguments(scenario, queue, AT_LEAST_ONCE)
         : [];
-    const label = 'at-least-once dead-lettering';
     return changes.slice(0, 1).map(({ path: target }) =>
       deriveEdit(scenario, {
         target,
-        label,
-        instruction: `give {name} ${label}`,
+        action: makeAction('atLeastOnce'),
         entryName: queue.name,
         changes,
       }),
@@ -258,10 +255,9 @@ const deadLetterAtLeastOnce: FixRecipe = (ingredients) => {
     return [
       {
         ...toQuorum,
-        label: 'at-least-once dead-lettering',
-        instruction: `${toQuorum.instruction} with at-least-once dead-lettering`,
+        action: makeAction('atLeastOnceConversion', toQuorum.action),
         changes: [...toQuorum.changes, ...changes],
-        lines: [...toQuorum.lines, ...buildAdviceLines(changes)],
+        lines: [...toQuorum.lines, makeLineSource('changes', changes)],
       },
     ];
   });
@@ -275,24 +271,16 @@ function limitQueue(scenario: Scenario, queue: NamedQueue): Edits {
   if (mustStayClassic(scenario, queue)) return [];
   const { name: entryName, arguments: table } = queue;
   const target = `queues.${entryName}.arguments.x-delivery-limit`;
-  const label = `delivery-limit: ${DELIVERY_LIMIT}`;
-  const limit = { target, entryName, label, instruction: `limit {name} to ${DELIVERY_LIMIT} redeliveries` };
   const [parking] = addDeadLetterQueue(scenario, queue);
   if (table['x-queue-type'] !== 'quorum' && scenario.topology.queues.some((each) => each === queue)) {
     const changes = changeArguments(scenario, queue, { 'x-delivery-limit': DELIVERY_LIMIT });
-    return [deriveEdit(scenario, { ...limit, label: `x-${label}`, changes }), ...(parking ? [parking] : [])];
+    const action = makeAction('deliveryLimitArgument', DELIVERY_LIMIT);
+    return [deriveEdit(scenario, { target, entryName, action, changes }), ...(parking ? [parking] : [])];
   }
   const keys = { 'delivery-limit': DELIVERY_LIMIT };
-  if (parking === undefined)
-    return [deriveEdit(scenario, { ...limit, changes: changePolicy(scenario, queue, keys) })];
-  return [
-    deriveEdit(scenario, {
-      ...limit,
-      label: `${label}, ${parking.label}`,
-      instruction: `${limit.instruction} with ${parking.label}`,
-      changes: planDeadLetterQueue(scenario, queue, keys),
-    }),
-  ];
+  const changes = (parking ? planDeadLetterQueue : changePolicy)(scenario, queue, keys);
+  const action = makeAction('deliveryLimit', DELIVERY_LIMIT, parking !== undefined);
+  return [deriveEdit(scenario, { target, entryName, action, changes })];
 }
 
 /** Parks a poison message after a few attempts. A prefetch of 1 keeps other messages from being parked with it. */
@@ -313,8 +301,7 @@ const limitDeliveries: FixRecipe = (ingredients) => {
       deriveEdit(scenario, {
         target,
         entryName,
-        label: 'prefetch: 1',
-        instruction: 'give {name} a prefetch of 1',
+        action: makeAction('singlePrefetch'),
         changes: [{ path: target, value: 1 }],
       }),
     );
@@ -365,8 +352,7 @@ const addBinding: FixRecipe = (ingredients) => {
     .map((destination) =>
       routes.map(({ exchange, key, vhost }) =>
         deriveEdit(ingredients.scenario, {
-          label: `a binding with the key "${key}"`,
-          instruction: `bind {name} to "${exchange}" with the key "${key}"`,
+          action: makeAction('binding', exchange, key),
           entryName: destination,
           purpose: 'routing',
           changes: [
@@ -407,8 +393,7 @@ const predeclare: FixRecipe = ({ scenario, run }) => {
         },
       }));
       return deriveEdit(scenario, {
-        label: 'a predeclared queue',
-        instruction: 'declare and bind {name} before publishers start',
+        action: makeAction('predeclaredQueue'),
         entryName: queue,
         changes: [{ path: 'queues.+', value: { ...row, ...locate({ vhost }) } }, ...bindings],
       });
@@ -423,8 +408,7 @@ const addConsumer: FixRecipe = ({ scenario, run }) => {
   return [
     (listShortages(run.result).length === 0 ? [] : queues).map((queue) =>
       createEdit({
-        label: 'a consumer',
-        instruction: 'give {name} a consumer (or delete the queue if nobody needs it)',
+        action: makeAction('consumer'),
         entryName: queue.name,
         changes: [
           {
@@ -455,10 +439,8 @@ const catchUnroutable: FixRecipe = (ingredients) => [
         { 'alternate-exchange': UNROUTED },
       ),
     ];
-    const instruction = 'give {name} an alternate exchange';
     return deriveEdit(ingredients.scenario, {
-      label: 'an alternate exchange',
-      instruction,
+      action: makeAction('alternateExchange'),
       entryName: exchange,
       purpose: 'routing',
       changes,
@@ -479,8 +461,7 @@ const nameShovelSource: FixRecipe = ({ scenario }) => [
       { path: `${path}.src-queue`, value: queue },
     ];
     return deriveEdit(scenario, {
-      label: 'a durable source queue',
-      instruction: 'let {name} consume from a durable queue',
+      action: makeAction('shovelSource'),
       entryName: shovel.name,
       changes: [
         ...added,

@@ -1,10 +1,8 @@
-/** Counts the replicas of a quorum queue, and writes the changes and commands that add more. */
-import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatShellCommand, selectVhost, toFullNodeName } from '../../scenario/settings/shell-commands.ts';
+/** Counts the replicas of a quorum queue, and plans how to add more. */
 import type { Scenario } from '../../scenario/model.ts';
 import type { Change } from '../edits/change.ts';
 import { changeArguments, type NamedQueue } from '../edits/declarations.ts';
-import { escapePattern } from '../edits/policies.ts';
+import { type LineSource, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** No more are advised, because each replica slows every confirm. */
 export const REPLICAS_MAX = 5;
@@ -29,30 +27,11 @@ export function countReplicas(scenario: Scenario, queue: NamedQueue): number {
 }
 
 /**
- * The commands that give an existing queue this many replicas. Its argument only counts when it is created, and a
+ * Stands for the commands that give an existing queue this many replicas. Its argument only counts when it is created, and a
  * client that declared it with another value would be refused.
  */
-export function writeGrowth(scenario: Scenario, queue: NamedQueue, replicas: number): readonly AdviceLine[] {
-  const hosts = listHosts(scenario, queue);
-  const { name, vhost } = queue;
-  if (hosts.length <= replicas) {
-    const patterns = [
-      '--vhost-pattern',
-      `^${escapePattern(vhost)}$`,
-      '--queue-pattern',
-      `^${escapePattern(name)}$`,
-    ];
-    return hosts.map((host) => writeGrowCommand(host, ...patterns));
-  }
-  // The command has a placeholder, because only the real cluster knows which nodes have a replica.
-  const command = formatShellCommand('rabbitmq-queues', 'add_member', ...selectVhost(vhost), name);
-  return [{ place: 'shell', text: `# until it has ${replicas} replicas: ${command} NODE` }];
-}
-
-/** The command skips the queues that already have a replica on the node. */
-export function writeGrowCommand(node: string, ...options: readonly string[]): AdviceLine {
-  const text = formatShellCommand('rabbitmq-queues', 'grow', toFullNodeName(node), 'all', ...options);
-  return { place: 'shell', text };
+export function planGrowth(scenario: Scenario, queue: NamedQueue, replicas: number): LineSource {
+  return makeLineSource('growQueue', queue, listHosts(scenario, queue), replicas);
 }
 
 function listHosts({ nodes }: Scenario, queue: NamedQueue): readonly string[] {

@@ -6,33 +6,23 @@ import {
   type SettingPurpose,
 } from '../../catalog/rules/setting-purposes.ts';
 import { getOrInsert } from '../../kernel/get-or-insert.ts';
-import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber, formatSeconds } from '../../text/phrases.ts';
-import { formatConfiguredBytes } from '../../output/words/bytes.ts';
-import { findVocabulary } from '../../output/words/vocabulary.ts';
 import { getVerb } from '../../scenario/chaos/verbs.ts';
-import { type Data, toList } from '../../scenario/text/document.ts';
+import type { Data } from '../../scenario/text/document.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
-import {
-  type Setting,
-  type SettingContext,
-  type SettingText,
-  UNSET,
-  TO_QUORUM,
-} from '../../scenario/settings/setting.ts';
+import { type Setting, UNSET, TO_QUORUM } from '../../scenario/settings/setting.ts';
 import { formatTime, parseQuantity, time } from '../../scenario/units.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Change } from '../edits/change.ts';
 import { completeArgument, listNamedQueues } from '../edits/declarations.ts';
 import { type Edit, listChanges } from '../edits/edit.ts';
-import { writePodLines } from './pod-lines.ts';
-import { GROUP_SIZE, writeGrowth } from './replica-count.ts';
+import { GROUP_SIZE, planGrowth } from './replica-count.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import { completeConversion, isTypeWithheld, QUEUE_TYPE_KEYS } from './to-quorum.ts';
-import { declareSettings, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
+import { SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
 import { acceptsKey } from '../../scenario/protocol-keys.ts';
 import { findLacking } from '../../catalog/versions/old-releases/additions.ts';
 import { findRelease } from '../../scenario/series.ts';
+import { makeAction, makeDrawback, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** Factors by which a value is raised. The largest is tried first, to show whether the setting matters at all. */
 const STEPS_UP = {
@@ -84,10 +74,11 @@ function findEdits(site: SettingSite): SiteEdits {
   // A value is raised to at most `DEFAULTS_MAX` times its default. Limits and capacity are exempt, because the workload
   // decides their size.
   const [usualMax] = purpose === undefined ? scale(defaultValue, (number) => number * DEFAULTS_MAX) : [];
-  const ceiling = setting.ceiling?.(context) ?? (measure(usualMax) > measure(present) ? usualMax : undefined);
+  const ceiling =
+    setting.ceiling?.(context) ?? (measureValue(usualMax) > measureValue(present) ? usualMax : undefined);
   const cap = (value: Data): readonly Data[] => {
-    if (ceiling === undefined || measure(value) <= measure(ceiling)) return [value];
-    return measure(ceiling) > measure(present) ? [ceiling] : [];
+    if (ceiling === undefined || measureValue(value) <= measureValue(ceiling)) return [value];
+    return measureValue(ceiling) > measureValue(present) ? [ceiling] : [];
   };
   const larger = [...new Set(steps.flatMap((step) => scaleWithinRange(from, step)).flatMap(cap))];
   const smaller =
@@ -98,7 +89,7 @@ function findEdits(site: SettingSite): SiteEdits {
   ];
   const removesLimit = isWritten && BOUNDS.has(purpose) && values.includes(UNSET);
   const createStep = (value: Data): Edit => {
-    const change = measure(value === UNSET ? defaultValue : value) - measure(present);
+    const change = measureValue(value === UNSET ? defaultValue : value) - measureValue(present);
     const edit: Edit = {
       ...createSettingEdit(site, value),
       direction: DIRECTIONS[Math.sign(change)],
@@ -113,7 +104,11 @@ function findEdits(site: SettingSite): SiteEdits {
         ...edit,
         isStopgap: context.scenario.chaos.some(({ action }) => getVerb(action).silencesNodes),
       };
-    return { ...edit, drawback: setting.drawbackIfRaised, isStopgap: context.scenario.chaos.length > 0 };
+    return {
+      ...edit,
+      drawback: makeDrawback('raisedSetting', setting),
+      isStopgap: context.scenario.chaos.length > 0,
+    };
   };
   const createMilder = (value: Data): Edit => {
     // An integer is lowered by at least 1, because rounding would leave a small count without headroom.
@@ -160,15 +155,15 @@ function findSitePurpose({ path, entryName, setting, context }: SettingSite): Se
 }
 
 /** A number or a time as a number; NaN for other values. */
-function measure(value: Data | undefined): number {
+export function measureValue(value: Data | undefined): number {
   if (typeof value === 'number') return value;
   return typeof value === 'string' ? (parseQuantity(time, value) ?? Number.NaN) : Number.NaN;
 }
 
 /** The nearest value of the recommended range. */
 function clamp(value: Data, { recommended: { min, max } = {} }: Setting): Data {
-  if (min !== undefined && measure(value) < measure(min)) return min;
-  return max !== undefined && measure(value) > measure(max) ? max : value;
+  if (min !== undefined && measureValue(value) < measureValue(min)) return min;
+  return max !== undefined && measureValue(value) > measureValue(max) ? max : value;
 }
 
 /** A number, time, size or bandwidth at another magnitude; nothing for other values, and for zero. */
@@ -195,7 +190,6 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     // In a declaration every key is kept. `acceptsKey` would take `durable` for the client key of some protocols.
     .filter(([key]) => parent.endsWith('.declare.') || acceptsKey(context.siblings, key))
     .filter(([key, each]) => formatFlowValue(site.readEffective(key) ?? UNSET) !== formatFlowValue(each));
-  const instruction = formatAdvice(site, value);
   const edit: Edit = {
     target: path,
     key: context.key,
@@ -203,16 +197,13 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     frameworkKey: setting.frameworkKey,
     changes: [{ path, value }, ...needed.map(([key, each]) => ({ path: parent + key, value: each }))],
     entryName,
-    instruction: instruction + formatReplacedDefault(site, value),
-    companions: needed.flatMap(([key, each]) =>
-      each === UNSET ? [] : formatSetting(key.replace(SETTINGS_PREFIX, ''), each),
-    ),
-    label:
-      pickText(setting.label, value, context) ??
-      (value === UNSET || value === null ? `no ${context.key}` : formatSetting(context.key, value)),
+    action: makeAction('setting', site, value),
+    companions: needed
+      .filter(([, each]) => each !== UNSET)
+      .map(([key, each]) => [key.replace(SETTINGS_PREFIX, ''), each]),
     lines: [
-      ...writeLines(site, value, instruction),
-      ...needed.flatMap(([key, each]) => writeNeeded(site, key, each)),
+      makeLineSource('setting', site, value),
+      ...needed.map(([key, each]) => makeLineSource('companion', site, key, each)),
     ],
     cost: setting.cost,
     isCode: setting.isCode,
@@ -222,8 +213,8 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
         ? undefined
         : findSitePurpose(site),
     isWritten: context.value !== undefined,
-    replacesZero: measure(context.value ?? site.defaultValue) === 0,
-    drawback: pickText(setting.drawback, value, context),
+    replacesZero: measureValue(context.value ?? site.defaultValue) === 0,
+    drawback: hasDrawback(site, value) ? makeDrawback('setting', site, value) : undefined,
   };
   if (QUEUE_TYPE_KEYS.includes(context.key)) return completeConversion(site, edit);
   const completed = completeArgument(site, edit);
@@ -233,117 +224,18 @@ export function createSettingEdit(site: SettingSite, value: Data): Edit {
     : [];
   return queues.length === 0
     ? completed
-    : { ...completed, lines: queues.flatMap((queue) => writeGrowth(context.scenario, queue, Number(value))) };
+    : { ...completed, lines: queues.map((queue) => planGrowth(context.scenario, queue, Number(value))) };
 }
 
-/** Names the default that the value replaces. Empty for a default of zero, which mostly means off. */
-function formatReplacedDefault(site: SettingSite, value: Data): string {
-  const {
-    context,
-    setting: { unit },
-    table,
-    defaultValue,
-  } = site;
-  // Only defaults from the tables of brokers and frameworks are named. Others depend on the client library.
-  const present = context.value === undefined && table !== undefined ? defaultValue : undefined;
-  if (present === undefined || !(measure(present) > 0) || !chooseTemplate(site, value).endsWith('{value}'))
-    return '';
-  return ` instead of the default ${typeof present === 'number' && unit ? formatInUnit(present, unit) : formatProse(present, unit)}`;
+/** True if the setting declares a drawback for this value. */
+function hasDrawback({ setting: { drawback, drawbackApplies }, context }: SettingSite, value: Data): boolean {
+  if (drawback === undefined || drawbackApplies?.(context) === false) return false;
+  return typeof drawback === 'string' || formatPlain(value) in drawback || '*' in drawback;
 }
 
-function formatInUnit(value: number, unit: NonNullable<Setting['unit']>): string {
-  return unit === 'ms' ? formatSeconds(value / 1_000) : formatConfiguredBytes(value);
-}
-
-/** A longer value is left to the diff. */
-const LABEL_CHARACTERS_MAX = 50;
-
-function formatSetting(key: string, value: Data): string {
-  const text = `${key}: ${formatFlowValue(value).replace(/^"(\d\w*)"$/, '$1')}`;
-  return text.length > LABEL_CHARACTERS_MAX ? `another ${key}` : text;
-}
-
-function chooseTemplate({ setting: { advice, place }, context }: SettingSite, value: Data): string {
-  const isRemoval = value === UNSET && (typeof advice !== 'object' || !(UNSET in advice));
-  if (!isRemoval) return pickText(advice, value, context) ?? 'set {key} of {name} to {value}';
-  // The broker has a default for each of its keys, so "remove heartbeat" would wrongly suggest turning heartbeats off.
-  return place === 'rabbitmq.conf' ? 'reset {key} of {name} to its default' : 'remove {key} from {name}';
-}
-
-function formatAdvice(site: SettingSite, value: Data): string {
-  const {
-    setting: { unit },
-    context,
-    entryName,
-  } = site;
-  const template = chooseTemplate(site, value);
-  // For a list, the instruction names only the entries that are new.
-  const added = Array.isArray(value)
-    ? toList(value).filter((each) => !toList(context.value).includes(each))
-    : null;
-  const words = findVocabulary(context.scenario.workloads.filter(({ name }) => name === entryName));
-  return (entryName === '' ? template.replace(/ (?:of|from) \{name\}/, '') : template)
-    .replace('{key}', context.key)
-    .replace('{aConfirm}', words.aConfirm)
-    .replace('{confirmed}', words.confirmed)
-    .replace('{value}', () => added?.map(formatFlowValue).join(' and ') ?? formatProse(value, unit));
-}
-
-function pickText(texts: SettingText | undefined, value: Data, context: SettingContext): string | undefined {
-  if (typeof texts === 'function') return texts(context);
-  return typeof texts === 'object' ? (texts[formatPlain(value)] ?? texts['*']) : texts;
-}
-
-function formatPlain(value: Data): string {
+/** A value without the quotes that YAML may need. A setting's texts for each value are listed under this form. */
+export function formatPlain(value: Data): string {
   return typeof value === 'string' ? value : formatFlowValue(value);
-}
-
-function formatProse(value: Data, unit: Setting['unit']): string {
-  if (typeof value === 'number' && unit !== undefined) return `${value} (${formatInUnit(value, unit)})`;
-  if (typeof value === 'number') return Number.isInteger(value) ? formatNumber(value) : String(value);
-  const us = typeof value === 'string' ? parseQuantity(time, value) : undefined;
-  if (us !== undefined) return formatSeconds(us / 1_000_000);
-  return value === '' ? '""' : formatPlain(value);
-}
-
-function writeLines(site: SettingSite, value: Data, instruction: string): readonly AdviceLine[] {
-  const { setting, context, entryName, path } = site;
-  const { place, file, write } = setting;
-  const { statefulSet } = context.scenario;
-  if (place === 'manifest' && statefulSet !== undefined && write === undefined)
-    return writePodLines(statefulSet, path, value);
-  const create = (text: string): AdviceLine => ({ place, ...(file !== undefined && { file }), text });
-  if (value === UNSET && place !== 'shell') return [create(`# remove ${context.key}`)];
-  const ofFramework = setting.writeForFramework?.(value, context);
-  if (ofFramework !== undefined) return [{ place, ...ofFramework }];
-  if (write !== undefined)
-    return write(value, context, site)
-      .split('\n')
-      .filter((text) => text !== '')
-      .map(create);
-  if (place === 'clients' && file === undefined)
-    return [create(instruction.replace('{name}', () => `"${entryName}"`))];
-  if (place === 'advanced.config') return [create(`{rabbit, [{${context.key}, ${formatPlain(value)}}]}`)];
-  if (place !== 'rabbitmq.conf') return [create(`${context.key}: ${formatFlowValue(value)}`)];
-  return [create(`${context.key} = ${formatPlain(value)}${entryName === '' ? '' : ` # on ${entryName}`}`)];
-}
-
-function writeNeeded(site: SettingSite, key: string, value: Data): readonly AdviceLine[] {
-  const setting = key.startsWith(SETTINGS_PREFIX)
-    ? declareSettings(site.context)[key.slice(SETTINGS_PREFIX.length)]
-    : site.table?.[key];
-  if (
-    setting === undefined ||
-    setting.owner === 'nobody' ||
-    (setting.place === 'clients' && setting.write === undefined)
-  )
-    return [
-      {
-        place: site.setting.place,
-        text: value === UNSET ? `# remove ${key}` : `${key}: ${formatFlowValue(value)}`,
-      },
-    ];
-  return writeLines({ ...site, setting, context: { ...site.context, key } }, value, '');
 }
 
 /** The first choice of these keys, wherever the scenario can have them. */

@@ -18,6 +18,7 @@ import { toQueueId } from '../edits/declarations.ts';
 import { listSites, type SettingSite } from '../edits/sites.ts';
 import type { TriedRun } from '../trials/trials.ts';
 import { shutsDown } from '../../scenario/chaos/hit-nodes.ts';
+import { makeAction } from '../edits/edit-kinds.ts';
 
 /** The edits that each standard practice needs. Empty for a practice that the scenario has, or cannot have. */
 export type MissingParts = Readonly<Record<StandardPractice, Edits>>;
@@ -139,8 +140,7 @@ function keepPrefetch(removal: Edit, sites: readonly SettingSite[]): Edit {
   return {
     ...removal,
     ...joinEffects([removal, createSettingEdit(site, site.context.siblings['global_prefetch'] ?? 1)]),
-    label: 'a prefetch per consumer',
-    instruction: 'give {name} a prefetch per consumer instead of a global one',
+    action: makeAction('prefetchPerConsumer'),
   };
 }
 
@@ -169,8 +169,7 @@ export function staggerMaintenance(scenario: Scenario): Edit | null {
   return createEdit({
     isWritten: true,
     isCited: true,
-    label: 'one node at a time',
-    instruction: 'stop one node at a time, waiting until each has rejoined',
+    action: makeAction('oneNodeAtATime'),
     changes: [{ path: 'chaos', value: [step] }],
   });
 }

@@ -2,8 +2,6 @@
 import { getVersion } from '../../catalog/versions/versions.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import { formatShortList, list, quote } from '../../text/phrases.ts';
 import type { Policy, Scenario } from '../../scenario/model.ts';
 import { findQuorumObstacle, listRefusedArguments } from '../../scenario/predictions/quorum-conversion.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
@@ -20,10 +18,10 @@ import type { Edit, Edits } from '../edits/edit.ts';
 import { changePolicy, listClassicKeys } from '../edits/policies.ts';
 import type { SettingSite } from '../edits/sites.ts';
 import { addReplicas, REPLICAS_MAX } from './replica-count.ts';
+import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 export const QUEUE_TYPE_KEYS = ['type', 'x-queue-type'];
 const TYPE_PATH = /\.(?:type|arguments\.x-queue-type)$/;
-const NAMES_MAX = 10;
 
 /** Finds all declarations of the queue whose type this setting holds. Empty for any other setting. */
 function findGroup({ path, context }: SettingSite): readonly WrittenDeclaration[] {
@@ -75,69 +73,62 @@ export function completeConversion(site: SettingSite, edit: Edit): Edit {
     ];
   });
   const refused = [...new Set(group.flatMap(listRefused))];
-  const durable = group.some(isTransient) ? ['durable: true'] : [];
+  const becomesDurable = group.some(isTransient);
   const queues = group.flatMap((each) => each.queues);
   const replicas = queues.slice(0, 1).flatMap((queue) => addReplicas(scenario, queue));
-  const remarks = [
-    ...(replicas.length > 0 ? [`with ${REPLICAS_MAX} replicas`] : []),
-    ...durable.map((text) => `with ${text}`),
-    ...(refused.length > 0 ? [`without ${list(refused)}`] : []),
-    ...(group.length > 1 ? ['in every declaration'] : []),
-  ];
-  const texts = [...durable, ...refused.map((name) => `# remove ${name}`)];
-  return [...groupBy(queues, (queue) => findPolicy(scenario, queue))].reduce<Edit>(
-    (sofar, [policy, own]) => (policy === undefined ? sofar : leavePolicy(scenario, sofar, policy, own)),
-    {
-      ...edit,
-      changes: [...changes, ...replicas],
-      instruction: edit.instruction + (remarks.length === 0 ? '' : ` (${remarks.join(', ')})`),
-      lines: [
-        ...edit.lines,
-        ...buildAdviceLines(replicas),
-        ...texts.map((text) => ({ place: 'queue', text }) as const),
-      ],
-    },
+  const policies = [...groupBy(queues, (queue) => findPolicy(scenario, queue))].flatMap(
+    ([policy, own]) => (policy && leavePolicy(scenario, policy, own)) ?? [],
   );
-}
-
-/** Removes the classic keys from the queues' policy, because a quorum queue ignores a policy that has any. */
-function leavePolicy(scenario: Scenario, edit: Edit, policy: Policy, queues: readonly NamedQueue[]): Edit {
-  const keys = listClassicKeys(scenario, policy);
-  if (keys.length === 0) return edit;
-  const removed = Object.fromEntries(keys.map((key) => [key, UNSET]));
-  const changes = queues.flatMap((queue) => changePolicy(scenario, queue, removed));
-  const remark =
-    changes[0]!.use!.userCount > 1
-      ? ` (with the keys of policy "${policy.name}" except ${list(keys)})`
-      : ` (without ${list(keys)} in policy "${policy.name}")`;
   return {
     ...edit,
-    instruction: edit.instruction + (keys.length < Object.keys(policy.definition).length ? remark : ''),
-    changes: [...edit.changes, ...changes],
+    changes: [...changes, ...replicas, ...policies.flatMap((each) => each.changes)],
+    action: makeAction('conversion', edit.action, {
+      replicas: replicas.length > 0 ? REPLICAS_MAX : null,
+      becomesDurable,
+      refusedArguments: refused,
+      isRepeated: group.length > 1,
+      policies: policies.flatMap(({ kept }) => kept ?? []),
+    }),
+    lines: [
+      ...edit.lines,
+      makeLineSource('changes', replicas),
+      ...(becomesDurable ? [makeLineSource('queueKey', 'durable', true)] : []),
+      ...refused.map((name) => makeLineSource('queueKey', name, UNSET)),
+    ],
   };
 }
 
-/** Lists the declarations that have to stay classic queues, if the edits convert queues to quorum queues. */
-function listUnconvertible(fixed: Scenario, edits: Edits): readonly WrittenDeclaration[] {
+/**
+ * Removes the classic keys from the queues' policy, because a quorum queue ignores a policy that has any. `kept` is
+ * absent if the policy has no others.
+ */
+function leavePolicy(scenario: Scenario, policy: Policy, queues: readonly NamedQueue[]) {
+  const keys = listClassicKeys(scenario, policy);
+  if (keys.length === 0) return undefined;
+  const removed = Object.fromEntries(keys.map((key) => [key, UNSET]));
+  const changes = queues.flatMap((queue) => changePolicy(scenario, queue, removed));
+  const kept = { name: policy.name, keys, isShared: changes[0]!.use!.userCount > 1 };
+  return { changes, ...(keys.length < Object.keys(policy.definition).length && { kept }) };
+}
+
+export interface UnconvertibleQueues {
+  /** The flag or the argument that a quorum queue cannot have. */
+  readonly obstacle: string;
+  readonly queues: readonly string[];
+}
+
+/** Lists the queues that have to stay classic queues, if the edits convert queues to quorum queues. */
+export function listUnconvertible(fixed: Scenario, edits: Edits): readonly UnconvertibleQueues[] {
   const changes = edits.flatMap((edit) => edit.changes);
   if (!changes.some(({ path, value }) => value === 'quorum' && TYPE_PATH.test(path))) return [];
   // Exclusive queues are not reported, because nobody expects them to outlive their connection.
-  return [...new Set(groupDeclarations(fixed).values())]
+  const lasting = [...new Set(groupDeclarations(fixed).values())]
     .flat()
-    .filter((each) => each.fields['exclusive'] !== true && findObstacle(each) !== null);
-}
-
-/** Says which queues cannot become quorum queues, and why. Empty if there are none. */
-export function describeUnconvertible(
-  fixed: Scenario,
-  edits: Edits,
-  expand: (names: readonly string[]) => readonly string[],
-): string {
-  const parts = [...groupBy(listUnconvertible(fixed, edits), findObstacle)].map(([obstacle, own]) => {
+    .filter(({ fields }) => fields['exclusive'] !== true);
+  return [...groupBy(lasting, findObstacle)].flatMap(([obstacle, own]) => {
     const names = own.flatMap(({ queues }) =>
       queues.map(({ vhost, name }) => formatDisplayName(vhost, name)),
     );
-    return `${formatShortList(expand([...new Set(names)]).map(quote), NAMES_MAX)} (${obstacle})`;
+    return obstacle === null ? [] : { obstacle, queues: [...new Set(names)] };
   });
-  return parts.length === 0 ? '' : `Cannot be converted: ${parts.join('; ')}.`;
 }

@@ -4,7 +4,6 @@ import { ADVISED_SERIES } from '../../catalog/versions/releases.ts';
 import { findUpgradePath } from '../../catalog/versions/upgrade-path.ts';
 import { compareVersions, getVersion } from '../../catalog/versions/versions.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
-import { formatShortList, list, quote, quoteFew } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
@@ -15,8 +14,7 @@ import { listSites } from '../edits/sites.ts';
 import { QUEUE_TYPE_KEYS } from './to-quorum.ts';
 import { findPatchBugs } from '../../catalog/versions/patches.ts';
 import { isUncompared } from '../../catalog/versions/old-releases/releases.ts';
-
-const NAMES_MAX = 10;
+import { type EditDrawback, makeAction, makeDrawback } from '../edits/edit-kinds.ts';
 
 export function rehearsesUpgrade({ chaos }: Scenario): boolean {
   return chaos.some(({ action }) => action.verb === 'upgrade');
@@ -30,47 +28,42 @@ export function listUpgrades(scenario: Scenario): Edits {
   // The upgrade from such an old release is long, so only `listLaterFeatures` offers it, for a needed feature.
   if (isUncompared(scenario.rabbitmq)) return [];
   const migration = currentVersion.mirrorsQueues ? migrateMirroredQueues(scenario) : [];
-  const migrated = quoteFew([...new Set(migration.map(({ entryName }) => entryName))], 'queues');
+  const migrated = [...new Set(migration.map(({ entryName }) => entryName))];
   const renames = renameWalSettings(scenario);
   const effects = joinEffects(migration);
   const between =
     findUpgradePath(scenario.rabbitmq ?? currentVersion.name, ADVISED_SERIES)?.slice(0, -1) ?? [];
-  const first = migration.length === 0 ? '' : `migrate ${migrated} from mirroring to quorum queues, then `;
-  const route = between.length === 0 ? '' : ` (through ${list(between)})`;
-  const last =
-    renames.length === 0 ? '' : `, and ${list([...new Set(renames.map(({ instruction }) => instruction))])}`;
+  const renamedKeys = renames.map(({ keys }) => keys);
   return [
     createEdit({
       target: 'rabbitmq',
-      label: `RabbitMQ ${ADVISED_SERIES}`,
-      instruction: `${first}upgrade to RabbitMQ ${ADVISED_SERIES}${route}${last}`,
+      action: makeAction('upgrade', ADVISED_SERIES, { migrated, between, renamedKeys }),
       ...effects,
       changes: [
         ...effects.changes,
         { path: 'rabbitmq', value: ADVISED_SERIES },
-        ...joinEffects(renames).changes,
+        ...renames.flatMap(({ changes }) => changes),
       ],
       cost: 'high',
-      drawback: currentVersion.mirrorsQueues ? describeLostMirrors(scenario, migration) : undefined,
+      drawback: currentVersion.mirrorsQueues ? findLostMirrors(scenario, migration) : undefined,
     }),
   ];
 }
 
 /** Renames the WAL limits. The advised series ignores the old keys, and would silently use its defaults. */
-function renameWalSettings(scenario: Scenario): Edits {
+function renameWalSettings(scenario: Scenario) {
   if (scenario.nodes.every(({ config }) => config.wal === undefined)) return [];
   const prefix = getVersion(ADVISED_SERIES).footprint.walKeys;
   return listSites(scenario, []).flatMap(({ path, context: { key, value, siblings } }) => {
     const renamed = key.replace(/^\w+/, prefix);
     if (!walKeys.some((each) => each === key) || typeof value !== 'number' || renamed in siblings) return [];
-    return createEdit({
-      label: `${renamed}: ${value}`,
-      instruction: `rename ${key} to ${renamed}`,
+    return {
+      keys: [key, renamed] as const,
       changes: [
         { path, value: UNSET },
         { path: path.replace(key, renamed), value },
       ],
-    });
+    };
   });
 }
 
@@ -81,8 +74,7 @@ export function listPatchUpgrades(scenario: Scenario, rules: readonly string[]):
   const release = `${bugs[0]!.series}.${Math.max(...bugs.map(({ fixedIn }) => fixedIn))}`;
   return [
     createEdit({
-      label: `RabbitMQ ${release}`,
-      instruction: `upgrade to RabbitMQ ${release} or later`,
+      action: makeAction('patchUpgrade', release),
       changes: [{ path: 'rabbitmq', value: release }],
       // These flags rank the upgrade as a correction, because other changes would only hide the bug.
       isWritten: true,
@@ -99,14 +91,12 @@ export function listMirroredQueues(scenario: Scenario): readonly NamedQueue[] {
   return listNamedQueues(scenario).filter((queue) => isMirrored(scenario, queue));
 }
 
-function describeLostMirrors(scenario: Scenario, migration: Edits): string | undefined {
+function findLostMirrors(scenario: Scenario, migration: Edits): EditDrawback | undefined {
   const migrated = new Set(joinEffects(migration).changes.map(({ use }) => use?.queueId));
   const names = listMirroredQueues(scenario)
     .filter((queue) => !migrated.has(toQueueId(queue)))
-    .map(({ vhost, name }) => quote(formatDisplayName(vhost, name)));
-  return names.length === 0
-    ? undefined
-    : `the upgrade leaves ${formatShortList(names, NAMES_MAX)} without mirrors`;
+    .map(({ vhost, name }) => formatDisplayName(vhost, name));
+  return names.length === 0 ? undefined : makeDrawback('lostMirrors', names);
 }
 
 function migrateMirroredQueues(scenario: Scenario): Edits {

@@ -9,6 +9,7 @@ import { listOwnObjects } from '../../scenario/workload-roles.ts';
 import type { Change } from './change.ts';
 import type { Edit } from './edit.ts';
 import { listPathSteps, type SettingSite, toWrittenForm } from './sites.ts';
+import { makeAction } from './edit-kinds.ts';
 
 export type NamedQueue = Pick<Queue, 'name' | 'vhost' | 'cluster' | 'arguments'>;
 
@@ -104,13 +105,12 @@ export function completeArgument({ path, context }: SettingSite, edit: Edit): Ed
       edit.changes.map((change) => ({ ...change, path: each.path + change.path.slice(queuePath.length) })),
     );
   const isOfQueue = queuePath.startsWith('queues.') || (agrees && otherNames.length === 0);
-  const instruction = isOfQueue
-    ? edit.instruction
-    : edit.instruction.replace('{name}', 'the queues that {name} {declares|declare}');
+  const scope = { isOfClient: !isOfQueue, isRepeated: elsewhere.length > 0 };
   return {
     ...edit,
     entryName: isOfQueue ? name : edit.entryName,
-    instruction: instruction + (elsewhere.length > 0 ? ' in every declaration' : ''),
+    action:
+      scope.isOfClient || scope.isRepeated ? makeAction('declarations', edit.action, scope) : edit.action,
     changes: [...edit.changes, ...elsewhere],
   };
 }
@@ -127,7 +127,7 @@ function completeFlag(edit: Edit, own: string, key: string, group: readonly Writ
   if (elsewhere.length === 0) return edit;
   return {
     ...edit,
-    instruction: `${edit.instruction} in every declaration`,
+    action: makeAction('declarations', edit.action, { isOfClient: false, isRepeated: true }),
     changes: [...edit.changes, ...elsewhere],
   };
 }

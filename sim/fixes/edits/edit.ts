@@ -1,7 +1,5 @@
-/** Defines the edit, one thing that a person changes, and formats edits as changes, lines and instructions. */
+/** Defines the edit, one thing that a person changes, and lists the overrides that edits make. */
 import type { Practice, RecipeName } from '../../catalog/rules/practice-row.ts';
-import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { capitalise, list, quoteFew } from '../../text/phrases.ts';
 import { type PracticeName, practices } from '../../catalog/rules/practices.ts';
 import type { Intent, SettingPurpose } from '../../catalog/rules/setting-purposes.ts';
 import { groupBy } from '../../kernel/get-or-insert.ts';
@@ -9,6 +7,8 @@ import type { Setting } from '../../scenario/settings/setting.ts';
 import { type Change, formatChange } from './change.ts';
 import type { EditChange } from './policies.ts';
 import { planPolicies } from './shared-policies.ts';
+import type { Data } from '../../scenario/text/document.ts';
+import type { EditAction, EditDrawback, LineSource } from './edit-kinds.ts';
 
 export interface Edit {
   /** What is edited: the path of a setting, or the changes of a recipe. A fix edits nothing twice. */
@@ -23,17 +23,14 @@ export interface Edit {
   readonly changes: readonly EditChange[];
   /** The workload, queue or other entry; empty for the whole cluster. */
   readonly entryName: string;
-  /** An instruction in lower case, in which `{name}` stands for the entries and `{one|several}` agrees with them. */
-  readonly instruction: string;
-  /** The other settings that the change needs, and that this entry lacks: `confirms: true`. */
-  readonly companions?: readonly string[];
-  /** The change as a noun: `prefetch: 1`. */
-  readonly label: string;
-  readonly lines: readonly AdviceLine[];
+  readonly action: EditAction;
+  /** The other settings that the change needs, and that this entry lacks, such as `confirms: true`. */
+  readonly companions?: readonly CompanionSetting[];
+  readonly lines: readonly LineSource[];
   readonly cost: Setting['cost'];
   readonly isCode?: Setting['isCode'];
   readonly purpose?: SettingPurpose | undefined;
-  readonly drawback?: string | undefined;
+  readonly drawback?: EditDrawback | undefined;
   /** True if the edit only keeps this fault from being noticed, so that any other fix is preferred. */
   readonly isStopgap?: boolean;
   /** True if the edit changes what the scenario sets, rather than adding to it. */
@@ -61,6 +58,8 @@ export interface Edit {
   readonly withoutHeadroom?: Edit;
 }
 
+export type CompanionSetting = readonly [key: string, value: Data];
+
 /** What several edits change, for one edit that stands for them all. */
 export function joinEffects(edits: Edits): Pick<Edit, 'changes' | 'lines'> {
   return {
@@ -72,7 +71,7 @@ export function joinEffects(edits: Edits): Pick<Edit, 'changes' | 'lines'> {
 export type Edits = readonly Edit[];
 
 /** An edit that no single setting describes. */
-export function createEdit(edit: Pick<Edit, 'label' | 'instruction' | 'changes'> & Partial<Edit>): Edit {
+export function createEdit(edit: Pick<Edit, 'action' | 'changes'> & Partial<Edit>): Edit {
   return {
     target: JSON.stringify(edit.changes.map(formatChange)),
     key: '',
@@ -138,99 +137,6 @@ export function identifyEdit({ target, changes }: Edit): string {
 
 export function mergeEdits(...lists: readonly Edits[]): Edits {
   return [...groupBy(lists.flat(), ({ target }) => target).values()].map(([first]) => first!);
-}
-
-/** Groups the edits that have the same instruction, so that it is stated once. */
-function groupAlike(edits: Edits): readonly Edits[] {
-  return [...groupBy(edits, ({ instruction }) => instruction).values()];
-}
-
-export function formatLabel(edits: Edits): string {
-  return groupAlike(edits)
-    .map(([first]) => first!.label)
-    .join(', ');
-}
-
-type NameFormatter = (names: readonly string[]) => string;
-
-/** Words the edits as one sentence. By default, many entries are counted instead of named. */
-export function formatInstruction(edits: Edits, formatNames?: NameFormatter): string {
-  const clauses = listClauses(edits, formatNames);
-  const last = clauses.at(-1) ?? '';
-  return capitalise(clauses.length < 2 ? last : `${clauses.slice(0, -1).join(', ')}, and ${last}`);
-}
-
-/** Words the edits as clauses of an instruction, in lower case. */
-function listClauses(edits: Edits, formatNames?: NameFormatter): readonly string[] {
-  const all = groupAlike(omitImplied(edits)).map((group) => {
-    const names = listEntryNames(group);
-    const companions = [...new Set(group.flatMap((edit) => edit.companions ?? []))];
-    const template = group[0]!.instruction.replaceAll(
-      /\{([a-z ]+)\|([a-z ]+)\}/g,
-      names.length > 1 ? '$2' : '$1',
-    );
-    const [verb, rest] = template.split('{name}');
-    return {
-      opening: rest === undefined ? verb! : verb + (formatNames?.(names) ?? nameEntries(group)),
-      rest: (rest ?? '') + (companions.length === 0 ? '' : ` (with ${list(companions)})`),
-      key: JSON.stringify([verb, names]),
-    };
-  });
-  // Instructions with the same verb and the same entries are joined into one clause.
-  return [...groupBy(all, ({ key }) => key).values()].map(
-    (own) => own[0]!.opening + joinActions(own.map(({ rest }, nth) => (nth === 0 ? rest : rest.trimStart()))),
-  );
-}
-
-/** Joins the actions. The last gets a comma if it would otherwise read as part of the one before it. */
-function joinActions(actions: readonly string[]): string {
-  const isOpenEnded = /\b(?:until|without|after|before|instead|which|and)\b/.test(actions.at(-2) ?? '');
-  return isOpenEnded ? `${actions.slice(0, -1).join(', ')}, and ${actions.at(-1)}` : list(actions);
-}
-
-/** An outbox republishes by itself, so it takes the place of that instruction. */
-function omitImplied(edits: Edits): Edits {
-  const find = (key: string, { entryName }: Edit): Edit | undefined =>
-    edits.find((each) => each.key === key && each.entryName === entryName);
-  return edits.flatMap((edit) => {
-    if (edit.key === 'buffer' && find('republish_unconfirmed', edit)) return [];
-    const outbox = edit.key === 'republish_unconfirmed' ? find('buffer', edit) : undefined;
-    return outbox === undefined ? edit : { ...outbox, companions: edit.companions ?? [] };
-  });
-}
-
-const NOUNS: readonly (readonly [target: RegExp, noun: string])[] = [
-  [/^queues\.|\.declare\.arguments\.(?!x-queue-type)/, 'queues'],
-  [/^workloads\..*\.publish\./, 'publishers'],
-  [/^workloads\..*\.consume\./, 'consumers'],
-  [/^workloads\./, 'clients'],
-  [/^policies\./, 'policies'],
-];
-/** Longer lists of names are left to the diff. */
-const NAMES_CHARACTERS_MAX = 60;
-
-function listEntryNames(edits: Edits): readonly string[] {
-  return [...new Set(edits.map(({ entryName }) => entryName))];
-}
-
-function nameEntries(edits: Edits): string {
-  const [, noun = 'entries'] =
-    NOUNS.find(([pattern]) => edits.every(({ target }) => pattern.test(target))) ?? [];
-  const names = listEntryNames(edits);
-  const quoted = quoteFew(names, noun);
-  return names.length > 1 && quoted.length > NAMES_CHARACTERS_MAX ? `${names.length} ${noun}` : quoted;
-}
-
-export function listLines(edits: Edits): readonly AdviceLine[] {
-  const { effects, removals } = planPolicies(edits.flatMap(({ changes }) => changes));
-  const lines = [
-    ...edits.flatMap((edit) => [
-      ...edit.lines,
-      ...edit.changes.flatMap((each) => effects.get(each)?.lines ?? []),
-    ]),
-    ...removals.flatMap((each) => each.lines),
-  ];
-  return [...new Map(lines.map((line) => [`${line.place} ${line.text}`, line])).values()];
 }
 
 /** Equal for the same changes in any order. */

@@ -2,9 +2,6 @@
  * Carries findings and fixes over from a representative, which is one queue or client simulated in place of many
  * similar ones, to all that it stands for.
  */
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatNumber } from '../../text/phrases.ts';
 import { formatDisplayName } from '../../world/records/resource-name.ts';
 import { isMap } from './draft.ts';
 import type { Change } from './change.ts';
@@ -41,26 +38,6 @@ export function expandChanges(
   changes: readonly Change[],
 ): readonly Change[] {
   return changes.flatMap((change) => expandChange(representatives, change));
-}
-
-/** Repeats each command in `lines` for all that its representative stands for, with its comment. */
-export function expandLines(
-  representatives: Representatives,
-  changes: readonly Change[],
-  lines: readonly AdviceLine[],
-): readonly AdviceLine[] {
-  const commands = changes
-    .filter(({ path }) => path.endsWith('.+'))
-    .flatMap((change) => buildAdviceLines([change]).map(({ text }) => ({ change, text })));
-  return lines.flatMap((line) => {
-    const command = commands.find(({ text }) => line.text === text || line.text.startsWith(`${text} #`));
-    if (command === undefined) return line;
-    const comment = line.text.slice(command.text.length);
-    return buildAdviceLines(expandChange(representatives, command.change)).map(({ place, text }) => ({
-      place,
-      text: text + comment,
-    }));
-  });
 }
 
 /** The keys that may follow a queue's name in a path. They show where the name ends, since it can contain dots. */
@@ -101,13 +78,4 @@ function expandChange({ queues, workloads }: Representatives, change: Change): r
     }
   }
   return [change];
-}
-
-/** An instruction that may name representatives, extended to the rest. */
-export function expandInstruction(instruction: string): string {
-  return `${instruction} (likewise for all identical queues and clients)`;
-}
-
-export function describeGrouping({ queueCount, testedCount }: Representatives): string {
-  return `Identical queues and clients were grouped: ${formatNumber(testedCount)} of the ${formatNumber(queueCount)} queues were simulated, and the message counts refer to those. Effects of the total load were not tested, and rare timing is less likely to be hit.`;
 }

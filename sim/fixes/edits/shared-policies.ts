@@ -3,17 +3,15 @@
  * all of its queues need the same. Otherwise each queue that needs other keys gets a copy that outranks it.
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import type { AdviceLine } from '../../analysis/result/answer.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
-import { formatShellCommand, selectVhost } from '../../scenario/settings/shell-commands.ts';
 import type { DataMap } from '../../scenario/text/document.ts';
 import { type Change, formatChange } from './change.ts';
 import { type EditChange, isMirroringKey, type PolicyUse } from './policies.ts';
+import { type LineSource, makeLineSource } from './edit-kinds.ts';
 
 interface PolicyEffect {
   readonly changes: readonly Change[];
-  readonly lines: readonly AdviceLine[];
+  readonly lines: readonly LineSource[];
 }
 
 interface PolicyPlan {
@@ -24,7 +22,6 @@ interface PolicyPlan {
 }
 
 const NO_EFFECT: PolicyEffect = { changes: [], lines: [] };
-const ONCE_UNUSED = 'once no classic queue needs it';
 
 export function planPolicies(changes: readonly EditChange[]): PolicyPlan {
   const effects = new Map<Change, PolicyEffect>();
@@ -66,24 +63,19 @@ function isRemoval({ value }: Change): boolean {
   return value === UNSET;
 }
 
-function createEffect(change: Change, remark: string): PolicyEffect {
-  const lines = buildAdviceLines([change]).map((line) => ({ ...line, text: line.text + remark }));
-  return { changes: [change], lines };
+function createEffect(change: Change, awaitsConversion: boolean): PolicyEffect {
+  return { changes: [change], lines: [makeLineSource('policy', change, awaitsConversion)] };
 }
 
 function changeInPlace({ path, value }: Change): PolicyEffect {
-  return createEffect({ path, value }, value === UNSET ? ` ${ONCE_UNUSED}` : '');
+  return createEffect({ path, value }, value === UNSET);
 }
 
 function addCopy(own: readonly EditChange[], definition: DataMap): PolicyEffect {
   const change = { path: 'policies.+', value: { ...own[0]!.use!.copy, definition } };
-  return createEffect(change, own.some(isRemoval) ? ' # once it matches no classic queue' : '');
+  return createEffect(change, own.some(isRemoval));
 }
 
 function removePolicy({ path, policy: { vhost, name } }: PolicyUse): PolicyEffect {
-  const command = formatShellCommand('rabbitmqctl', 'clear_policy', ...selectVhost(vhost), name);
-  return {
-    changes: [{ path, value: UNSET }],
-    lines: [{ place: 'shell', text: `${command} # ${ONCE_UNUSED}` }],
-  };
+  return { changes: [{ path, value: UNSET }], lines: [makeLineSource('clearPolicy', vhost, name)] };
 }

@@ -2,6 +2,7 @@
 import type { DiscardedDefinition, RecoveryCommand, RecoveryPlan } from '../../analysis/result/recovery.ts';
 import type { DoneWhen } from '../../scenario/rehearsal.ts';
 import type { MoveStatement, TemptingKind } from './move-kinds.ts';
+import type { ReductionSavings } from '../search/reduction.ts';
 
 export interface RecoveryOutcome {
   /** Null if none recovers. */
@@ -26,7 +27,7 @@ export interface PlannedRecovery extends RehearsalRerun {
   /** True if the traffic is a guess, so that no count of lost messages holds for the real cluster. */
   readonly isAssumed: boolean;
   /** Set if the plan was rehearsed on a reduced scenario. */
-  readonly reduction?: string;
+  readonly reduction?: ReductionSavings;
 }
 
 export interface PlannedMove {

@@ -1,6 +1,5 @@
 /** Refuses changes that make the cluster less safe. */
 import type { AnalysedResult } from '../../analysis/result/result.ts';
-import { list } from '../../text/phrases.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { ObservedQueue } from '../../world/records/observation.ts';
 import { listNeighbours } from '../candidates/candidates.ts';
@@ -10,15 +9,7 @@ import { hasLostRace } from '../measures/lost-race.ts';
 import { findPolicy } from '../../scenario/queries/queue-policy.ts';
 import { isMirroringKey, listClassicKeys } from '../edits/policies.ts';
 import type { Steps, Trials, TriedRun } from '../trials/trials.ts';
-
-export interface RefusedFix {
-  readonly edits: Edits;
-  readonly objection: string;
-  /** True if a veto has refused it, and not the gate. */
-  readonly isSafe?: true;
-  /** True if it lessens the damage, and was only refused for its cost. */
-  readonly helps?: true;
-}
+import { type FixObjection, makeObjection } from './objections.ts';
 
 /** A fix may lower the number of replicas, but not to fewer than this. */
 const SAFE_REPLICAS = 3;
@@ -39,16 +30,14 @@ export class SafetyGate {
   ) {}
 
   /**
-   * Why a fix must not be advised, as a predicate: `leaves "orders" with fewer replicas`. Null if it is safe. The edits
-   * have to be valid. It makes no run but the user's own.
+   * Why a fix must not be advised; null if it is safe. The edits have to be valid. It makes no run but the user's own.
    */
-  *findObjection(edits: Edits): Steps<string | null> {
+  *findObjection(edits: Edits): Steps<FixObjection | null> {
     const { scenario, baseline } = this.trials;
     const fixed = this.trials.apply(listChanges(edits))!;
     const [finding] = this.listNewFindings(fixed) ?? [];
     const objection =
-      findDeactivatedPolicy(scenario, fixed, edits) ??
-      (finding && `brings a critical audit finding (${finding})`);
+      findDeactivatedPolicy(scenario, fixed, edits) ?? (finding && makeObjection('finding', finding));
     if (objection) return objection;
     const keys = listChanges(edits).map(({ path }) => path.split('.').at(-1)!);
     const mayThin = keys.some((key) => isMirroringKey(key) || REPLICA_KEYS.includes(key));
@@ -56,11 +45,11 @@ export class SafetyGate {
     const after = mayThin || grows ? (yield* this.trials.test(edits))?.run : undefined;
     if (after === undefined) return null;
     const thinned = mayThin ? findThinnedQueue(baseline.run.result, after.result) : null;
-    if (thinned !== null) return `leaves "${thinned}" with fewer replicas`;
+    if (thinned !== null) return makeObjection('thinnedQueue', thinned);
     // New nodes are refused if they bring a partition. A lost race is excused, unless there was a single node before.
     const bringsSplit =
       isSplit(after) && !isSplit(baseline.run) && (scenario.nodes.length === 1 || !hasLostRace(after));
-    return grows && bringsSplit ? describeSplit(fixed) : null;
+    return grows && bringsSplit ? makeObjection('partitioned', staysAlone(fixed)) : null;
   }
 
   /** False if the caller has rules, but they cannot read the changed scenario. */
@@ -104,13 +93,8 @@ export class SafetyGate {
   }
 }
 
-function describeSplit({ nodes, chaos }: Scenario): string {
-  const staysAlone =
-    nodes[0]!.config.discovery === undefined && chaos.some(({ action }) => action.verb === 'wipe_disk');
-  const reason = staysAlone
-    ? ': a node with an empty disk has to be joined again, and peer discovery is only simulated with Khepri'
-    : '';
-  return `left the cluster partitioned after the same fault${reason}`;
+function staysAlone({ nodes, chaos }: Scenario): boolean {
+  return nodes[0]!.config.discovery === undefined && chaos.some(({ action }) => action.verb === 'wipe_disk');
 }
 
 function isSplit({ result }: TriedRun): boolean {
@@ -128,7 +112,7 @@ function findThinnedQueue(before: AnalysedResult, after: AnalysedResult): string
 }
 
 /** Objects if a queue loses a policy key by accident, because another policy wins or its new type ignores this one. */
-function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits): string | null {
+function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits): FixObjection | null {
   const changed = listChanges(edits).map(({ path }) => path);
   for (const [index, queue] of original.topology.queues.entries()) {
     const policy = findPolicy(original, queue);
@@ -143,7 +127,7 @@ function findDeactivatedPolicy(original: Scenario, fixed: Scenario, edits: Edits
         !ofClassic.includes(key) &&
         !changed.some((path) => path.endsWith(`.definition.${key}`)),
     );
-    if (lost.length > 0) return `switches off ${list(lost)} of policy "${policy.name}" for "${queue.name}"`;
+    if (lost.length > 0) return makeObjection('lostPolicyKeys', lost, policy.name, queue.name);
   }
   return null;
 }

@@ -10,13 +10,13 @@ import { type FaultVariation, describeOwnRun } from '../../runs/fault-lengths.ts
 import type { StagedFailure } from '../../faults/selections/fixes.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { type Edits, listChanges } from '../edits/edit.ts';
-import { nameFailure, nameOwnFault } from '../trials/fault-names.ts';
 import { listFailureChanges } from '../trials/other-failures.ts';
 import { CASE_SEED, type Steps, type Trial, type TrialCase, type Trials } from '../trials/trials.ts';
+import { type CaseSubject, makeCaseSubject } from '../trials/case-subject.ts';
 
 export interface FixCase {
-  /** How it differs from the user's run, as a noun phrase: `the same fault on mq2`. */
-  readonly subject: string;
+  /** How it differs from the user's run. */
+  readonly subject: CaseSubject;
   /** The answer omits counts unless this is `own`, because they say little about the user's traffic. */
   readonly traffic: 'own' | 'light' | 'extended';
   /** The same case at the user's traffic, if this one has only lowered the rates. */
@@ -59,14 +59,14 @@ export function createCase(
 
 export function createOwnCase(trials: Trials): FixCase {
   const variation = describeOwnRun(trials.scenario, trials.own.seed);
-  const subject = nameOwnFault(trials.scenario);
+  const subject = makeCaseSubject('own', variation);
   const about = { subject, traffic: 'own', check: 'same_fault', variation } as const;
   return { ...createCase(trials, about, () => trials.own), run: (edits) => trials.test(edits) };
 }
 
 /** Another failure instead of the user's, with light traffic. */
 export function createFailureCase(trials: Trials, failure: StagedFailure): FixCase {
-  const subject = `${failure.beginsWithNode ? 'a run with ' : ''}${nameFailure(failure)}`;
+  const subject = makeCaseSubject('otherFailure', failure);
   return createCase(trials, { subject, traffic: 'light' }, (fixed) => ({
     seed: CASE_SEED,
     changes: listFailureChanges(fixed, failure),

@@ -3,6 +3,7 @@ import { type Edits, identifyEdits } from '../edits/edit.ts';
 import type { Trials } from '../trials/trials.ts';
 import type { FixCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
+import { makeCaseSubject } from '../trials/case-subject.ts';
 
 export interface FullSize {
   readonly each: FixCase;
@@ -21,7 +22,7 @@ export function createFullSizeCase(
   const most = Math.max(RUNS.least, RUNS.events / trials.baseline.run.events);
   const made = new Set<string>();
   return {
-    subject: 'the run at full size',
+    subject: makeCaseSubject('fullSize'),
     traffic: 'own',
     baseline: trials.baseline,
     *run(edits) {

@@ -8,7 +8,6 @@ import { type SummedKind, failureKinds } from '../../analysis/result/problem-ord
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import { countColumns } from '../../analysis/result/scorecard-columns.ts';
 import { selectAdverse } from '../../analysis/problems/problem.ts';
-import { formatCounted, formatNumber } from '../../text/phrases.ts';
 import { findScenarioObstacle } from '../../engine/run/fast-forward/obstacles.ts';
 import { listTotalRates, lowerRates, slowDown } from '../../runs/lower-rates.ts';
 import type { Scenario } from '../../scenario/model.ts';
@@ -28,8 +27,18 @@ export interface ScenarioReduction {
   readonly runner: ScenarioRunner;
   /** The overrides that lead to it; null if it has fewer queues, which none express. */
   readonly changes: readonly Change[] | null;
-  /** Completes "tested …": `at 4 messages/s`. */
-  readonly words: string;
+  readonly savings: ReductionSavings;
+}
+
+/** The ways in which a scenario was made smaller. */
+export interface ReductionSavings {
+  readonly queues: { readonly kept: number; readonly all: number } | null;
+  /** True if only the time around the faults is run. */
+  readonly isFaultAlone: boolean;
+  /** The total of all publishers; null if the rates are as written. */
+  readonly ratePerSecond: number | null;
+  readonly hasSlowerHandlers: boolean;
+  readonly isFastForwarded: boolean;
 }
 
 export interface ReductionTools {
@@ -71,7 +80,7 @@ export function* reduceScenario(
     for (let more = 0; more < (nth === 0 ? SEEDS : 1); more += 1) {
       const seed = run.result.seed + more;
       const scenarios = [{ ...form.scenario, seed, limits: { ...limits, events } }];
-      const [small = null] = yield* performBatch({ scenarios, change: '', events: 0 }, form.runner);
+      const [small = null] = yield* performBatch({ scenarios, edits: [], events: 0 }, form.runner);
       // If this form hits its limit of events, the search for a form ends, because the later ones are larger.
       if (small?.result.verdict === 'unknown') return found ?? partial;
       if (small === null) break;
@@ -120,19 +129,19 @@ function listForms(
     ];
     const scenario = tryIfValid(() => runner.read(toRereadOptions(base, changes))[0]!);
     if (scenario === null || (base === whole && changes.length === 0)) return [];
-    const words = [
-      base !== whole &&
-        `on ${listNamedQueues(base).length} of ${formatCounted(listNamedQueues(whole).length, 'queue')}`,
-      window !== null && 'on the fault alone',
-      rate < Infinity && describeRate(scenario),
-      changes.some(({ path }) => path.endsWith('.processing_time')) && 'with slower handlers',
-      computes && 'with fast-forward',
-    ];
+    const savings = {
+      queues:
+        base === whole ? null : { kept: listNamedQueues(base).length, all: listNamedQueues(whole).length },
+      isFaultAlone: window !== null,
+      ratePerSecond: rate < Infinity ? listTotalRates(scenario).reduce((sum, each) => sum + each, 0) : null,
+      hasSlowerHandlers: changes.some(({ path }) => path.endsWith('.processing_time')),
+      isFastForwarded: computes,
+    };
     return {
       scenario,
       runner,
       changes: base === whole ? changes : null,
-      words: words.filter(Boolean).join(', '),
+      savings,
     };
   });
 }
@@ -140,11 +149,6 @@ function listForms(
 /** Caps the rate of each publisher. Handlers keep their speed, so consumers are less busy. */
 function limitRates(scenario: Scenario, ratePerSecondMax: number): readonly Change[] {
   return lowerRates(scenario, (_, count) => ratePerSecondMax / count);
-}
-
-function describeRate(scenario: Scenario): string {
-  const total = listTotalRates(scenario).reduce((sum, rate) => sum + rate, 0);
-  return `at ${formatNumber(Math.round(total))} messages/s`;
 }
 
 /** True if the reduced run has the main damage and each further failure that scales to a message, with equal causes. */

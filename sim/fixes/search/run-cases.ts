@@ -4,14 +4,13 @@ import { isQuotable } from '../../analysis/result/skipped-steps.ts';
 import { findWorseKind } from '../../analysis/scorecard/claims.ts';
 import { isSerious } from '../../analysis/scorecard/run-order.ts';
 import { RUN_BUDGET, aimVariations } from '../../runs/aim-variations.ts';
-import { type FaultVariation, markMoreTraffic } from '../../runs/fault-lengths.ts';
+import { type FaultVariation, markMoreTraffic, describeOwnRun } from '../../runs/fault-lengths.ts';
 import { selectStepFaults } from '../../faults/selections/fixes.ts';
 import { isAboutFailover } from '../candidates/standard-setup.ts';
 import type { Change } from '../edits/change.ts';
 import { needsLoad } from '../large-clusters/needs-load.ts';
 import { isLargeRun, isSmallRun } from '../measures/needs-fix.ts';
 import { chooseNode } from '../trials/affected.ts';
-import { nameVariedFault, nameOwnFault } from '../trials/fault-names.ts';
 import {
   CASE_SEED,
   type Steps,
@@ -26,6 +25,7 @@ import { type FixCase, createCase, createFailureCase } from './fix-case.ts';
 import type { DamageLimit } from './goals.ts';
 import { aimInstants } from '../../runs/aim-instants.ts';
 import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
+import { makeCaseSubject } from '../trials/case-subject.ts';
 
 const VARIATIONS = {
   most: RUN_BUDGET.aimed + RUN_BUDGET.asWritten + 2,
@@ -133,14 +133,14 @@ function* aim(trials: Trials, count: number): Steps<readonly FaultVariation[]> {
 function* runPilots<Result>(trials: Trials, rounds: AnalysedRounds<Result, TriedRun>): Steps<Result> {
   let round = rounds.next();
   for (; round.done !== true; round = rounds.next()) {
-    const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, '', null)));
+    const pilots = yield* joinSteps(round.value.scenarios.map((pilot) => trials.run(pilot, [], null)));
     for (const [nth, pilot] of pilots.entries()) round.value.onRun(nth, pilot);
   }
   return round.value;
 }
 
 function createVariedCase(trials: Trials, variation: FaultVariation, isLight: boolean): FixCase {
-  const subject = nameVariedFault(variation, trials.scenario);
+  const subject = makeCaseSubject('varied', variation, describeOwnRun(trials.scenario));
   const each = isLight ? trials.lighten(variation) : variation;
   const written = markMoreTraffic(variation).hasMoreTraffic ? 'extended' : 'own';
   const traffic = 'isLight' in each && each.isLight ? 'light' : written;
@@ -151,8 +151,8 @@ function createVariedCase(trials: Trials, variation: FaultVariation, isLight: bo
 function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
   const all = listVariations(trials.scenario, findBlamedLine(trials.baseline.run));
   const ofFaults = all.filter(({ kind }) => kind === 'longer_fault');
-  return (ofFaults.length > 0 ? ofFaults : all).map(({ kind, fault, changes }) =>
-    createCase(trials, { subject: fault, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
+  return (ofFaults.length > 0 ? ofFaults : all).map(({ kind, subject, changes }) =>
+    createCase(trials, { subject, traffic: isLight ? 'light' : 'extended', check: kind }, () =>
       placeVariation(trials, changes, isLight),
     ),
   );
@@ -160,10 +160,14 @@ function listLongerCases(trials: Trials, isLight: boolean): readonly FixCase[] {
 
 function listOtherNodes(trials: Trials, isLight: boolean): readonly FixCase[] {
   const { scenario, baseline } = trials;
-  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ where, kind, place }) =>
+  return moveToOtherNodes(scenario, findBlamedLine(baseline.run)).map(({ where, place }) =>
     createCase(
       trials,
-      { subject: `${nameOwnFault(scenario)} ${where}`, traffic: isLight ? 'light' : 'own', check: kind },
+      {
+        subject: makeCaseSubject('elsewhere', describeOwnRun(scenario), where),
+        traffic: isLight ? 'light' : 'own',
+        check: 'other_node',
+      },
       (fixed) => placeVariation(trials, place(fixed), isLight),
     ),
   );

@@ -14,7 +14,7 @@ import { type Edits, findIntent, identifyEdit, identifyEdits, listChanges } from
 import { hasLostRace } from '../measures/lost-race.ts';
 import { countJobs } from '../measures/run-metrics.ts';
 import { omitWaivedTimeouts } from '../measures/waived-timeouts.ts';
-import type { RefusedFix, SafetyGate } from '../safety/safety-gate.ts';
+import type { SafetyGate } from '../safety/safety-gate.ts';
 import type { Steps, Trial, Trials } from '../trials/trials.ts';
 import { compareStep, isRelief, isSmaller } from './compare.ts';
 import type { FixCase } from './fix-case.ts';
@@ -23,6 +23,7 @@ import { sumOverServices } from './places.ts';
 import { listOpenProblems } from './problems.ts';
 import { measureSize, measureTotals, NO_PROBLEMS } from './sizes.ts';
 import { vetoes } from './vetoes.ts';
+import { type RefusedFix, makeObjection } from '../safety/objections.ts';
 
 interface SearcherOptions {
   readonly meetsFailovers?: boolean;
@@ -150,7 +151,7 @@ export class FixSearcher {
       kind,
     };
     const veto = vetoes.find(({ ofRuns }) => ofRuns?.(tried));
-    if (veto !== undefined) this.refused.push({ edits: after.edits, objection: veto.name, isSafe: true });
+    if (veto !== undefined) this.refused.push({ edits: after.edits, objection: makeObjection('veto', veto) });
     return veto !== undefined;
   }
 

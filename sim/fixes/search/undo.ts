@@ -1,19 +1,11 @@
 /** Proposes undoing what has been changed or removed since a baseline, as candidates for a fix. */
-import { buildAdviceLines } from '../../output/fix-text/advice-lines.ts';
-import { toMap } from '../../scenario/text/document.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { Plan } from '../candidates/complete.ts';
 import { createSettingEdit } from '../candidates/setting-edits.ts';
 import type { Change } from '../edits/change.ts';
 import { type Edit, createEdit } from '../edits/edit.ts';
 import { listSites } from '../edits/sites.ts';
-
-const ENTRY_NOUNS: Readonly<Record<string, string>> = {
-  'policies.+': 'policy',
-  'queues.+': 'queue',
-  'exchanges.+': 'exchange',
-  'bindings.+': 'binding',
-};
+import { makeAction, makeLineSource } from '../edits/edit-kinds.ts';
 
 /** Makes a move for each earlier value in `undo`, and one for all. Traffic and faults are skipped. */
 export function listUndoMoves(scenario: Scenario, undo: readonly Change[]): Plan {
@@ -31,12 +23,9 @@ export function listUndoMoves(scenario: Scenario, undo: readonly Change[]): Plan
 }
 
 function restoreEntry({ rabbitmq }: Scenario, change: Change): Edit {
-  const { name, destination } = toMap(change.value);
-  const label = `the ${ENTRY_NOUNS[change.path]} ${name === undefined ? 'to ' : ''}${JSON.stringify(name ?? destination)}`;
   return createEdit({
-    label,
-    instruction: `restore ${label}`,
+    action: makeAction('restore', change),
     changes: [change],
-    lines: buildAdviceLines([change], rabbitmq),
+    lines: [makeLineSource('changes', [change], rabbitmq)],
   });
 }

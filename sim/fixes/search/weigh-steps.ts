@@ -11,6 +11,7 @@ import type { DamageLimit } from './goals.ts';
 import type { FixSearcher } from './searcher.ts';
 import { measureSize } from './sizes.ts';
 import { chooseStrategy } from './strategies.ts';
+import { makeObjection } from '../safety/objections.ts';
 
 interface RunChange extends ProblemChange {
   readonly each: FixCase;
@@ -87,8 +88,7 @@ export function* weighSteps(
       steps = omit(steps, step);
       searcher.refused.push({
         edits: step.moves.flat(),
-        objection: 'helps, but causes a more serious problem',
-        helps: true,
+        objection: makeObjection('tooCostly'),
       });
     }
   return steps;

@@ -51,3 +51,11 @@ export async function awaitTrial(run: Promise<TriedRun>): Promise<TriedRun | nul
     throw error;
   }
 }
+
+/** Does the work without a pause, so that it makes all of its runs itself. */
+export function finishWork<Result>(work: Pausing<Result>): Result {
+  for (;;) {
+    const { done, value } = work.next();
+    if (done === true) return value;
+  }
+}

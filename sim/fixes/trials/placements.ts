@@ -1,6 +1,5 @@
 /** Lists the other nodes or zones that a fault can strike, and the other nodes that clients can be on. */
 import { getLibrary } from '../../clients/library.ts';
-import { quoteFew } from '../../text/phrases.ts';
 import { listHitNodes } from '../../scenario/chaos/hit-nodes.ts';
 import { findActionZone } from '../../scenario/chaos/action-nodes.ts';
 import type { ChaosAction } from '../../scenario/chaos/actions.ts';
@@ -11,9 +10,16 @@ import { isOriginator, isReceiver } from '../../scenario/workload-roles.ts';
 import { listZones } from '../../scenario/zones.ts';
 import type { Change } from '../edits/change.ts';
 
+/** The node or the zone that the fault hits instead, and the clients that start on another node. */
+export interface PlacementTarget {
+  readonly node?: string;
+  readonly zone?: string;
+  /** `node` is null if they start on several. */
+  readonly clients?: { readonly names: readonly string[]; readonly node: string | null };
+}
+
 export interface FaultPlacement {
-  /** Follows the name of the fault: `on mq2`, `with "depot" connected to mq2`. */
-  readonly where: string;
+  readonly where: PlacementTarget;
   /** The changes for a form of the scenario, which may have more nodes or addresses. */
   readonly place: (scenario: Scenario) => readonly Change[];
 }
@@ -54,7 +60,7 @@ export function listPlacements(scenario: Scenario, action: ChaosAction): readonl
       const steps = describeSteps(scenario, (node) => findAlike(swap(node, from, to)));
       if (moved.has(to) || seen.has(steps)) continue;
       seen.add(steps);
-      moved.set(to, { where: `on ${to}`, place: (each) => swapNodes(each, from, to) });
+      moved.set(to, { where: { node: to }, place: (each) => swapNodes(each, from, to) });
     }
   const [apart] = [...hit, ...moved.keys()].flatMap(
     (node) => separateClients(scenario, hit.includes(node) ? hit : [node], moved.get(node)) ?? [],
@@ -72,7 +78,7 @@ function listOtherZones(scenario: Scenario, fault: ChaosAction): readonly FaultP
   return listZones(scenario)
     .filter(({ name }) => name !== hit)
     .map(({ name: zone }) => ({
-      where: `in zone ${zone}`,
+      where: { zone },
       place: ({ chaos }) =>
         listWrittenRows(chaos)
           .filter(({ action }) => findActionZone(action) === hit)
@@ -131,9 +137,8 @@ function separateClients(
   if (leaving === undefined) return undefined;
   const names = leaving.map(({ name }) => name);
   const [target, otherTarget] = new Set(leaving.map((each) => each.via[findNext(each)]!.name));
-  const clients = `with ${quoteFew(names, 'clients')} connected to ${otherTarget ? 'other nodes' : target}`;
   return {
-    where: fault ? `${fault.where} ${clients}` : clients,
+    where: { ...fault?.where, clients: { names, node: otherTarget ? null : target! } },
     place: (scenario) => [
       ...(fault?.place(scenario) ?? []),
       ...scenario.workloads

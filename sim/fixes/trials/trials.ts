@@ -17,7 +17,7 @@ import {
   type RereadOptions,
   toRereadOptions,
 } from '../edits/change.ts';
-import { type Edits, formatLabel, listChanges } from '../edits/edit.ts';
+import { type Edits, listChanges } from '../edits/edit.ts';
 import type { Representatives } from '../edits/representatives.ts';
 import type { AnalysedRun } from '../../engine/scenario-run.ts';
 import type { AnalysedRounds } from '../../runs/analysed-rounds.ts';
@@ -59,19 +59,17 @@ export interface ScenarioRunner {
   readonly onRunsLeft?: ((runs: number) => void) | undefined;
   /** Set if the scenario is a reduced one. Advice then has to cover the queues and clients that were left out. */
   readonly representatives?: Representatives | undefined;
-  /** Set if the scenario has one queue of each class of this one. `extend` makes edits for all of its queues. */
-  readonly whole?: { readonly scenario: Scenario; readonly extend: (edits: Edits) => Edits };
 }
 
 /** What it takes to state a change for the user's scenario. */
-export type ChangeWriter = Pick<ScenarioRunner, 'command' | 'representatives' | 'whole'>;
+export type ChangeWriter = Pick<ScenarioRunner, 'command' | 'representatives'>;
 
 /** Runs that do not depend on each other, so that they may be made at the same time. */
 export interface TrialBatch {
   /** Each has its seed. */
   readonly scenarios: readonly Scenario[];
-  /** The change that the first one tests, as a noun; empty if it tests none. */
-  readonly change: string;
+  /** The edits that the first one tests, for a display of progress. */
+  readonly edits: Edits;
   /** About how many events they take together, not counting runs with light traffic. */
   readonly events: number;
 }
@@ -90,7 +88,7 @@ export function* joinSteps<Result>(parts: readonly Steps<Result>[]): Steps<reado
     if (batches.length === 0) return states.map(({ value }) => value as Result);
     const scenarios = batches.flatMap((batch) => batch.scenarios);
     const events = batches.reduce((sum, batch) => sum + batch.events, 0);
-    const runs = [...(yield { scenarios, change: batches[0]!.change, events })];
+    const runs = [...(yield { scenarios, edits: batches[0]!.edits, events })];
     states = states.map((state, nth) =>
       state.done === true ? state : parts[nth]!.next(runs.splice(0, state.value.scenarios.length)),
     );
@@ -263,7 +261,7 @@ export class Trials {
     const ofOwn = this.trials.get(this.own)!.get(key)?.run;
     const run =
       scenario && isAffordable
-        ? yield* this.run({ ...scenario, seed: each.seed }, formatLabel(edits), isCheap(each) ? null : ofOwn)
+        ? yield* this.run({ ...scenario, seed: each.seed }, edits, isCheap(each) ? null : ofOwn)
         : null;
     const isDecided =
       run && run.result.verdict !== 'unknown' && !missesFault(run.result, this.baseline.run.result);
@@ -276,7 +274,7 @@ export class Trials {
   /** Equal scenarios are run once. `similar` is a run of the same setup, or null if this one has light traffic. */
   *run(
     scenario: Scenario,
-    change = '',
+    edits: Edits = [],
     similar: TriedRun | null = this.baseline.run,
   ): Steps<TriedRun | null> {
     const expected = similar?.events ?? 0;
@@ -296,7 +294,7 @@ export class Trials {
       const isKnown = this.made.has(name);
       const [run = this.made.get(name) ?? null] = yield {
         scenarios: isKnown ? [] : [limited],
-        change,
+        edits,
         events: isKnown ? 0 : expected,
       };
       this.made.set(name, toTriedRun(run));

@@ -15,17 +15,15 @@ import type { ChaosRow, Scenario, Workload } from '../../scenario/model.ts';
 import { formatTime } from '../../scenario/units.ts';
 import { isSubscriber } from '../../scenario/workload-roles.ts';
 import type { Change } from '../edits/change.ts';
-import { nameOneFault } from '../../output/words/fault-nouns.ts';
-import { formatSeconds } from '../../text/phrases.ts';
 import type { TriedRun } from './trials.ts';
 import { listPlacements, type FaultPlacement } from './placements.ts';
+import { type CaseSubject, makeCaseSubject } from './case-subject.ts';
 
 export type VariationKind = 'longer_fault' | 'other_node' | 'other_moment' | 'longer_run';
 
 export interface Variation {
   readonly kind: VariationKind;
-  /** The fault as a noun phrase: `a partition of 80 s`. */
-  readonly fault: string;
+  readonly subject: CaseSubject;
   readonly changes: readonly Change[];
 }
 
@@ -70,8 +68,8 @@ function shiftFaults({ chaos, workloads }: Scenario, faults: readonly ChaosRow[]
   const comesEarlier = onlyDrains && Number.isFinite(firstUs) && firstUs - earliestUs > SHIFT_US;
   const shiftUs = comesEarlier ? earliestUs - firstUs : SHIFT_US;
   const changes = moveSteps(chaos, comesEarlier ? firstUs : 0, shiftUs);
-  const fault = `the fault ${formatSeconds(Math.abs(shiftUs) / 1_000_000)} ${shiftUs < 0 ? 'earlier' : 'later'}`;
-  return changes.length === 0 ? [] : [{ kind: 'other_moment', fault, changes }];
+  const subject = makeCaseSubject('shiftedFault', shiftUs / 1_000_000);
+  return changes.length === 0 ? [] : [{ kind: 'other_moment', subject, changes }];
 }
 
 /** Doubles the time of the traffic. A backlog that keeps growing then uses up a larger limit, too. */
@@ -87,7 +85,7 @@ function prolongTraffic({ workloads }: Scenario): readonly Variation[] {
       ...(messages === null ? [] : [{ path: `workloads.${name}.${kind}.messages`, value: 2 * messages }]),
     ];
   });
-  return endUs === 0 ? [] : [{ kind: 'longer_run', fault: 'a run of twice the length', changes }];
+  return endUs === 0 ? [] : [{ kind: 'longer_run', subject: makeCaseSubject('longerRun'), changes }];
 }
 
 /** 0 for a client without a steady rate, and for one that goes on until the run ends. */
@@ -111,7 +109,7 @@ function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
   const longerUs = Math.ceil(Math.max(2 * lastsUs, isSilent ? TICK_FACTOR * scenario.netTicktimeUs : 0));
   return {
     kind: 'longer_fault',
-    fault: `${nameOneFault(noun)} of ${formatSeconds(longerUs / 1_000_000)}`,
+    subject: makeCaseSubject('longerFault', noun, longerUs / 1_000_000),
     ...lengthenFault(scenario, fault, longerUs),
   };
 }
@@ -122,14 +120,12 @@ function prolongFault(scenario: Scenario, fault: FaultWithLength): Variation {
 export function moveToOtherNodes(
   scenario: Scenario,
   blamedLine?: number,
-): readonly (Variation & FaultPlacement)[] {
+): readonly (FaultPlacement & Pick<Variation, 'changes'>)[] {
   for (const row of sortBlamedFirst(listFaults(scenario), blamedLine)) {
     const placements = listPlacements(scenario, row.action);
     if (placements === null) continue;
     return placements.map((each) => ({
       ...each,
-      kind: 'other_node',
-      fault: `the same fault ${each.where}`,
       changes: each.place(scenario),
     }));
   }

@@ -17,7 +17,7 @@ import { listFrameworkCaveats } from './framework-caveats.ts';
 import { listGapCaveats } from './known-gaps.ts';
 import { listLoopCaveats } from './loop-caveat.ts';
 import { listResourceCaveats } from './resource-caveats.ts';
-import { isLoss, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
+import type { ProblemSummary } from '../../analysis/result/problem-summary.ts';
 
 const SURVIVAL_CAVEAT =
   'This run has only the written steps. The faults of "survives" are runs of their own.';
@@ -60,22 +60,14 @@ export function listCaveatsOfRun(
   ];
 }
 
-/** A run that has lost messages, or has not ended, needs no warning that it could. */
 function listTimingCaveats(
   { performedScenario: scenario, metrics }: SettledFacts,
   observation: Observation,
   worst: ProblemSummary,
 ): readonly RunCaveat[] {
-  if (isLoss(worst) || worst.kind === 'incomplete') return [];
   const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
     ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',
   );
-  return listLuckCaveats({
-    scenario,
-    // While a split-brain lasts, no side has been kept.
-    atStake: metrics.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split')
-      ? []
-      : metrics.atStake,
-    hasUnconfirmedDeadLetters,
-  });
+  const { waitCauses, atStake } = metrics;
+  return listLuckCaveats({ scenario, worst, waitCauses, atStake }, hasUnconfirmedDeadLetters);
 }

@@ -5,26 +5,36 @@ import type { MessagesAtStake } from '../../analysis/result/measured-run.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
 import { list, formatCounted, formatSubject, chooseVerb } from '../../text/phrases.ts';
 import { markAsLimits, type RunCaveat } from './run-caveat.ts';
+import type { MeasuredWaitCause } from '../../analysis/result/wait-cause.ts';
+import { type ProblemSummary, isLoss } from '../../analysis/result/problem-summary.ts';
 
 export interface LuckFacts {
   readonly scenario: Pick<Scenario, 'chaos'>;
+  readonly worst: ProblemSummary;
+  readonly waitCauses: readonly Pick<MeasuredWaitCause, 'kind'>[];
   readonly atStake?: readonly MessagesAtStake[] | undefined;
-  /** True if a classic queue dead-lettered messages, which it does without confirms. */
-  readonly hasUnconfirmedDeadLetters: boolean;
 }
 
-export function listLuckCaveats(facts: LuckFacts): readonly RunCaveat[] {
-  const hasFault = facts.scenario.chaos.some(({ action }) => getVerb(action).kind !== 'harmless');
-  return hasFault
-    ? [
-        ...describeStakes(facts.atStake ?? []),
-        ...markAsLimits('a fault while a dead letter is on its way', listUnconfirmedDeadLetters(facts)),
-      ]
-    : [];
+/** `hasUnconfirmedDeadLetters`: a classic queue dead-lettered messages, which it does without confirms. */
+export function listLuckCaveats(facts: LuckFacts, hasUnconfirmedDeadLetters: boolean): readonly RunCaveat[] {
+  const deadLetters = mayBeLucky(facts) ? listUnconfirmedDeadLetters(facts, hasUnconfirmedDeadLetters) : [];
+  return [
+    ...describeStakes(facts),
+    ...markAsLimits('a fault while a dead letter is on its way', deadLetters),
+  ];
 }
 
-export function describeStakes(stakes: readonly MessagesAtStake[]): readonly string[] {
-  if (stakes.length === 0) return [];
+/** A run that has lost messages, or has not ended, needs no warning that it could. */
+function mayBeLucky({ scenario, worst }: LuckFacts): boolean {
+  const hasFault = scenario.chaos.some(({ action }) => getVerb(action).kind !== 'harmless');
+  return hasFault && !isLoss(worst) && worst.kind !== 'incomplete';
+}
+
+export function describeStakes(facts: LuckFacts): readonly string[] {
+  const { atStake: stakes = [], waitCauses } = facts;
+  // While a split-brain lasts, no side has been kept.
+  if (stakes.length === 0 || !mayBeLucky(facts) || waitCauses.some(({ kind }) => kind === 'cluster_split'))
+    return [];
   const [queues, nodes] = (['queue', 'node'] as const).map((key) => [
     ...new Set(stakes.map((each) => each[key])),
   ]);
@@ -55,7 +65,10 @@ export function describeHealedFailures(
 }
 
 /** No run aims a fault at a dead letter on its way. A fault of a client cannot touch one. */
-function listUnconfirmedDeadLetters({ scenario, hasUnconfirmedDeadLetters }: LuckFacts): readonly string[] {
+function listUnconfirmedDeadLetters(
+  { scenario }: LuckFacts,
+  hasUnconfirmedDeadLetters: boolean,
+): readonly string[] {
   const isOfCluster = scenario.chaos.some(
     ({ action }) => getVerb(action).kind !== 'harmless' && !('workloads' in action),
   );

@@ -5,6 +5,7 @@ import { formatCounted, formatNounWithNames, formatNumber, list } from '../../te
 import { formatDefinitions } from '../words/definitions.ts';
 import { describeRecoveryStep } from './describe-step.ts';
 import { describeTemptation } from './moves.ts';
+import { describeReduction } from '../advice/case-names.ts';
 
 export function describeRecoveryPlan(plan: PlannedRecovery): RecoveryPlan {
   const { set, command, site, measured, mistake, isAssumed, reduction } = plan;
@@ -19,7 +20,7 @@ export function describeRecoveryPlan(plan: PlannedRecovery): RecoveryPlan {
       describeGains(plan),
       ...describeLoss(plan),
       ...describeSacrifices(plan),
-      ...(reduction === undefined ? [] : [`It was rehearsed ${reduction}.`]),
+      ...(reduction === undefined ? [] : [`It was rehearsed ${describeReduction(reduction)}.`]),
     ].join(' '),
     timings: measured.timings,
     discards: measured.discards,
@@ -70,7 +71,7 @@ function describeMistake(
 ): RehearsedPlan {
   const { move, set, command, lost } = mistake;
   // The sentence names the reduction, because its count understates what the mistake costs at full size.
-  const scale = reduction === undefined ? '' : ` That run was ${reduction}.`;
+  const scale = reduction === undefined ? '' : ` That run was ${describeReduction(reduction)}.`;
   return {
     sentence: `${describeTemptation(move, site)} ${describeCost(mistake, isAssumed)}.${scale}`,
     set,

@@ -32,3 +32,8 @@ export function splitAtNames(prose: string): readonly ProsePart[] {
 export function extractFirstSentence(text: string): string {
   return /^.*?[.!?](?=\s|$)/s.exec(text)?.[0] ?? text;
 }
+
+/** Joins the sentences that are there. */
+export function joinPresent(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}

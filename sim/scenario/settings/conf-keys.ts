@@ -139,8 +139,7 @@ const customFixes: Readonly<Record<CustomFixKey, Setting>> = {
   },
   'mqtt.durable_queue_type': {
     ...IN_CONF,
-    ...TO_QUORUM,
-    cost: 'medium',
+    values: TO_QUORUM.values,
     applies: ({ scenario }) => usesMqtt(scenario),
     advice: 'keep persistent MQTT sessions in quorum queues',
     label: { quorum: 'quorum queues for MQTT sessions' },

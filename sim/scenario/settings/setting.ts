@@ -103,7 +103,9 @@ export interface Setting {
   /** The change as a noun, for the values at which `KEY: VALUE` says too little. */
   readonly label?: Readonly<Record<string, string>>;
   /** A drawback that a run does not show, as a clause, or one for each value with `*` for the others. */
-  readonly drawback?: SettingText;
+  readonly drawback?: string | Readonly<Record<string, string>>;
+  /** False where the setting does not have that drawback. */
+  readonly drawbackApplies?: (context: SettingContext) => boolean;
   /** For a protective timeout or bound: the drawback of raising a sound value, which only hides a fault. */
   readonly drawbackIfRaised?: string;
   /** The line for the real world. By default `KEY = VALUE` in `rabbitmq.conf`, and `KEY: VALUE` elsewhere. */
@@ -174,8 +176,6 @@ export const TO_QUORUM = {
   cost: 'high',
   values: ['quorum'],
   advice: '{make|convert} {name} {a quorum queue|to quorum queues}',
-  drawback: ({ scenario }) =>
-    hasTwoNodeCluster(scenario)
-      ? 'on two nodes, a quorum queue is unavailable while either is down'
-      : undefined,
+  drawback: 'on two nodes, a quorum queue is unavailable while either is down',
+  drawbackApplies: ({ scenario }) => hasTwoNodeCluster(scenario),
 } as const satisfies Partial<Setting>;

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { Advice, RunAnswer } from '../../../sim/analysis/result/answer.ts';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { writePodLines } from '../../../sim/fixes/candidates/pod-lines.ts';
+import { writePodLines } from '../../../sim/output/fix-text/pod-lines.ts';
 import { restart } from './advised-runs.ts';
 import { listComparedRuns } from '../../../bench/checker/compared-runs.ts';
 import type { BeforeAndAfter } from '../../../sim/analysis/result/claim.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { listAssumedLines } from '../../../sim/fixes/advice/assumed-settings.ts';
+import { listAssumedLines } from '../../../sim/output/advice/assumed-settings.ts';
 import { simulate } from '../../simulation.ts';
 
 function load(fault: string, keys: string) {

@@ -1,9 +1,10 @@
 // A deciding setting that no tested change removes gets the catalog's instruction.
 import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
-import { describeOpenFactor } from '../../../sim/fixes/advice/untested-advice.ts';
 import { factorInstructions } from '../../../sim/catalog/rules/instructions.ts';
 import { simulate } from '../../simulation.ts';
+import { describeOpenFactor } from '../../../sim/output/advice/untested.ts';
+import { findOpenFactor } from '../../../sim/fixes/advice/untested-advice.ts';
 
 function run(queue: string, consumer: string, step: string) {
   const [scenario] = parse(`name: factors
@@ -28,6 +29,6 @@ const CASES: Readonly<Record<string, Parameters<typeof run>>> = {
 
 test.each(Object.entries(factorInstructions))('%s is named only while it does damage', (kind, text) => {
   const result = run(...CASES[kind]!);
-  expect(describeOpenFactor(result)).toBe(`${text} (not tested).`);
-  expect(describeOpenFactor(result, run('', '', ''))).toBe('');
+  expect(describeOpenFactor(findOpenFactor(result))).toBe(`${text} (not tested).`);
+  expect(findOpenFactor(result, run('', '', ''))).toBeNull();
 });

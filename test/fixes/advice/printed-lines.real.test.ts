@@ -1,13 +1,14 @@
 // Promise: a real cluster on which the printed lines are typed ends up like the scenario that was tested.
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
+import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { type DataMap, toMap } from '../../../sim/scenario/text/document.ts';
 import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
 import { noteMissing, preparePair } from '../../real-pair.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const OF_MNESIA = `nodes: [{ name: a }, { name: b, type: ram }]
 policies:

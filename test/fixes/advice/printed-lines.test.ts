@@ -1,11 +1,12 @@
 // The lines for a real cluster say all that was tested. test/fixes/advice/printed-lines.real.test.ts runs them on
 // brokers.
 import { expect, test } from 'vitest';
-import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
+import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { listMigrations } from '../../../sim/fixes/advice/migrations.ts';
 import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerSettings } from '../offered-edits.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const load = (text: string) => loadText('a.yaml', `name: a\nrabbitmq: "4.3"\nnodes: [a]\n${text}`)[0]!;
 const print = (edits: Edits): readonly string[] => listLines(edits).map(({ text }) => text);

@@ -4,8 +4,9 @@ import type { CureContext } from '../../../sim/fixes/advice/context.ts';
 import { arrangeRows } from '../../../sim/fixes/advice/rows.ts';
 import type { Plan } from '../../../sim/fixes/candidates/complete.ts';
 import { createEdit, type Edits, mergeEdits } from '../../../sim/fixes/edits/edit.ts';
+import { makeAction } from '../../../sim/fixes/edits/edit-kinds.ts';
 
-/** An edit is written `key:entry`, and a step as its edits. No run has a result. */
+/** An edit is written `key:entry`, and a step as its edits. Edits with one key are the same change. No run has a result. */
 function arrange(steps: readonly string[], hardening: readonly string[] = []) {
   const runs: Edits[] = [];
   const own = {
@@ -19,7 +20,7 @@ function arrange(steps: readonly string[], hardening: readonly string[] = []) {
     moves: step.split(' ').map((target) => {
       const [key, entryName] = target.split(':') as [string, string];
       const changes = [{ path: target, value: true }];
-      return [createEdit({ target, key, entryName, label: key, instruction: `${key} {name}`, changes })];
+      return [createEdit({ target, key, entryName, action: makeAction('routingKey', key), changes })];
     }),
   });
   const searcher = { own, complete: (plan: Plan) => mergeEdits(...plan), trials: { baseline: { run: {} } } };

@@ -3,13 +3,14 @@ import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { describeChange } from '../../../sim/output/document/advice.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
-import { divideStep, instructPart, omitFrameworkKeys } from '../../../sim/fixes/advice/step-parts.ts';
-import { type Edits, listLines } from '../../../sim/fixes/edits/edit.ts';
+import { divideStep, instructPart, omitFrameworkKeys } from '../../../sim/output/fix-text/step-parts.ts';
+import type { Edits } from '../../../sim/fixes/edits/edit.ts';
 import { frameworkNames } from '../../../sim/scenario/frameworks/frameworks.ts';
 import type { StepTable } from '../../../sim/analysis/result/advice-steps.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
 import { createChange, createEffect, createSteps } from '../../output/document/create-steps.ts';
 import { offerSettings } from '../offered-edits.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const load = (workloads: readonly string[]) =>
   parse(

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { z } from 'zod';
 import { parse } from '../../../sim/inputs/load.ts';
-import { findReason, listCosts } from '../../../sim/fixes/advice/step-reasons.ts';
+import { findReason, listCosts } from '../../../sim/output/fix-text/step-reasons.ts';
 import { growCluster } from '../../../sim/fixes/candidates/cluster-size.ts';
 import { switchStrategy } from '../../../sim/fixes/candidates/recipes.ts';
 import { createSettingEdit } from '../../../sim/fixes/candidates/setting-edits.ts';
@@ -17,6 +17,7 @@ import { confSettings } from '../../../sim/scenario/settings/conf-keys.ts';
 import { findDeclaration, type SettingContext } from '../../../sim/scenario/settings/setting.ts';
 import type { Data } from '../../../sim/scenario/text/document.ts';
 import { practices } from '../../../sim/catalog/rules/practices.ts';
+import { makeAction } from '../../../sim/fixes/edits/edit-kinds.ts';
 
 /** Together, these make each free-form map declare all of its keys. Those of frameworks have a test of their own. */
 const CONTEXTS = ['shovel', 'federation-upstream'].map(
@@ -40,7 +41,7 @@ function listSettingPaths(own: z.core.$ZodType, path: string): readonly string[]
 }
 
 const lacksReason = (edit: Partial<Edit>): boolean =>
-  findReason(createEdit({ label: '', instruction: '', changes: [], ...edit })) === undefined;
+  findReason(createEdit({ action: makeAction('given'), changes: [], ...edit })) === undefined;
 
 test('every setting has a reason', () => {
   const paths = [...new Set(listSettingPaths(schema, ''))].map((path) => path.slice(1));

@@ -2,10 +2,12 @@
 import { expect, test } from 'vitest';
 import { findFix } from '../../../sim/app/shared/find-fix.ts';
 import { parse } from '../../../sim/inputs/load.ts';
-import { describeInstruction } from '../../../sim/fixes/advice/untested-advice.ts';
-import type { Scenario } from '../../../sim/scenario/model.ts';
+import { findProcedure } from '../../../sim/fixes/advice/untested-advice.ts';
 import { practices, standardPractices } from '../../../sim/catalog/rules/practices.ts';
 import { loadFile, simulate } from '../../simulation.ts';
+import type { Scenario } from '../../../sim/scenario/model.ts';
+import type { TriedRun } from '../../../sim/fixes/trials/trials.ts';
+import { describeProcedure } from '../../../sim/output/advice/untested.ts';
 
 const read = (text: string): Scenario => parse(`name: advice\n${text}`)[0]!;
 const findSettings = (scenario: Scenario) =>
@@ -129,3 +131,7 @@ chaos: [{ at: 6s, kill: n1, for: 5s }]`,
   expect(advice.sentence).toMatch(instruction);
   expect(advice.kind).toBeUndefined();
 });
+
+function describeInstruction(scenario: Scenario, run: TriedRun): string {
+  return describeProcedure({ scenario, run, procedure: findProcedure(scenario, run) });
+}

@@ -2,13 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { listEdits } from '../../../sim/fixes/candidates/setting-edits.ts';
 import { toRereadOptions } from '../../../sim/fixes/edits/change.ts';
-import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
+import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { listSites } from '../../../sim/fixes/edits/sites.ts';
 import { frameworkNames, isFrameworkName } from '../../../sim/scenario/frameworks/frameworks.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { client as clientKeys } from '../../../sim/scenario/schema/workloads/client.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { selectEvents } from '../../language/one-run.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const libraries = clientKeys.client.unwrap().options.filter((name) => !isFrameworkName(name));
 const SPRING = ['spring-boot', 'spring-cloud-stream'];
@@ -87,7 +88,7 @@ test.each(frameworkNames)(
       )
       .flatMap((site) => listEdits(site).edits);
     const unplaced = edits.filter(
-      ({ isCode, lines }) => !isCode && lines.some(({ file }) => file === undefined),
+      (edit) => !edit.isCode && listLines([edit]).some(({ file }) => file === undefined),
     );
     expect(edits.map(({ key }) => key)).toContain('via');
     expect(unplaced.map(({ key }) => key)).toEqual([]);

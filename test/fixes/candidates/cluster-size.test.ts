@@ -3,12 +3,13 @@ import { expect, test } from 'vitest';
 import { parse } from '../../../sim/inputs/load.ts';
 import { listGrownQueues, listMigrations } from '../../../sim/fixes/advice/migrations.ts';
 import { growCluster, growQueue, splitsEvenly } from '../../../sim/fixes/candidates/cluster-size.ts';
-import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
+import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { selectStepFaults } from '../../../sim/faults/selections/fixes.ts';
 import { listEdits } from '../../../sim/fixes/candidates/setting-edits.ts';
 import { listSites } from '../../../sim/fixes/edits/sites.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const load = (text: string) => parse(`name: size\n${text}`)[0]!;
 
@@ -107,7 +108,7 @@ test.each([
   ['4.2', true],
 ])('on %s, the lines form the cluster in the way that was tested', (version, discovers) => {
   const edit = growCluster(load(`rabbitmq: "${version}"\nnodes: [a]`))!;
-  const count = (pattern: RegExp) => edit.lines.filter(({ text }) => pattern.test(text)).length;
+  const count = (pattern: RegExp) => listLines([edit]).filter(({ text }) => pattern.test(text)).length;
   expect({
     tested: edit.changes.filter(({ path }) => path.includes('cluster_formation')).length,
     printed: count(/^cluster_formation/),

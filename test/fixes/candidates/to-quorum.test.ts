@@ -5,9 +5,10 @@ import { listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { formatChange } from '../../../sim/fixes/edits/change.ts';
 import { createPatch } from '../../../sim/fixes/patch-file/patch.ts';
-import { describeUnconvertible } from '../../../sim/fixes/candidates/to-quorum.ts';
 import { loadText } from '../../simulation.ts';
 import { offerSettings } from '../offered-edits.ts';
+import { describeUnconvertible } from '../../../sim/output/advice/objections.ts';
+import { listUnconvertible } from '../../../sim/fixes/candidates/to-quorum.ts';
 
 function offerConversions(text: string) {
   const scenario = loadText('a.yaml', `name: a\nrabbitmq: "3.13"\nnodes: [a, b, c]\n${text}`)[0]!;
@@ -34,7 +35,7 @@ test('queues that need what quorum queues lack are left alone, and named', () =>
     'queues: [{ name: mail }, { name: live, auto_delete: true }, { name: rush, arguments: { x-max-priority: 5 } }]',
   );
   expect(edits.map(({ entryName }) => entryName)).toEqual(['mail']);
-  expect(describeUnconvertible(scenario, edits, (names) => names)).toMatch(
+  expect(describeUnconvertible(listUnconvertible(scenario, edits))).toMatch(
     /"live".*auto-delete.*"rush".*x-max-priority/,
   );
 });

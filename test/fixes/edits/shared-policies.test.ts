@@ -1,8 +1,7 @@
 // A fix reaches all that its queue needs, and changes no other queue.
 import { expect, test } from 'vitest';
 import { formatChange } from '../../../sim/fixes/edits/change.ts';
-import { type Edits, listChanges, listLines } from '../../../sim/fixes/edits/edit.ts';
-import { expandLines } from '../../../sim/fixes/edits/representatives.ts';
+import { type Edits, listChanges } from '../../../sim/fixes/edits/edit.ts';
 import { createPatch } from '../../../sim/fixes/patch-file/patch.ts';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { listUpgrades } from '../../../sim/fixes/candidates/upgrade-edits.ts';
@@ -10,6 +9,8 @@ import type { Scenario } from '../../../sim/scenario/model.ts';
 import { findPolicy } from '../../../sim/scenario/queries/queue-policy.ts';
 import { loadText } from '../../simulation.ts';
 import { offerRecipe, offerRecipeWith, offerSettings } from '../offered-edits.ts';
+import { expandLines } from '../../../sim/output/fix-text/grouped-queues.ts';
+import { listLines } from '../../../sim/output/fix-text/edit-lines.ts';
 
 const MAIL = '{ name: mail }';
 const WITH_RUSH = `${MAIL}, { name: rush, arguments: { x-max-priority: 5 } }`;
@@ -66,7 +67,7 @@ test('an upgrade names the queues that lose their mirrors', () => {
     (queues) => listUpgrades(load(queues, MIRRORED)).at(-1)!.drawback,
   );
   expect(none).toBeUndefined();
-  expect(some).toContain('"rush"');
+  expect(some).toEqual({ kind: 'lostMirrors', subjects: [['rush']] });
 });
 
 test.each([

@@ -5,6 +5,8 @@ import { createEdit } from '../../../sim/fixes/edits/edit.ts';
 import { SafetyGate } from '../../../sim/fixes/safety/safety-gate.ts';
 import { type Steps, Trials } from '../../../sim/fixes/trials/trials.ts';
 import { loadText, simulate } from '../../simulation.ts';
+import { describeObjection } from '../../../sim/output/advice/objections.ts';
+import { makeAction } from '../../../sim/fixes/edits/edit-kinds.ts';
 
 export const text = `name: mirrored
 rabbitmq: "3.13"
@@ -34,6 +36,7 @@ export function findObjection(
   changes: readonly Change[],
   listFindings?: ConstructorParameters<typeof SafetyGate>[1],
 ): string | null {
-  const edits = [createEdit({ label: '', instruction: '', changes })];
-  return finish(new SafetyGate(trials, listFindings).findObjection(edits));
+  const edits = [createEdit({ action: makeAction('given'), changes })];
+  const objection = finish(new SafetyGate(trials, listFindings).findObjection(edits));
+  return objection && describeObjection(objection);
 }

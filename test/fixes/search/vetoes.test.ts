@@ -6,6 +6,7 @@ import { type Edit, createEdit } from '../../../sim/fixes/edits/edit.ts';
 import { admitMove, type OfferedMove, vetoes } from '../../../sim/fixes/search/vetoes.ts';
 import { loadText, simulate } from '../../simulation.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
+import { makeAction } from '../../../sim/fixes/edits/edit-kinds.ts';
 
 type Situation = Partial<
   Omit<OfferedMove, 'run'> &
@@ -28,8 +29,7 @@ function score(metrics: Partial<Scorecard>, work: Partial<RunResult['work']> = {
 function set(key: string, traits: Partial<Edit> = {}): Edit {
   const path = `workloads.desk.publish.${key}`;
   return createEdit({
-    label: '',
-    instruction: '',
+    action: makeAction('given'),
     key,
     target: path,
     changes: [{ path, value: 1 }],

@@ -6,8 +6,11 @@ import type { FixSearcher } from '../../../sim/fixes/search/searcher.ts';
 import { omitIdle } from '../../../sim/fixes/search/weigh-steps.ts';
 import type { Steps } from '../../../sim/fixes/trials/trials.ts';
 import { createChange } from '../../output/document/create-steps.ts';
+import { makeCaseSubject } from '../../../sim/fixes/trials/case-subject.ts';
 
-const [own, shorter, longer] = ['own', 'shorter', 'longer'].map((subject) => ({ subject }) as FixCase);
+const [own, shorter, longer] = ['own', 'shorter', 'longer'].map(
+  (name) => ({ subject: makeCaseSubject('judged', name) }) as FixCase,
+);
 const step: CureStep = { moves: [], need: { kind: 'duplicates', each: own! } };
 const limit = { kind: 'duplicates', isPresent: true, isTolerated: () => false } as const;
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { reread } from '../../../sim/fixes/edits/reread.ts';
 import { moveToOtherNodes } from '../../../sim/fixes/trials/variations.ts';
 import { loadText } from '../../simulation.ts';
+import { describePlacement } from '../../../sim/output/advice/case-names.ts';
 
 const ALL = '[a, b, c]';
 
@@ -51,7 +52,7 @@ test.each<[string, Parameters<typeof load>[0], readonly string[]]>([
 ])('%s', (_, setup, expected) => {
   const scenario = load(setup);
   const placements = moveToOtherNodes(scenario);
-  expect(placements.map(({ where }) => where)).toEqual(expected);
+  expect(placements.map(({ where }) => describePlacement(where))).toEqual(expected);
   const forms = [[], ...placements.map(({ changes }) => changes)].map((changes) => {
     const { chaos, workloads } = reread(scenario, changes);
     return JSON.stringify([chaos.map(({ action }) => action), workloads.map(({ via }) => via)]);

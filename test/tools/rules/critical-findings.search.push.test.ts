@@ -10,6 +10,7 @@ import { selectCritical } from '../../../sim/runs/setup-risks.ts';
 import { findSetupRisks } from '../../../sim/tools/rules/setup-risks.ts';
 import type { Scenario } from '../../../sim/scenario/model.ts';
 import { simulate } from '../../simulation.ts';
+import { formatInstruction, formatLabel } from '../../../sim/output/fix-text/instructions.ts';
 
 const listCriticalFindings = (changed: Scenario) => selectCritical(findSetupRisks(changed));
 
@@ -49,7 +50,7 @@ chaos: [{ at: 5s, kill: n1 }, { at: 7s, start: n1 }]
 });
 
 test('an upgrade names its path, migrates mirrored queues and keeps their policy, and so passes', () => {
-  const upgrade = listUpgrades(scenario!).find(({ label }) => label === 'RabbitMQ 4.3')!;
-  expect(upgrade.instruction).toMatch(/^migrate "q" .* 4\.3 \(through 4\.2\)$/);
+  const upgrade = listUpgrades(scenario!).find((edit) => formatLabel([edit]) === 'RabbitMQ 4.3')!;
+  expect(formatInstruction([upgrade])).toMatch(/^Migrate "q" .* 4\.3 \(through 4\.2\)$/);
   expect(findObjection(listChanges([upgrade]), listCriticalFindings)).toBeNull();
 });

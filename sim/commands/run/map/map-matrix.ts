@@ -35,6 +35,7 @@ import type { MappedFacts } from '../../../output/comparison/map-headline.ts';
 import { lacksOtherLengths } from '../missing-runs.ts';
 import type { SweepFindings } from '../sweep-report.ts';
 import { weighFix } from './weigh-fix.ts';
+import { describePlacement } from '../../../output/advice/case-names.ts';
 
 /** A column of the map, with a sample for each configuration. */
 interface SampledColumn {
@@ -293,7 +294,7 @@ function assemble(
   });
   const placements = others.sampled.map((each, nth) => ({
     ...buildMap(each, fix[nth + 1]),
-    where: each.placement.where,
+    where: describePlacement(each.placement.where),
     weakRow: each.weakRow,
   }));
   const map = { ...buildMap(inPlace, fix[0]), ...(placements.length > 0 && { placements }) };

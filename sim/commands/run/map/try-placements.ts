@@ -114,7 +114,13 @@ function listSharedPlacements(plans: readonly PlannedSet[]): readonly FaultPlace
   const [first, ...others] = plans.map(({ scenario }) =>
     moveToOtherNodes(scenario, findMainFault(scenario)?.row.line),
   );
-  return first!.filter(({ where }) => others.every((own) => own.some((each) => each.where === where)));
+  return first!.filter((one) =>
+    others.every((own) => own.some((each) => identifyPlace(each) === identifyPlace(one))),
+  );
+}
+
+function identifyPlace({ where }: FaultPlacement): string {
+  return JSON.stringify(where);
 }
 
 function listChosen(choices: readonly Recommendation[]): readonly number[] {
@@ -131,7 +137,7 @@ function toRow({ columns, rows }: SampledMap, row: number) {
 function createSampler(plans: readonly PlannedSet[], column: LengthColumn) {
   const known = new Map<string, readonly LengthSample[]>();
   return function* (placement: FaultPlacement, wanted: readonly number[], seeds: number): Rounds<SampledMap> {
-    const getKey = (row: number): string => `${row} ${seeds} ${placement.where}`;
+    const getKey = (row: number): string => `${row} ${seeds} ${identifyPlace(placement)}`;
     const missing = wanted.filter((row) => !known.has(getKey(row)));
     const columns = [{ ...column, seeds }];
     const made = yield* sampleLengths(

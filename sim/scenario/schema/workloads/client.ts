@@ -68,11 +68,10 @@ export const client = {
       label: { '*': 'every address' },
       writeForFramework: (hosts, { siblings }) =>
         writeFrameworkAddresses(siblings['client'], toList(hosts).map(String)),
+      drawback: 'failing over only helps if the partition does not cut clients off from the other nodes too',
       // A simulated partition only separates nodes. Links beyond the default one suggest sites, which hold clients too.
-      drawback: ({ scenario: { links, chaos } }) =>
-        links.length > 1 && chaos.some(({ action }) => action.verb === 'partition')
-          ? 'failing over only helps if the partition does not cut clients off from the other nodes too'
-          : undefined,
+      drawbackApplies: ({ scenario: { links, chaos } }) =>
+        links.length > 1 && chaos.some(({ action }) => action.verb === 'partition'),
     },
   ),
   start: fact(time.default(0).describe('when the client connects')),

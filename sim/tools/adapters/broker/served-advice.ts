@@ -8,6 +8,7 @@ import type { Advice } from '../../../analysis/result/answer.ts';
 import type { Scenario } from '../../../scenario/model.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
 import { compareSummaries } from '../../../analysis/result/problem-summary.ts';
+import { describeSuggestion } from '../../../output/advice/untested.ts';
 
 /** Largest scenario that is simulated again for its advice. */
 const EVENTS_MAX = 1_000_000;
@@ -22,7 +23,7 @@ export function findServedAdvice(scenario: Scenario, served: ScenarioRun): Advic
   return (
     tryIfValid(() => findTestedAdvice(scenario, served)) ??
     answer.do_this ??
-    suggestUntested(scenario, served)
+    describeSuggestion(suggestUntested(scenario, served), served.result)
   );
 }
 

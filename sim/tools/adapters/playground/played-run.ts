@@ -22,6 +22,7 @@ import { isChanged, loadAllCells, type PlayExperiment } from './experiment.ts';
 import { type PlaySummary, summariseResult } from './summary.ts';
 import { buildRunAnswer } from '../../../output/describe-run.ts';
 import type { ScenarioRun } from '../../../output/scenario-run.ts';
+import { describeFix } from '../../../output/advice/describe-fix.ts';
 
 /** A step of `chaos`, with its place in the file and its time. */
 export interface ChaosStep {
@@ -120,7 +121,9 @@ export class PlayedRun {
           ...report,
           result: {
             ...report.result,
-            answer: buildRunAnswer(run.result, run.narration, { search: step.value }),
+            answer: buildRunAnswer(run.result, run.narration, {
+              ...(step.value && { search: describeFix(step.value) }),
+            }),
           },
         },
         isChanged(experiment),

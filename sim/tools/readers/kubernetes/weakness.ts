@@ -1,5 +1,5 @@
 /** A weakness of a cluster of pods: an event that the cluster does not survive. */
-import type { ManifestRemedy } from '../../../inputs/manifests/remedies.ts';
+import type { ManifestRemedy } from '../../../output/fix-text/manifest-lines.ts';
 import type { CitedHazard } from '../../../catalog/rules/hazard-id.ts';
 
 export interface PodWeakness {

@@ -4,7 +4,7 @@ import {
   formatRemedyLines,
   type ManifestRemedy,
   type RemedyLine,
-} from '../../../inputs/manifests/remedies.ts';
+} from '../../../output/fix-text/manifest-lines.ts';
 import { listProbeCaveats } from '../../../scenario/predictions/probes.ts';
 import { readDocuments } from '../../../inputs/manifests/documents.ts';
 import type { Place } from '../../../scenario/problem.ts';

@@ -1,6 +1,6 @@
 /** Adapts the standard lines of a fix for pods to one cluster. */
 import { describeChart } from '../../../inputs/manifests/chart-versions.ts';
-import type { RemedyLine } from '../../../inputs/manifests/remedies.ts';
+import type { RemedyLine } from '../../../output/fix-text/manifest-lines.ts';
 import { spellOutPreset } from '../../readers/kubernetes/manifests/bitnami.ts';
 import type { FoundSet } from '../../readers/kubernetes/manifests/found-set.ts';
 import type { PodFinding } from './check-pods.ts';

@@ -1,5 +1,5 @@
 /** Says in one sentence what to change for a weakness of pods, and where that setting belongs. */
-import type { FileKind, ManifestRemedy } from '../../../inputs/manifests/remedies.ts';
+import type { FileKind, ManifestRemedy } from '../../../output/fix-text/manifest-lines.ts';
 import { list } from '../../../text/phrases.ts';
 import type { PodFinding } from './check-pods.ts';
 

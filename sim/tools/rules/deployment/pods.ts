@@ -1,6 +1,6 @@
 /** The Kubernetes checks of `check`, for the pods of a project's cluster. */
 import { loadText } from '../../../scenario/load.ts';
-import type { ManifestRemedy } from '../../../inputs/manifests/remedies.ts';
+import type { ManifestRemedy } from '../../../output/fix-text/manifest-lines.ts';
 import type { FindingLocation } from '../../../analysis/result/finding.ts';
 import type { HazardId } from '../../../catalog/rules/hazard-id.ts';
 import { getOrInsert } from '../../../kernel/get-or-insert.ts';

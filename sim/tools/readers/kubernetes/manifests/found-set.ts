@@ -1,5 +1,5 @@
 /** The pods of a cluster as a team's own files describe them, in the keys that `nodes` of a scenario has. */
-import type { ManifestKind } from '../../../../inputs/manifests/remedies.ts';
+import type { ManifestKind } from '../../../../output/fix-text/manifest-lines.ts';
 import type { Part } from '../../../../inputs/manifests/part.ts';
 import { type Data, isDataMap } from '../../../../scenario/text/document.ts';
 import { redactKeyedValue } from './allowed-values.ts';

@@ -7,8 +7,10 @@
  */
 import { groupBy } from '../../kernel/get-or-insert.ts';
 import { list, quote } from '../../text/phrases.ts';
-import { FRAMEWORKS, SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
-import { type Edit, type Edits, formatInstruction } from '../edits/edit.ts';
+import { SETTINGS_PREFIX } from '../../scenario/frameworks/frameworks.ts';
+import type { Edit, Edits } from '../../fixes/edits/edit.ts';
+import { type WordedEdit, joinInstructions, wordEdit } from './instructions.ts';
+import { isGenericFrameworkEdit, isReplacedBy } from '../../fixes/edits/same-change.ts';
 
 /** What fits into three lines of the table, beside a remark such as "(optional)". */
 const INSTRUCTION_CHARACTERS_MAX = 150;
@@ -52,16 +54,6 @@ function identifyChange(edit: Edit): string {
   return omitFrameworkKeys(edit).instruction;
 }
 
-/** True if `outbox` replaces the edit that turns on republishing, because an outbox republishes by itself. */
-function isReplacedBy({ key, entryName }: Edit, outbox: Edit): boolean {
-  return key === 'republish_unconfirmed' && outbox.key === 'buffer' && outbox.entryName === entryName;
-}
-
-/** True if the later edit repeats or replaces the earlier one, so that both are shown as one change. */
-export function isSameChange(earlier: Edit, later: Edit): boolean {
-  return identifyChange(earlier) === identifyChange(later) || isReplacedBy(earlier, later);
-}
-
 /** Groups the edits by the change that they make, in the order of the patch. */
 export function divideStep(edits: Edits): readonly Edits[] {
   const identify = (edit: Edit): string =>
@@ -70,17 +62,13 @@ export function divideStep(edits: Edits): readonly Edits[] {
 }
 
 /** Rewords an edit so that its instruction names no framework keys. Its configuration lines still show them. */
-export function omitFrameworkKeys(edit: Edit): Edit {
-  const { frameworkKey, changes } = edit;
+export function omitFrameworkKeys(edit: Edit): WordedEdit {
+  const { changes } = edit;
   const othersAreFrameworkKeys = changes.slice(1).every(({ path }) => path.includes(`.${SETTINGS_PREFIX}`));
-  // General keys have an instruction in plain words, and so do framework keys that bring their own advice.
-  const hasPlainInstruction = Object.values(FRAMEWORKS).some(
-    ({ keys }) => frameworkKey === undefined || keys[frameworkKey]?.fix?.advice !== undefined,
-  );
   return {
-    ...edit,
+    ...wordEdit(edit),
     ...(changes.length > 1 && othersAreFrameworkKeys && { companions: [] }),
-    ...(!hasPlainInstruction && { instruction: describeFrameworkEdit(edit) }),
+    ...(isGenericFrameworkEdit(edit) && { instruction: describeFrameworkEdit(edit) }),
   };
 }
 
@@ -99,12 +87,12 @@ function describeFrameworkEdit({ standsFor, direction, replacesZero }: Edit): st
  * and `unnamed` has their names. `complete` adds remarks, which count towards the length.
  */
 export function instructPart(
-  edits: Edits,
+  edits: readonly WordedEdit[],
   complete: (instruction: string) => string = (text) => text,
 ): { readonly instruction: string; readonly unnamed?: readonly string[] } {
   const unnamed = [...new Set(edits.map(({ entryName }) => entryName))];
-  const instruction = complete(formatInstruction(edits, (names) => list(names.map(quote))));
-  const counted = complete(formatInstruction(edits));
+  const instruction = complete(joinInstructions(edits, (names) => list(names.map(quote))));
+  const counted = complete(joinInstructions(edits));
   return instruction.length <= INSTRUCTION_CHARACTERS_MAX || instruction === counted
     ? { instruction }
     : { instruction: counted, unnamed };

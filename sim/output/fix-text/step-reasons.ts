@@ -1,7 +1,8 @@
 /** Looks up in the catalog why the steps of a fix are made, and what they give up. */
 import { type ChangeReason, findChangeReason } from '../../catalog/rules/change-reasons.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
-import { type Edit, type Edits } from '../edits/edit.ts';
+import { type Edit, type Edits } from '../../fixes/edits/edit.ts';
+import { describeDrawback } from './action-texts.ts';
 
 export function findReason(edit: Edit): ChangeReason | undefined {
   const { target, entryName, key, frameworkKey, standsFor = [], changes, direction, recipe } = edit;
@@ -23,11 +24,14 @@ export function findReason(edit: Edit): ChangeReason | undefined {
 /** What the edits cost that no run shows, in a clause each. */
 export function listCosts(edits: Edits): readonly string[] {
   return edits.flatMap((edit) =>
-    [edit.drawback, findReason(edit)?.givesUp].filter((text) => text !== undefined),
+    [edit.drawback && describeDrawback(edit.drawback), findReason(edit)?.givesUp].filter(
+      (text) => text !== undefined,
+    ),
   );
 }
 
-export function toClause(instruction: string): string {
+/** An instruction as a clause of a longer sentence. */
+export function toLowerStart(instruction: string): string {
   return instruction[0]!.toLowerCase() + instruction.slice(1);
 }
 

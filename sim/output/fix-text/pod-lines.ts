@@ -1,9 +1,9 @@
 /** Writes a pod setting as lines of the user's file: a StatefulSet, a RabbitmqCluster or Helm values. */
 import type { AdviceLine } from '../../analysis/result/answer.ts';
-import { formatRemedyLines, type ManifestRemedy } from '../../inputs/manifests/remedies.ts';
+import { formatRemedyLines, type ManifestRemedy } from './manifest-lines.ts';
 import type { Data } from '../../scenario/text/document.ts';
 import { formatFlowValue } from '../../scenario/text/flow-text.ts';
-import type { StatefulSet } from '../../kubernetes/stateful-set.ts';
+import type { Scenario } from '../../scenario/model.ts';
 import { UNSET } from '../../scenario/settings/setting.ts';
 
 /** The keys for which `audit` has the lines, because each kind of file spells them differently. */
@@ -21,7 +21,11 @@ const REMEDIES: Readonly<Record<string, ManifestRemedy>> = {
 const CONTAINER_KEY = /^(?:\w+Probe|lifecycle): /;
 const SET_KEY = /^(?:podManagementPolicy|minReadySeconds|updateStrategy): /;
 
-export function writePodLines({ builtBy }: StatefulSet, path: string, value: Data): readonly AdviceLine[] {
+export function writePodLines(
+  { builtBy }: NonNullable<Scenario['statefulSet']>,
+  path: string,
+  value: Data,
+): readonly AdviceLine[] {
   const key = path.replace(/^nodes\./, '');
   const kind = builtBy?.kind;
   const place = kind === 'chart' ? 'values.yaml' : 'manifest';

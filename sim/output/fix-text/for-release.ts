@@ -5,7 +5,8 @@ import { listNeeds, translateLines } from '../../catalog/versions/old-releases/t
 import type { AdviceLine } from '../../analysis/result/answer.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import { findRelease } from '../../scenario/series.ts';
-import { type Edits, listLines } from './edit.ts';
+import type { Edits } from '../../fixes/edits/edit.ts';
+import { listLines } from './edit-lines.ts';
 
 /** A note for the end of an instruction, on what the release lacks for these edits; empty if it lacks nothing. */
 export function noteNeeds(scenario: Scenario, edits: Edits): string {

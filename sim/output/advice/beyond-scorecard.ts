@@ -7,8 +7,8 @@ import { measureScorecard } from '../../analysis/scorecard/scorecard.ts';
 import { formatCounted, formatNumber, formatSeconds, list } from '../../text/phrases.ts';
 import { SECOND_US } from '../../time.ts';
 import type { AnswerRow } from '../../analysis/result/answer.ts';
-import { MANY_REDELIVERIES } from '../candidates/prefetch-limits.ts';
-import { measureConfirmWait } from './run-metrics.ts';
+import { MANY_REDELIVERIES } from '../../fixes/candidates/prefetch-limits.ts';
+import { measureConfirmWait } from '../../fixes/measures/run-metrics.ts';
 
 type MetricRemark = Pick<AnswerRow, 'remark' | 'other_metric'>;
 

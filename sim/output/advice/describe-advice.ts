@@ -1,0 +1,187 @@
+/** Words the advice of an answer, from the fix that the search has found and measured. */
+import { formatCounted, list } from '../../text/phrases.ts';
+import type { Advice } from '../../analysis/result/answer.ts';
+import type { AnalysedResult, Failure } from '../../analysis/result/result.ts';
+import type { Claim } from '../../analysis/result/claim.ts';
+import type { FixEvidence, FoundAdvice, TestedPatch } from '../../fixes/found-fix.ts';
+import { NOT_TESTED } from '../words/create-answer.ts';
+import type { OpenProblem, StepTable } from '../../analysis/result/advice-steps.ts';
+import type { OtherRuns } from '../../analysis/result/other-runs.ts';
+import { claimChecked, claimRemainder, claimUncured } from './claims.ts';
+import { compareScorecards } from '../../analysis/scorecard/compare-scorecards.ts';
+import { contrastScorecards } from '../scorecard/scorecard-words.ts';
+import { describeChoices } from './choices.ts';
+import { describeGain, labelLines, tabulateSteps } from './step-table.ts';
+import { describeOpenFactor, describeProcedure, describeUntested } from './untested.ts';
+import { describeReduction, nameCase } from './case-names.ts';
+import { describeRefused, describeUnconvertible } from './objections.ts';
+import { describeReplay } from './parked.ts';
+import { expandLines } from '../fix-text/grouped-queues.ts';
+import { extendEdits } from '../../fixes/edits/scoped-edits.ts';
+import { fillInProblem } from '../single-run/fill-in-texts.ts';
+import { findProblemColumn } from '../../analysis/result/problem-column.ts';
+import { findPublisherWords, storeVocabulary } from '../words/vocabulary.ts';
+import { formatTradeOff, listCosts, toLowerStart } from '../fix-text/step-reasons.ts';
+import { getNarration, listWordedFailures } from './trial-narration.ts';
+import { joinPresent } from '../words/prose.ts';
+import { listAssumedLines } from './assumed-settings.ts';
+import { listChanges } from '../../fixes/edits/edit.ts';
+import { listLines } from '../fix-text/edit-lines.ts';
+import { tabulateOtherRuns } from '../scorecard/other-runs-table.ts';
+import { translateTestedLines } from '../fix-text/for-release.ts';
+
+const ONLY_MOVES = 'This is no cure: as many messages go unprocessed as before.';
+const ONLY_MITIGATES = 'This lessens the damage, but leaves its cause.';
+const MIGRATION_GUIDE = 'https://www.rabbitmq.com/docs/migrate-mcq-to-qq';
+const BLANK = { gain: '', price: '', lines: [], command: '' };
+
+export function describeFoundAdvice(found: FoundAdvice): Advice {
+  const { run, patch, tried, untested, hasSkippedRuns } = found;
+  const choices = describeChoices(found);
+  const advice = patch ? describePatch(found, patch) : describeNoFix(found, choices?.choice);
+  const { claims = [], caveats = [] } = advice;
+  return {
+    ...advice,
+    ...choices,
+    tried,
+    settled: untested.length === 0 && !hasSkippedRuns,
+    claims,
+    caveats: [...caveats, ...describeReplay(run.result, patch?.searched?.result)],
+  };
+}
+
+function describePatch(found: FoundAdvice, patch: TestedPatch): Advice {
+  const { scenario, run, reduction, representatives, isProcedureUrgent } = found;
+  const { set, command, steps, fixed, evidence, migrations, grownQueues, diff, onlyMoves } = patch;
+  const edits = extendEdits(patch.edits);
+  const lines = representatives
+    ? expandLines(representatives, listChanges(edits), listLines(edits))
+    : listLines(edits);
+  const claims = [
+    ...(patch.checked ? [claimChecked(patch.checked)] : []),
+    ...patch.remainders.map(claimRemainder),
+  ];
+  const table = tabulateSteps(found, patch);
+  const unconvertible = describeUnconvertible(patch.unconvertible);
+  const procedure = isProcedureUrgent && describeProcedure(found);
+  const remarks = [
+    reduction && steps.length > 1 && `The steps were chosen ${describeReduction(reduction)}.`,
+    onlyMoves ? ONLY_MOVES : patch.leavesCause && ONLY_MITIGATES,
+    unconvertible,
+    procedure || describeOpenFactor(found.openFactor),
+  ];
+  const [replay] = describeReplay(run.result);
+  return {
+    set,
+    command,
+    lines: translateTestedLines(scenario, [
+      ...labelLines(steps, lines),
+      ...listAssumedLines(patch.compared.map(({ after }) => after)),
+    ]),
+    ...(migrations.length > 0 && { migrations }),
+    ...(grownQueues.length > 0 && { grown_queues: grownQueues }),
+    ...(patch.leavesMirroring && { migration_guide: MIGRATION_GUIDE }),
+    ...(diff && { diff }),
+    gain: describeGain(found, patch),
+    sentence: table.rows
+      .map(({ instruction, role }) =>
+        role === 'optional' ? `Optionally, ${toLowerStart(instruction)}` : instruction,
+      )
+      .join(' '),
+    step_table: {
+      ...table,
+      remarks: remarks.flatMap((text) => text || []),
+      ...describeProblems(patch, claims),
+      ...(replay !== undefined && { replay }),
+      ...storeVocabulary(findPublisherWords(run.result)),
+    },
+    ...(evidence && { other_runs: tabulateEvidence(evidence) }),
+    price: joinPresent(
+      formatTradeOff([describeOwnPrice(run.result, fixed.result), ...listCosts(patch.edits)]),
+      unconvertible,
+      procedure,
+    ),
+    claims,
+    caveats: [
+      patch.isCutOff ? 'With the change, "settle" ends the run before the cluster has settled.' : '',
+      patch.isUnproven ? 'No other run of the fix could be made to its end.' : '',
+      ...(onlyMoves ? describeRefused(found) : []),
+      describeUnmet(patch.unmet.map((nth) => listWordedFailures(fixed)[nth]!)),
+      describeUntested(found),
+      patch.isAudited ? '' : 'The change could not be checked for new audit findings.',
+    ].filter((text) => text !== ''),
+    kind: patch.kind,
+  };
+}
+
+/** The first open problem of each column gets the way out that the claim on the user's run has. */
+function describeProblems(
+  { problems, fixed }: TestedPatch,
+  claims: readonly Claim[],
+): Pick<StepTable, 'remaining' | 'overall' | 'open' | 'unhelped'> {
+  if (problems === null) return {};
+  const columns = problems.open.map(({ problem }) => findProblemColumn(problem.kind));
+  const open = problems.open.map(({ problem, isExplained }, nth): OpenProblem => {
+    const isFirst = columns.indexOf(columns[nth]) === nth;
+    const wayOut = claims.find(
+      ({ is_own: isOwn, measure }) => isOwn && isFirst && measure === columns[nth],
+    )?.way_out;
+    return {
+      problem: fillInProblem(getNarration(fixed).texts, problem),
+      ...(isExplained && { is_explained: true }),
+      ...(wayOut && { way_out: wayOut }),
+    };
+  });
+  return { ...problems, open };
+}
+
+function tabulateEvidence({ runs, parksHealthy }: FixEvidence): OtherRuns {
+  return tabulateOtherRuns(
+    runs.map((run) => ({ ...run, fault: nameCase(run.fault) })),
+    parksHealthy,
+  );
+}
+
+/** Describes what the fix makes worse in the user's run, as a clause; empty if nothing. */
+function describeOwnPrice(
+  { scorecard: before }: AnalysedResult,
+  { scorecard: after }: AnalysedResult,
+): string {
+  const { worse } = compareScorecards([before], [after]);
+  const metrics = list(worse.map((column) => contrastScorecards([before], [after], [column])));
+  return metrics && `${metrics} in this run`;
+}
+
+function describeUnmet(unmet: readonly Failure[]): string {
+  return unmet.length === 0
+    ? ''
+    : `With the change, the run still fails ${list(unmet.map(({ expected }) => `"${expected}"`))}.`;
+}
+
+function describeNoFix(found: FoundAdvice, choice: Advice['choice']): Advice {
+  const { run, refused, isMinor } = found;
+  const procedure = describeProcedure(found);
+  if (choice !== undefined) {
+    const isUrgent = found.isProcedureUrgent && procedure !== '';
+    return {
+      ...BLANK,
+      sentence: joinPresent(isUrgent && procedure, choice.sentence),
+      ...(isUrgent && { procedure }),
+      coverage: '',
+      kind: 'choice',
+    };
+  }
+  // A change that helps but costs too much is reported as refused, and not as useless.
+  const count = refused?.objection.kind === 'tooCostly' ? 0 : found.tried;
+  const coverage =
+    ['', 'The only tested change did not help.'][count] ??
+    `None of ${formatCounted(count, 'tested change')} helped.`;
+  const caveats = describeRefused(found);
+  // Advice from a note of the run wins over the catalog's, because it is more specific.
+  const ofNote = getNarration(run).advice;
+  if (ofNote !== null) return { ...ofNote, price: NOT_TESTED, coverage, caveats };
+  const sentence = joinPresent(describeUntested(found), procedure || describeOpenFactor(found.openFactor));
+  return isMinor && sentence === ''
+    ? { ...BLANK, sentence: 'No change is needed for this run.', coverage: '', kind: 'no_change' }
+    : { ...BLANK, sentence, coverage, caveats, claims: claimUncured(found) };
+}
