@@ -6,7 +6,7 @@ import type { JobGroup, JobReason } from '../result/work.ts';
 import { isLost, wasNeverPublished, classifyGroup } from '../result/job-outcomes.ts';
 import { listAffectedRows, listSharingRows } from './affected-rows.ts';
 import type { CheckedDamage } from '../problems/checked-damage.ts';
-import { Explainer } from '../causes/chain/explainer.ts';
+import type { Explainer } from '../causes/chain/explainer.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { ServiceMetrics } from '../facts/services/close-graph.ts';
 import type { Symptom } from './symptoms.ts';

@@ -4,7 +4,6 @@
  * decided by these names.
  */
 import { compareSummaries, type ProblemSummary } from '../../analysis/result/problem-summary.ts';
-import type { Tone } from '../document/document.ts';
 import type { HeadlineName } from '../../analysis/result/json-result.ts';
 
 export interface HeadlineWords {
@@ -16,7 +15,7 @@ export interface HeadlineWords {
   /** Ends a sentence about runs. */
   readonly predicate: string;
   /** Absent if the colour, or the sign for narrow places, is that of the problem's rating. */
-  readonly tone?: Tone;
+  readonly tone?: 'lost' | 'unconfirmed' | 'stalled' | 'duplicated';
   readonly mark?: string;
 }
 

@@ -86,7 +86,7 @@ async function decideSearch(): Promise<Decided> {
     names: data.findings.map(({ kind }) => kind),
     decisions: {
       passed,
-      findings: data.findings.map(({ kind: _, ...finding }) => finding),
+      findings: data.findings.map((finding) => ({ ...finding, kind: undefined })),
       severities: findings.map(({ severity }) => severity),
       best: data.best_cure?.set,
     },

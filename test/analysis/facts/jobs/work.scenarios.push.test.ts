@@ -73,7 +73,7 @@ describe('the state of a job', () => {
       'start: 15s',
       'x-max-length: 30, x-overflow: reject-publish',
       { processed_once: 30, refused: 70 },
-      'unconfirmed_lost',
+      'refused',
     ],
     ['a length limit', 'start: 15s', 'x-max-length: 30', { processed_once: 30, gone: 70 }, 'dropped'],
   ])('%s', (_, settings, queueArguments, counts, kind) => {
