@@ -11,8 +11,8 @@ export function nameChangedRun(changed: RunReport, written: RunReport): string {
   const { result } = changed;
   const { scorecard } = result;
   // A run only lists the default checks that it fails.
-  const isStillFailing = written.expectations.some(({ held, expected, impliedBy }) => {
-    const again = changed.expectations.filter((each) => each.expected === expected);
+  const isStillFailing = written.expectations.some(({ held, key, impliedBy }) => {
+    const again = changed.expectations.filter((each) => each.key === key);
     const holdsNow = again.some((each) => each.held) || (impliedBy === 'default' && again.length === 0);
     return !held && !holdsNow;
   });

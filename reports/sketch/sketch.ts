@@ -14,6 +14,7 @@ import type { KeyFigure } from '../page/key-metrics.ts';
 import { limitLanes, SUMMARY_LANES_MAX } from '../views/page-lanes.ts';
 
 export interface RunSketch {
+  readonly seed: number;
   readonly cluster: ClusterState;
   /** The moment that `cluster` shows. */
   readonly atUs: number;
@@ -30,6 +31,7 @@ export function drawSketch(run: RunReport): RunSketch {
   const cluster = getClusterAt(replay, replay.worstUs);
   const data = buildChartData(report);
   return {
+    seed: report.result.seed,
     cluster,
     atUs: replay.worstUs,
     rabbitmq: formatVersions(report) ?? report.result.release ?? report.result.rabbitmq ?? DEFAULT_VERSION,

@@ -70,7 +70,8 @@ export async function drawSweep(
     timelines: examples.length > 0 && renderConfigurations(report, examples),
     map: cells.length > 1 && (await renderMapSection(report, advice, panel, examples.length, isScripted)),
     examples: panel,
-    'worst run': shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${cells[0]!.worstSeed})`),
+    'worst run':
+      shown && renderSketchPicture(shown.view.sketch, `Worst run (seed ${shown.view.sketch.seed})`),
     'each run': renderEachRun(cells, selectCompared(report).order),
     'key figures': cells.length === 1 && cells[0]!.runs > 0 && renderKeyFigures(listWorstFigures(cells[0]!)),
     risk: cells.length === 1 && renderOtherRuns(report.answer.do_this?.other_runs, report.variations),

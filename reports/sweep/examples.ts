@@ -29,8 +29,8 @@ export function pickExamples(report: SweepReport): readonly SweepExample[] {
   const wanted = new Set([...worst.slice(0, 1).map(({ cell }) => cell), ...selectCompared(report).order]);
   return [...wanted]
     .flatMap((cell) => {
-      const seed = cells[cell]!.worstSeed;
-      return seed === null ? [] : [{ cell, seed }];
+      const { worstRun } = cells[cell]!;
+      return worstRun === null ? [] : [{ cell, seed: worstRun.seed }];
     })
     .slice(0, EXAMPLES_MAX);
 }

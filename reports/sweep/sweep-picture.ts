@@ -1,5 +1,5 @@
 /** The picture of a matrix or of many seeds: a run of each configuration, on one time axis. */
-import type { Scorecard } from '../../sim/analysis/scorecard/scorecard.ts';
+import type { RunSketch } from '../sketch/sketch.ts';
 import type { SweepCell, SweepReport } from '../../sim/analysis/sweep/sweep.ts';
 import { formatCounted } from '../../sim/text/phrases.ts';
 import { describeVerdict } from '../../sim/output/document/answer.ts';
@@ -55,9 +55,9 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
     const columns = Math.min(2, examples.length);
     const stepPx = (widthPx + GAP_PX) / columns;
     const cardPx = stepPx - GAP_PX;
-    const cards = examples.map(({ cell, sketch, seed }, nth): SheetPart => {
+    const cards = examples.map(({ cell, sketch }, nth): SheetPart => {
       const scene = { ...scenes[nth]!, plotPx: measurePlot(cardPx), settleFromUs: null, drainFromUs: null };
-      const heading = drawHeading(cells[cell]!, seed, cell === taken, sketch.scorecard, cardPx);
+      const heading = drawHeading(cells[cell]!, sketch, cell === taken, cardPx);
       const { svg, heightPx } = stackParts([heading, drawLanes(listPicturedRows(scene), cardPx)], 2);
       const frame = drawRect(
         { x: -10, y: 0, width: cardPx + 20, height: heightPx + 12 },
@@ -79,9 +79,8 @@ export function drawSweepPicture(report: SweepReport, all: DrawnExamples): strin
 /** The name of a configuration, and the scorecard of its drawn run. */
 function drawHeading(
   { name, scorecards }: SweepCell,
-  seed: number,
+  { seed, scorecard }: RunSketch,
   isTaken: boolean,
-  scorecard: Scorecard | undefined,
   widthPx: number,
 ): SheetPart {
   const runs = scorecard === undefined ? [] : [scorecard];

@@ -32,6 +32,7 @@ import type { StepOutcome } from './result/step-outcome.ts';
 import { describeStep } from '../scenario/chaos/step-text.ts';
 import { findRelease } from '../scenario/series.ts';
 import { isOldRelease } from '../catalog/versions/old-releases/releases.ts';
+import { identifyCheck } from './checks/judged-check.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -150,7 +151,7 @@ function listFailures({
     .filter(({ held }) => !held)
     .map((check) => ({
       failure: toFailureFacts(check),
-      key: JSON.stringify([check.expected, check.impliedBy]),
+      key: identifyCheck(check),
     }));
   const others = moreFailures.map((each) => ({
     failure: locateOtherFailure(each),

@@ -1,7 +1,7 @@
 /** Runs the search for a fix on behalf of a command, optionally within a time limit. */
 import { defineProbe } from '../runner/probe.ts';
 import { measureAll, type Rounds } from '../runner/rounds.ts';
-import type { RunAnswer } from '../analysis/result/answer.ts';
+import type { Advice } from '../analysis/result/answer.ts';
 import type { Scenario } from '../scenario/model.ts';
 import { formatReplayCommand } from '../engine/replay.ts';
 import type { Representatives } from '../fixes/edits/representatives.ts';
@@ -18,7 +18,7 @@ interface RemedyRequest extends Omit<FixSearchOptions, 'onRecovery'> {
   /** Nothing is tried unless the headline of the run has this hazard. */
   readonly hazard?: string;
   readonly representatives?: Representatives;
-  /** The search tries fewer changes to end within this real time. If it does not, the answer has no advice. */
+  /** The search tries fewer changes to end within this real time. If it does not, there is no advice. */
   readonly withinMs?: number;
 }
 
@@ -27,14 +27,13 @@ const VARIATIONS_MAX = 3;
 /** The share of a time limit that is planned for trials. One run only gives a rough idea of their speed. */
 const PLANNED_SHARE = 0.6;
 
-const remedyProbe = defineProbe<RemedyRequest, RunAnswer>(
+const remedyProbe = defineProbe<RemedyRequest, Advice | null>(
   'remedies',
   async (scenario, { seed, file = null, hazard, withinMs = Infinity, ...options }, context) => {
     const startMs = context.nowMs();
     const endMs = startMs + withinMs;
     const run = await context.simulate(scenario, { seed });
-    if (hazard !== undefined && run.result.answer.hazard !== hazard)
-      return { ...run.result.answer, do_this: null };
+    if (hazard !== undefined && run.result.diagnosis.hazard !== hazard) return null;
     const repeats = (PLANNED_SHARE * withinMs) / Math.max(1, context.nowMs() - startMs);
     const { source } = scenario;
     const { allowUnmodelled = false } = source;
@@ -48,18 +47,18 @@ const remedyProbe = defineProbe<RemedyRequest, RunAnswer>(
     });
     for (let made: (TriedRun | null)[] = []; ;) {
       const { done, value } = await context.interruptibly(() => steps.next(made));
-      if (done === true) return value.result.answer;
+      if (done === true) return value.result.answer.do_this;
       made = [];
       for (const changed of value?.scenarios ?? []) {
         made.push(await awaitTrial(context.simulate(changed)));
-        if (context.nowMs() > endMs) return { ...run.result.answer, do_this: null };
+        if (context.nowMs() > endMs) return null;
       }
     }
   },
 );
 
-/** The answer of a run with the advice that `watership run` gives. */
-export function* answerWithRemedies(scenario: Scenario, input: RemedyRequest): Rounds<RunAnswer, unknown> {
-  const [answer] = yield* measureAll(remedyProbe, [{ scenario, input }]);
-  return answer!;
+/** The advice that `watership run` gives for the scenario. */
+export function* seekAdvice(scenario: Scenario, input: RemedyRequest): Rounds<Advice | null, unknown> {
+  const [advice = null] = yield* measureAll(remedyProbe, [{ scenario, input }]);
+  return advice;
 }

@@ -13,6 +13,7 @@ import { splitSentences } from '../../bench/checker/sentences.ts';
 import type { Violation } from '../../bench/checker/violation.ts';
 import { checkChain } from '../../bench/checker/check-chain.ts';
 import { loadText } from '../simulation.ts';
+import { fillInText } from '../../sim/output/single-run/fill-in-texts.ts';
 
 /** Runs the scenario when a test first asks for it. */
 function lazily(text: string): () => RunRecording {

@@ -146,6 +146,7 @@ export function sampleReport(): RunReport {
       seed: 1,
       matrix: {},
       verdict: 'failed',
+      failure_keys: ['confirmed_lost = 0', 'at end: nodes running, partitions {}'],
       failures: [
         { line: 23, expected: 'confirmed_lost = 0', observed: 37 },
         { line: 26, expected: 'at end: partitions {}', observed: 'rabbit2: [rabbit1]' },
@@ -333,7 +334,7 @@ export function sampleReport(): RunReport {
         held: false,
       },
       { line: 28, path: [], expected: 'autoheal_winner, winner rabbit1', observed: 2, held: true },
-    ],
+    ].map((check) => ({ ...check, key: check.expected })),
     scenarioPath: 'scenarios/partitions/t05-autoheal-minority-master.yaml',
     scenarioSource: SOURCE,
     nodes: NODES,

@@ -147,7 +147,7 @@ function cell(
       ),
       spread('confirm_latency_p50', [0.002, 0.002, 0.003, 0.003, 0.003, 0.004, 0.004, 0.005]),
     ],
-    worstSeed: SEEDS,
+    worstRun: { seed: SEEDS, scorecard: createRuns({ lost: gone.max })[0]! },
     worstAnswer: null,
     worstCommand: `npx watership run ${text}strategies.yaml --seed ${SEEDS}`,
     goneShare: gone.mean / 2_000,

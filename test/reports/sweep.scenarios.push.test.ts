@@ -49,7 +49,7 @@ describe('the page of a sweep', () => {
 
   test('the picture of a sweep draws the worst seed of each configuration, or of the best and the worst ones', () => {
     expect(pickExamples(report).toSorted((a, b) => a.cell - b.cell)).toEqual(
-      report.cells.map(({ worstSeed: seed }, cell) => ({ cell, seed })),
+      report.cells.map(({ worstRun }, cell) => ({ cell, seed: worstRun!.seed })),
     );
     const cells = [...report.cells, ...Array.from({ length: 30 }, () => report.cells[3]!)];
     const drawn = pickExamples({ ...report, cells }).map(({ cell }) => cell);

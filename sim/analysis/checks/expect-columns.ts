@@ -2,7 +2,7 @@
 import type { Bound, ColumnExpectation } from '../../scenario/expect-model.ts';
 import type { ClusterEnding } from '../../scenario/results.ts';
 import type { ServiceNode } from '../result/services.ts';
-import type { Scorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
+import type { Scorecard, AnyScorecard, ScorecardColumn } from '../scorecard/scorecard.ts';
 import { isNoticeable } from '../result/key-metrics.ts';
 import { satisfies } from './expect-metrics.ts';
 import type { ExpectedProblem } from '../result/checked-expectation.ts';
@@ -59,7 +59,7 @@ function checkColumn(
   return { expected: makeDemand('column', column, bounds), observed, held };
 }
 
-export function getEnding({ ends, absentNodes }: Scorecard): ClusterEnding {
+export function getEnding({ ends, absentNodes }: AnyScorecard): ClusterEnding {
   return ends[0] ?? (absentNodes === undefined ? 'healthy' : 'degraded');
 }
 

@@ -104,7 +104,7 @@ export interface CheckRemarkSubjects {
 export type CheckRemark = Statement<CheckRemarkSubjects>;
 
 /** An expectation with its result. */
-export interface JudgedCheck extends Omit<CheckedExpectation, 'expected' | 'observed' | 'cause'> {
+export interface JudgedCheck extends Omit<CheckedExpectation, 'key' | 'expected' | 'observed' | 'cause'> {
   /** A text is the expectation as the scenario wrote it. */
   readonly expected: string | Statement<DemandSubjects>;
   /** The value that the run showed, or a statement about it. Null if nothing was observed. */
@@ -116,6 +116,11 @@ export interface JudgedCheck extends Omit<CheckedExpectation, 'expected' | 'obse
 export const makeDemand = defineStatements<DemandSubjects>();
 export const makeSighting = defineStatements<SightingSubjects>();
 export const makeCheckRemark = defineStatements<CheckRemarkSubjects>();
+
+/** Equal for the same expectation in each run of a scenario. */
+export function identifyCheck({ expected, impliedBy }: JudgedCheck): string {
+  return JSON.stringify([expected, impliedBy]);
+}
 
 /** Puts `path` in front of the paths of expectations. */
 export function prefixPaths(path: Path, checks: readonly JudgedCheck[]): JudgedCheck[] {

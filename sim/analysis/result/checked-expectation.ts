@@ -6,6 +6,8 @@ import type { JobGroup } from './work.ts';
 
 /** An expectation with its result. Expectations keep the order of the file. */
 export interface CheckedExpectation extends Pick<Failure, 'cause' | 'gap' | 'origins'> {
+  /** Identifies the expectation, as the `failure_keys` of a result do. */
+  readonly key: string;
   /** The line in the scenario file, counted from 1. */
   readonly line: number;
   /** The path of the expectation in the scenario, such as `expect`, `messages`, `confirmed_lost`. */

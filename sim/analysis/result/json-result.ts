@@ -7,7 +7,7 @@ import type { AdviceDiff, AdviceLine, AnswerTable } from './answer.ts';
 import type { ChainSetting } from './chain.ts';
 import type { DamageFault } from './damage-shares.ts';
 import type { HitServices } from './hit-services.ts';
-import type { LengthMap } from './length-map.ts';
+import type { LengthCell, LengthMap, LengthRow, RunOfMap } from './length-map.ts';
 import type { BadEnding, LongestOutage } from './measured-run.ts';
 import type { ProblemChange, RunProblem } from './problems.ts';
 import type { ProofGap } from './proof.ts';
@@ -126,9 +126,19 @@ export interface JsonAnswer {
   readonly table?: AnswerTable;
   /** For a matrix: its ties, and the choices for its other cases. */
   readonly remarks?: readonly string[];
-  readonly length_map?: LengthMap;
+  readonly length_map?: JsonLengthMap;
   readonly hit_services?: readonly HitServices[];
 }
+
+export interface JsonLengthMap extends Omit<LengthMap, 'rows' | 'placements'> {
+  readonly rows: readonly (Omit<LengthRow, 'cells'> & {
+    readonly cells: readonly (JsonLengthCell | null)[];
+  })[];
+  readonly placements?: readonly (JsonLengthMap & { readonly weakRow: number })[];
+}
+
+/** `scorecard` has the worst of each figure over all seeds. The other fields are about the worst run. */
+export type JsonLengthCell = Pick<LengthCell, 'scorecard'> & Omit<RunOfMap, 'scorecard'>;
 
 export interface JsonProblem extends Omit<RunProblem, 'in_chain' | 'recorded_seconds' | 'causes'> {
   /** The largest first. */

@@ -1,5 +1,5 @@
 /** The outcome of each configuration of a matrix by the length of its fault. Types only. */
-import type { Scorecard } from './measured-run.ts';
+import type { Scorecard, WorstScorecard } from './measured-run.ts';
 
 export interface LengthMap {
   /** `partition`, `freeze`, `outage`. */
@@ -46,11 +46,16 @@ export interface LengthRow {
 
 export interface LengthCell {
   /** The worst of each figure over the seeds. It is incomplete if a run is missing. */
-  readonly scorecard: Scorecard;
-  /** The worst run. */
+  readonly scorecard: WorstScorecard;
+  /** The worst of the runs, which a reader can open. Its figures may be smaller than those of the cell. */
+  readonly run: RunOfMap;
+}
+
+export interface RunOfMap {
   readonly seed: number;
-  /** The arguments of `--set` that turn its configuration into that run; for the fix, the best configuration. */
+  readonly scorecard: Scorecard;
+  readonly why: string;
+  /** The arguments of `--set` that turn its configuration into this run; for the fix, the best configuration. */
   readonly set: readonly string[];
   readonly command: string;
-  readonly why: string;
 }

@@ -19,7 +19,26 @@ export interface MessagesAtStake {
   readonly messages: number;
 }
 
-export interface Scorecard extends Readonly<Record<CountColumn, number>> {
+/** Only the type checker sees this key. It keeps the figures of several runs from being shown as those of one. */
+declare const isOfSeveralRuns: unique symbol;
+
+/** The figures of one run. */
+export interface Scorecard extends ScorecardFigures {
+  readonly [isOfSeveralRuns]?: never;
+}
+
+/**
+ * The worst of each figure over several runs. If seed 1 leaves 163 messages stuck and seed 2 loses 76, it has both,
+ * although no run does. So it must not stand beside a seed.
+ */
+export interface WorstScorecard extends ScorecardFigures {
+  readonly [isOfSeveralRuns]: true;
+}
+
+/** For code that reads or compares figures, and does not say whose they are. */
+export type AnyScorecard = Scorecard | WorstScorecard;
+
+interface ScorecardFigures extends Readonly<Record<CountColumn, number>> {
   /** What `refused` consists of, in words: `never sent`, `nacked`. Absent if it is 0, and in older files. */
   readonly refusals?: readonly string[];
   readonly outage: LongestOutage;

@@ -1,13 +1,13 @@
 /** The totals of a run for each kind of problem, and the comparison of two sets of runs by them. */
 import { compareSizes, type Noise } from './compare-sizes.ts';
-import type { BadEnding, Scorecard } from './measured-run.ts';
+import type { BadEnding, AnyScorecard } from './measured-run.ts';
 import { type SummedKind, summedKinds } from './problem-order.ts';
 
 /** Counts, or seconds for `wait` and `late`. A total is absent if the run was not measured for it. */
 export type RunTotals = Readonly<Partial<Record<SummedKind, number>>>;
 
 /** An outage that never ends is Infinity. Of the two endings in a total, the worse one has the size 2. */
-export function sumScorecard(scorecard: Scorecard) {
+export function sumScorecard(scorecard: AnyScorecard) {
   const { lost, dropped, stuck, not_recovered, unconfirmed, parked, refused, unroutable, duplicates } =
     scorecard;
   const { ends, outage } = scorecard;

@@ -5,10 +5,10 @@ import type { Claim, ClaimedMeasure, RunWithScorecard } from '../result/claim.ts
 import { rankedColumns } from '../result/scorecard-columns.ts';
 import { compareScorecards } from './compare-scorecards.ts';
 import { compareSeverity } from './run-order.ts';
-import { type Scorecard, type ScorecardColumn, hasProblem } from './scorecard.ts';
+import { type Scorecard, type AnyScorecard, type ScorecardColumn, hasProblem } from './scorecard.ts';
 
 /** Reads one measure from a scorecard. An outage that never ends is Infinity. */
-export function readMeasure(run: Scorecard, measure: ClaimedMeasure): number {
+export function readMeasure(run: AnyScorecard, measure: ClaimedMeasure): number {
   if (measure === 'at_stake') return run.atStake ?? 0;
   if (measure === 'ends') return Number(run.ends.length > 0);
   if (measure === 'outage') return run.outage.end === 'never' ? Infinity : run.outage.seconds;

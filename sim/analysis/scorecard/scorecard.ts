@@ -3,7 +3,7 @@
  * uses these columns.
  */
 import { isNoticeable, pickLongerOutage, type MeasuredResult } from '../result/key-metrics.ts';
-import type { BadEnding, Scorecard } from '../result/measured-run.ts';
+import type { BadEnding, AnyScorecard, Scorecard, WorstScorecard } from '../result/measured-run.ts';
 import {
   classifyGroup,
   countJobOutcomes,
@@ -25,7 +25,7 @@ import type { JobGroup } from '../result/work.ts';
 import { measureOutage } from '../result/waits.ts';
 import { type WordedResult, NACKED, findPublisherDialect } from '../result/dialects.ts';
 
-export type { BadEnding, Scorecard };
+export type { BadEnding, AnyScorecard, Scorecard, WorstScorecard };
 export {
   type CountColumn,
   countColumns,
@@ -108,13 +108,13 @@ export function measureScorecard(
 }
 
 /** True if messages are lost or stuck, or the cluster ends partitioned or down. */
-export function isGrave({ lost, stuck, ends }: Scorecard): boolean {
+export function isGrave({ lost, stuck, ends }: AnyScorecard): boolean {
   return lost > 0 || stuck > 0 || ends.length > 0;
 }
 
 /** The worst of each column, which may come from different runs. Needs at least one run. */
-export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
-  return runs.reduce((a, b) => ({
+export function mergeScorecards(runs: readonly AnyScorecard[]): WorstScorecard {
+  const merged = runs.reduce((a, b) => ({
     ...(Object.fromEntries(countColumns.map((key) => [key, Math.max(a[key], b[key])])) as Record<
       CountColumn,
       number
@@ -127,10 +127,11 @@ export function mergeScorecards(runs: readonly Scorecard[]): Scorecard {
     ...((a.atStake ?? b.atStake) !== undefined && { atStake: Math.max(a.atStake ?? 0, b.atStake ?? 0) }),
     isIncomplete: a.isIncomplete || b.isIncomplete,
   }));
+  return merged as WorstScorecard;
 }
 
 /** True if the run has anything to show in this column. */
-export function hasProblem(scorecard: Scorecard, column: ScorecardColumn): boolean {
+export function hasProblem(scorecard: AnyScorecard, column: ScorecardColumn): boolean {
   if (column === 'ends') return scorecard.ends.length > 0;
   // An outage without end already says that clients have not recovered.
   if (column === 'not_recovered' && scorecard.outage.end === 'never') return false;

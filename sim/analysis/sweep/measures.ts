@@ -6,7 +6,13 @@ import { countEvaded } from '../result/work-done.ts';
 import { compareScorecards } from '../scorecard/compare-scorecards.ts';
 import { readMeasure } from '../scorecard/claims.ts';
 import { findDecisiveColumn, seriousColumns } from '../scorecard/run-order.ts';
-import { type Scorecard, type ScorecardColumn, hasProblem, mergeScorecards } from '../scorecard/scorecard.ts';
+import {
+  type Scorecard,
+  type AnyScorecard,
+  type ScorecardColumn,
+  hasProblem,
+  mergeScorecards,
+} from '../scorecard/scorecard.ts';
 import type { RankedRun } from './ranked-run.ts';
 import { listOwnLiabilities } from './risk-order.ts';
 import { computeStatistics } from './statistics.ts';
@@ -84,7 +90,7 @@ export function missesDetection({ fault, isUndisturbed = false }: Contender): bo
 }
 
 /** Which side of a split-brain is kept can hang on a node's name, so the costlier choice counts. */
-export function weighStake(run: Scorecard): Scorecard {
+export function weighStake<Figures extends AnyScorecard>(run: Figures): Figures {
   return { ...run, lost: Math.max(run.lost, run.atStake ?? 0) };
 }
 

@@ -31,7 +31,7 @@ export function computeStatistics(runs: readonly RankedRun[]): RunStatistics {
   return {
     runs: runs.length,
     worst: worst?.problem ?? null,
-    worstSeed: worst?.seed ?? null,
+    worstRun: worst ? { seed: worst.seed, scorecard: worst.scorecard } : null,
     outcomes: [
       share('failed', ({ verdict }) => verdict === 'failed'),
       share('unknown', ({ verdict }) => verdict === 'unknown'),

@@ -68,8 +68,8 @@ export interface RunStatistics extends StoredVocabulary {
   /** The worst problem of the worst run; null if no run ended. */
   readonly worst: ProblemSummary | null;
   readonly outcomes: readonly OutcomeShare[];
-  /** The seed of the worst run; null if no run ended. */
-  readonly worstSeed: number | null;
+  /** Null if no run ended. */
+  readonly worstRun: Pick<RunInSweep, 'seed' | 'scorecard'> | null;
   /** The share of the jobs that were lost or dropped, over all runs together; null if there were no jobs. */
   readonly goneShare: number | null;
   readonly work: Readonly<Record<Exclude<keyof WorkDone, 'backlog'>, MeanRange>>;

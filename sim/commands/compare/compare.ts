@@ -172,7 +172,7 @@ async function writePage(
   const first = different.find(({ only }) => only === null) ?? different[0] ?? all[0]!;
   const verdict = verdicts.find(({ comparisons }) => comparisons.includes(first));
   const loser = verdict?.cells.find((_, nth) => verdict.better !== null && nth !== verdict.better);
-  const shown = verdict?.comparisons.find(({ seed }) => seed === loser?.worstSeed) ?? first;
+  const shown = verdict?.comparisons.find(({ seed }) => seed === loser?.worstRun?.seed) ?? first;
   const drawings = await drawComparison(shown, pairs[all.indexOf(shown)]!, files, options);
   return renderPage(describeComparison(shown, { files, all, verdict }), drawings);
 }

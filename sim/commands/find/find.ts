@@ -19,7 +19,7 @@ import { expandResult, expandFinding } from './result-for-all.ts';
 import { runWithin } from './run-within.ts';
 import { findData } from './data.ts';
 import { formatChange, tryIfValid } from '../../fixes/edits/change.ts';
-import { answerWithRemedies } from '../remedy-probe.ts';
+import { seekAdvice } from '../remedy-probe.ts';
 import { reread } from '../../fixes/edits/reread.ts';
 import { type SearchRequest, planSearch, type SearchHooks, type SearchPlan } from './search-plan.ts';
 import {
@@ -280,7 +280,7 @@ function* findAdviceForWorst(
   const { hazard, messages } = worst.problem;
   // What a subscriber misses has no hazard in a finding, although the run may name one.
   const isMissingWork = hazard === '' && messages > 0 && rateProblem(worst.problem) === 'critical';
-  const { do_this: advice } = yield* answerWithRemedies(scenario, {
+  const advice = yield* seekAdvice(scenario, {
     seed: cluster.seed,
     // The file has clients that the smaller cluster lacks, so no command repeats a trial on representatives.
     ...(plan.groups === null ? { file: plan.file } : { representatives: plan.groups.representatives }),

@@ -81,6 +81,7 @@ export async function showSurvival(
           ),
         };
   const checks = failures.map(({ line, expected, observed }) => ({
+    key: expected,
     line,
     path: [],
     expected,

@@ -96,7 +96,7 @@ function buildCell(
     worstAnswer: set.worstAnswer,
     drawn,
     drawnCommand: drawn && replay(set, drawn.seed),
-    worstCommand: replay(set, statistics.worstSeed ?? plan.firstSeed),
+    worstCommand: replay(set, statistics.worstRun?.seed ?? plan.firstSeed),
     setFailures: set.setFailures(),
     ...(set.runFailures.size > 0 && { runFailures: [...set.runFailures.values()] }),
     outcomes: [...statistics.outcomes, ...ofDeliveries],

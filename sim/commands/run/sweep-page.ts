@@ -6,7 +6,7 @@ import { type DrawnExamples, pickExamples } from '../../../reports/sweep/example
 import type { ReportForm } from '../../../reports/write-report.ts';
 import { findWorstColumn, nameMapRun } from '../../output/sweep/map-outcomes.ts';
 import { hasWinner } from '../../output/sweep/map-rows.ts';
-import { summariseScorecards } from '../../output/scorecard/scorecard-words.ts';
+import { summariseMapRun } from '../../output/sweep/other-seeds.ts';
 import type { LengthMap } from '../../analysis/result/length-map.ts';
 import type { SweepReport } from '../../analysis/sweep/sweep.ts';
 import type { FeatureOptions } from '../../runner/runner.ts';
@@ -96,7 +96,7 @@ async function collectMapRuns(
           file,
           cell,
           title: nameMapRun(map, row, column),
-          scenario: { ...applyAdvice(scenario, cell.set), seed: cell.seed },
+          scenario: { ...applyAdvice(scenario, cell.run.set), seed: cell.run.seed },
         },
     );
   });
@@ -111,9 +111,9 @@ async function collectMapRuns(
     const isPlayable = Object.keys(listHandlerModules(scenario)).length === 0;
     return {
       title,
-      verdict: `${summariseScorecards([cell.scorecard])}. ${isPlayable ? '' : cell.why}`.trimEnd(),
-      rerun: cell.command,
-      opened: isPlayable ? toExperiment(file, { ...source, text: '' }, cell.seed) : null,
+      verdict: [...summariseMapRun(cell), ...(isPlayable ? [] : [cell.run.why])].join(' ').trimEnd(),
+      rerun: cell.run.command,
+      opened: isPlayable ? toExperiment(file, { ...source, text: '' }, cell.run.seed) : null,
       source: sources.indexOf(shared),
     };
   });

@@ -52,15 +52,16 @@ export function waiveAcceptedHazards(
   const { result, judgement } = run;
   const names = expect?.survival?.accepted ?? [];
   const waived = judgement.checked.flatMap((check) => {
-    const { held, expected } = check;
+    const { held, key } = check;
     const hazards = held ? [] : findHazardsOfColumns(run, listCheckedColumns(check));
-    return hazards.length > 0 && hazards.every((name) => names.includes(name)) ? { expected, hazards } : [];
+    return hazards.length > 0 && hazards.every((name) => names.includes(name)) ? { key, hazards } : [];
   });
   if (waived.length === 0 || result.verdict === 'unknown') return { run, accepted: [] };
-  const isInForce = ({ expected }: { readonly expected: string }): boolean =>
-    !waived.some((each) => each.expected === expected);
-  const failures = result.failures.filter(isInForce);
-  const keys = result.failure_keys.filter((_, nth) => isInForce(result.failures[nth]!));
+  const isInForce = (key: string): boolean => !waived.some((each) => each.key === key);
+  const failures = result.failures.filter((_, nth) => isInForce(result.failure_keys[nth]!));
+  const keys = result.failure_keys.filter(isInForce);
+  // A judgement has a failure for each check that did not hold.
+  const broken = judgement.checked.filter(({ held }) => !held);
   return {
     run: {
       ...run,
@@ -72,8 +73,8 @@ export function waiveAcceptedHazards(
       },
       judgement: {
         ...judgement,
-        checked: judgement.checked.filter(isInForce),
-        failures: judgement.failures.filter(isInForce),
+        checked: judgement.checked.filter(({ key }) => isInForce(key)),
+        failures: judgement.failures.filter((_, nth) => isInForce(broken[nth]!.key)),
       },
     },
     accepted: [...new Set(waived.flatMap(({ hazards }) => hazards))],

@@ -2,7 +2,7 @@
 import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import { failoverCosts } from '../../analysis/checks/judge-damage.ts';
 import {
-  type Scorecard,
+  type AnyScorecard,
   type ScorecardColumn,
   hasProblem,
   mergeScorecards,
@@ -130,7 +130,11 @@ function formatFailedService({
   return `${workload}: ${isExact ? '' : '≥ '}${amount}`;
 }
 
-function appendWorst(mark: string, scorecard: Scorecard | null, columns: readonly ScorecardColumn[]): string {
+function appendWorst(
+  mark: string,
+  scorecard: AnyScorecard | null,
+  columns: readonly ScorecardColumn[],
+): string {
   const worst = findWorst(columns);
   if (worst === undefined || scorecard === null) return mark;
   return `${mark} ${worst === 'ends' ? formatScorecardCell([scorecard], worst).text : formatColumn([scorecard], worst)}`;

@@ -1,6 +1,10 @@
 /** The runs of one added fault, over all seeds. */
 import type { RunResult } from '../../analysis/result/result.ts';
-import { type Scorecard, type ScorecardColumn, mergeScorecards } from '../../analysis/scorecard/scorecard.ts';
+import {
+  type WorstScorecard,
+  type ScorecardColumn,
+  mergeScorecards,
+} from '../../analysis/scorecard/scorecard.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault, GridPlace } from '../../faults/selections/survives.ts';
@@ -17,7 +21,7 @@ export interface CellOutcome extends GridPlace {
   /** The worst of all seeds. */
   readonly state: CellState;
   /** The worst of all seeds; null if no run ended. `parked` leaves out poison messages and probes. */
-  readonly scorecard: Scorecard | null;
+  readonly scorecard: WorstScorecard | null;
   /** The worst first. */
   readonly failedColumns: readonly ScorecardColumn[];
   /** Present if the worst failure is that of a workload's limit. */
@@ -45,14 +49,14 @@ export class GridCell {
   /** The queues for which the broker nacked a message. */
   readonly nackingQueues = new Set<string>();
   /** The worst of all seeds, without the messages that an accepted hazard strands in some of them. */
-  comparableScorecard: Scorecard | null = null;
+  comparableScorecard: WorstScorecard | null = null;
   firstFailure: Pick<RunResult, 'seed' | 'trace_hash'> | null = null;
   /** The run with the worst failure, or else with the longest outage. */
   shownRun: Pick<RunResult, 'seed' | 'trace_hash'> | null = null;
   /** The cause of the longest outage; null if no record shows one. */
   outageCause: string | null = null;
 
-  private scorecard: Scorecard | null = null;
+  private scorecard: WorstScorecard | null = null;
   private readonly acceptedColumns = new Set<ScorecardColumn>();
   private readonly acceptedHazards = new Set<UnavoidableHazardName>();
 

@@ -29,6 +29,8 @@ import type { ScenarioRun } from '../../output/scenario-run.ts';
 import { findMainCause } from '../../analysis/diagnosis/main-cause.ts';
 
 interface CellProblem extends Omit<Failure, 'line'> {
+  /** Its entry in the `failure_keys` of the run. Absent if the run's own result lacks it. */
+  readonly key?: string;
   /** Null if the run hit a limit or proved nothing, or the fault did not happen. */
   readonly column: ScorecardColumn | null;
   /** Present if it is the limit of a workload. `column` is then that of its worst damage. */
@@ -168,9 +170,10 @@ function listBrokenLimits(
   { parked }: Scorecard,
 ): readonly CellProblem[] {
   return result.failures
+    .map((failure, nth) => ({ ...failure, key: result.failure_keys[nth]! }))
     .filter(({ limit }) => result.verdict !== 'unknown' || limit !== undefined)
     .flatMap((failure): CellProblem | readonly CellProblem[] => {
-      const check = judgement.checked.find(({ expected }) => expected === failure.expected);
+      const check = judgement.checked.find(({ key }) => key === failure.key);
       if (check === undefined || check.isUndecided || (check.impliedBy && !check.column))
         return { ...failure, column: null };
       const metric = listMetricLimits(scenario, kind).find(

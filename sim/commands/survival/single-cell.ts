@@ -25,26 +25,26 @@ function restateVerdict(run: ScenarioRun, added: AddedFault, cell: JudgedCellRun
   const { verdict, expectations } = run.result;
   if (verdict === 'unknown') return run;
   const failure = findCellFocus(added, findWorstFailure(cell.failures));
-  const isInForce = ({ expected }: { readonly expected: string }): boolean =>
-    ![...cell.waived, ...cell.exempt].some((each) => each.expected === expected);
+  const excused = new Set([...cell.waived, ...cell.exempt].map(({ key }) => key));
+  const { failure_keys: keys } = run.result;
   const further = cell.failures
     .filter(({ isBeyondExpect }) => isBeyondExpect)
     .map(({ expected, observed, cause = '' }) => ({ line, expected, observed, cause }));
   // The expectations of a cell are generated from `survives`, so they cite its line.
-  const failures = [...run.result.failures.filter(isInForce).map((each) => ({ ...each, line })), ...further];
+  const failures = [
+    ...run.result.failures.filter((_, nth) => !excused.has(keys[nth])).map((each) => ({ ...each, line })),
+    ...further,
+  ];
   const checked = [
-    ...run.judgement.checked.filter(isInForce).map((each) => ({ ...each, line })),
-    ...further.map((each) => ({ ...each, path: [], held: false })),
+    ...run.judgement.checked.filter(({ key }) => !excused.has(key)).map((each) => ({ ...each, line })),
+    ...further.map((each) => ({ ...each, key: each.expected, path: [], held: false })),
   ];
   const accepted = [...new Set(cell.waived.flatMap(({ hazards }) => hazards))];
   const result: ScenarioRun['result'] = {
     ...run.result,
     verdict: failures.length === 0 ? 'passed' : 'failed',
     failures,
-    failure_keys: [
-      ...run.result.failure_keys.filter((_, nth) => isInForce(run.result.failures[nth]!)),
-      ...further.map(({ expected }) => expected),
-    ],
+    failure_keys: [...keys.filter((key) => !excused.has(key)), ...further.map(({ expected }) => expected)],
     expectations: { ...expectations, failed: failures.length },
   };
   const judgement = { ...run.judgement, checked, failures };

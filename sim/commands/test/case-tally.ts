@@ -416,11 +416,10 @@ export class CaseTally {
     this.keepFirstFailure(run, this.planned.plan.scenario);
     this.worsen(getCheckVerdict(result));
     // A run that a limit stopped may have ended before its expectations could hold. So only the limit is reported.
-    const failures =
-      verdict === 'unknown' ? result.failures.filter(({ limit }) => limit !== undefined) : result.failures;
-    for (const failure of omitRepetitions(failures)) {
-      const { line, expected } = failure;
-      const check = judgement.checked.find((each) => each.line === line && each.expected === expected);
+    const keyed = result.failures.map((failure, nth) => ({ ...failure, key: result.failure_keys[nth]! }));
+    const failures = verdict === 'unknown' ? keyed.filter(({ limit }) => limit !== undefined) : keyed;
+    for (const { key, ...failure } of omitRepetitions(failures)) {
+      const check = judgement.checked.find((each) => each.line === failure.line && each.key === key);
       this.findings.addFailure(failure, check, seed);
     }
   }

@@ -1,6 +1,10 @@
 /** Compares every column of the grid of `survives` with a baseline. */
 import { groupBy } from '../../kernel/get-or-insert.ts';
-import { type Scorecard, scorecardColumns, mergeScorecards } from '../../analysis/scorecard/scorecard.ts';
+import {
+  type WorstScorecard,
+  scorecardColumns,
+  mergeScorecards,
+} from '../../analysis/scorecard/scorecard.ts';
 import { seriousColumns } from '../../analysis/scorecard/run-order.ts';
 import { addedFaultNames, formatFaultId } from '../survival/index.ts';
 import type { BaselineEntry } from './baseline-file.ts';
@@ -15,8 +19,8 @@ interface ComparedPart {
   readonly name: string;
   readonly cells: SurvivalReport['cells'];
 
-  readonly before: Scorecard;
-  readonly after: Scorecard;
+  readonly before: WorstScorecard;
+  readonly after: WorstScorecard;
 }
 
 export function storeCells({ cells }: SurvivalReport): StoredCells {

@@ -5,6 +5,7 @@ import {
   type CountColumn,
   countColumns,
   type Scorecard,
+  type AnyScorecard,
 } from '../../analysis/scorecard/scorecard.ts';
 
 export const storedScorecard = z.strictObject({
@@ -36,7 +37,7 @@ export interface StoredRun {
   readonly scorecard?: StoredScorecard | undefined;
 }
 
-export function storeScorecard(scorecard: Scorecard): StoredScorecard {
+export function storeScorecard(scorecard: AnyScorecard): StoredScorecard {
   const { outage, ends, absentNodes, isIncomplete } = scorecard;
   const counts = countColumns
     .filter((column) => scorecard[column] > 0)

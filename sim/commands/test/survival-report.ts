@@ -204,7 +204,7 @@ export function readCellOutcome(cell: SurvivalReport['cells'][number]): CellOutc
     kind: cell.fault,
     node: cell.node,
     state: readCellState(cell),
-    scorecard: cell.scorecard === undefined ? null : readScorecard(cell),
+    scorecard: cell.scorecard === undefined ? null : mergeScorecards([readScorecard(cell)]),
     failedColumns: cell.failed_columns,
     failedService: failed && {
       workload: failed.name,

@@ -10,6 +10,7 @@ import {
 import type { RunResult } from '../../analysis/result/result.ts';
 import {
   type Scorecard,
+  type AnyScorecard,
   type ScorecardColumn,
   scorecardColumns,
   mergeScorecards,
@@ -249,7 +250,7 @@ function listChanges(
 /** A limit that all these runs meet, with room for other timings. */
 export function chooseLimit(
   column: ScorecardColumn,
-  runs: readonly Scorecard[],
+  runs: readonly AnyScorecard[],
 ): string | 0 | readonly ClusterEnding[] {
   if (column === 'ends')
     return unwrapSingle(clusterEndings.filter((ending) => runs.some((run) => getEnding(run) === ending)));

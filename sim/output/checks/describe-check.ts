@@ -2,7 +2,11 @@
 import { type Judgement, type JudgedRun, toFailureFacts } from '../../analysis/checks/expectations.ts';
 import type { CheckedExpectation } from '../../analysis/result/checked-expectation.ts';
 import { type SeedsExpectation, judgeSeeds } from '../../analysis/checks/judge-seeds.ts';
-import type { JudgedCheck, SightingSubjects } from '../../analysis/checks/judged-check.ts';
+import {
+  identifyCheck,
+  type JudgedCheck,
+  type SightingSubjects,
+} from '../../analysis/checks/judged-check.ts';
 import { formatBytes } from '../words/bytes.ts';
 import { describeDemand, formatNodes } from './demand-texts.ts';
 import { describeCheckRemark } from './remark-texts.ts';
@@ -36,10 +40,12 @@ export function describeSeedChecks(...seeds: Parameters<typeof judgeSeeds>): rea
   return judgeSeeds(...seeds).map((check) => ({ ...describeCheck(check), judged: check.judged }));
 }
 
-export function describeCheck({ expected, observed, remarks, ...check }: JudgedCheck): CheckedExpectation {
+export function describeCheck(judged: JudgedCheck): CheckedExpectation {
+  const { expected, observed, remarks, ...check } = judged;
   const demand = typeof expected === 'string' ? expected : describeDemand(expected);
   return {
     ...check,
+    key: identifyCheck(judged),
     expected: check.impliedBy ? `${demand} (${IMPLIED[check.impliedBy]})` : demand,
     observed: typeof observed === 'object' && observed !== null ? describeSighting(observed) : observed,
     ...(remarks && { cause: remarks.map(describeCheckRemark).join(' ') }),

@@ -8,7 +8,7 @@ import { rankedColumns } from '../../analysis/result/scorecard-columns.ts';
 import {
   hasProblem,
   mergeScorecards,
-  type Scorecard,
+  type AnyScorecard,
   type ScorecardColumn,
 } from '../../analysis/scorecard/scorecard.ts';
 import type { Expectations } from '../../scenario/model.ts';
@@ -22,7 +22,7 @@ const COST_COLUMNS: readonly ScorecardColumn[] = ['outage', 'duplicates', 'refus
 const IGNORED_MAX = 6;
 
 export interface PassedRuns {
-  readonly scorecards: readonly Scorecard[];
+  readonly scorecards: readonly AnyScorecard[];
   /** The columns in which the scenario requires damage. */
   readonly required?: readonly ScorecardColumn[] | undefined;
   /** The names of `accept` that the runs needed. */
@@ -32,7 +32,7 @@ export interface PassedRuns {
 }
 
 /** The columns with damage in these runs. If the runs have passed, the scenario accepts it. */
-export function listDamageColumns(scorecards: readonly Scorecard[]): readonly ScorecardColumn[] {
+export function listDamageColumns(scorecards: readonly AnyScorecard[]): readonly ScorecardColumn[] {
   return rankedColumns.filter(
     (column) => !COST_COLUMNS.includes(column) && scorecards.some((run) => hasProblem(run, column)),
   );
@@ -75,7 +75,7 @@ export function describePass({
   ].filter((part) => part !== '');
 }
 
-function formatCost(run: Scorecard, column: ScorecardColumn): string {
+function formatCost(run: AnyScorecard, column: ScorecardColumn): string {
   if (column !== 'outage') return formatColumn([run], column);
   return run.outage.end === 'never'
     ? 'an outage does not end'

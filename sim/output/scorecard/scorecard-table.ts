@@ -5,6 +5,7 @@ import {
   type BadEnding,
   badEndings,
   type Scorecard,
+  type AnyScorecard,
   type ScorecardColumn,
   scorecardColumns,
   listRefusals,
@@ -64,7 +65,7 @@ const MARKS: Partial<Record<ScorecardColumn, AnswerCell['mark']>> = { lost: 'los
 
 /** `1,214`, `2 min 2 s`, `partitioned in 5`. The value of `ends` is the number of runs that end badly. */
 export function formatScorecardCell(
-  runs: readonly Scorecard[],
+  runs: readonly AnyScorecard[],
   column: ScorecardColumn,
   formatLength?: LengthFormat,
 ): AnswerCell {
@@ -86,7 +87,7 @@ export function formatScorecardCell(
   return { value, text, mark: (value > 0 && MARKS[column]) || 'none', ...(refusals && { refusals }) };
 }
 
-function tallyRuns(runs: readonly Scorecard[]): RowRunCounts {
+function tallyRuns(runs: readonly AnyScorecard[]): RowRunCounts {
   const endings = badEndings
     .map((ending) => [ending, runs.filter(({ ends }) => ends.includes(ending)).length] as const)
     .filter(([, count]) => count > 0);
@@ -112,7 +113,7 @@ export function formatBadEndings(
   return parts.slice(0, total === 1 ? 1 : undefined).join(', ');
 }
 
-function formatEnds(runs: readonly Scorecard[]): string {
+function formatEnds(runs: readonly AnyScorecard[]): string {
   if (runs.some(({ ends }) => ends.length > 0)) return formatBadEndings(tallyRuns(runs), formatNumber);
   if (runs.some(({ isIncomplete }) => isIncomplete)) return 'unknown';
   return runs.some(({ absentNodes }) => absentNodes !== undefined) ? 'degraded' : 'healthy';
@@ -124,7 +125,7 @@ export interface ScorecardRow
 }
 
 /** The columns in which any run has something to show. If there is none, `lost` says so. */
-export function listShownColumns(runs: readonly Scorecard[]): readonly ScorecardColumn[] {
+export function listShownColumns(runs: readonly AnyScorecard[]): readonly ScorecardColumn[] {
   const shown = scorecardColumns.filter((column) => runs.some((run) => hasProblem(run, column)));
   return shown.length > 0 ? shown : ['lost'];
 }

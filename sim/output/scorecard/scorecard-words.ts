@@ -14,6 +14,7 @@ import {
   badEndings,
   countColumns,
   type Scorecard,
+  type AnyScorecard,
   type ScorecardColumn,
   scorecardColumns,
   hasProblem,
@@ -22,7 +23,7 @@ import type { TriedVariation } from '../../analysis/result/measured-run.ts';
 import { nameFaultKind, nameOneFault } from '../words/fault-nouns.ts';
 
 /** `3 lost`, `outage 81 s`, `ends partitioned in 2 of 5 runs`. */
-export function formatColumn(runs: readonly Scorecard[], column: ScorecardColumn): string {
+export function formatColumn(runs: readonly AnyScorecard[], column: ScorecardColumn): string {
   const { text, value } = formatScorecardCell(runs, column);
   if (column === 'outage' && value === null) return 'an outage without end';
   if (column === 'duplicates' || column === 'not_recovered') return nameAmount(text, column);
@@ -128,7 +129,7 @@ function listProblems(runs: readonly Scorecard[], column: ScorecardColumn): read
 
 /** The worst columns of one run: `807 lost, outage 81 s`. Empty if it has nothing to show. */
 export function summariseWorst(
-  run: Scorecard,
+  run: AnyScorecard,
   most: number,
   columns: readonly ScorecardColumn[] = scorecardColumns,
 ): string {

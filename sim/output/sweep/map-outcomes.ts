@@ -1,6 +1,6 @@
 /** What the cells of a map show, in a word for tables and charts, and in a phrase for sentences. */
-import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analysis/result/length-map.ts';
-import type { Scorecard } from '../../analysis/result/measured-run.ts';
+import type { LengthMap, LengthRow, LengthColumn } from '../../analysis/result/length-map.ts';
+import type { AnyScorecard } from '../../analysis/result/measured-run.ts';
 import { type ProblemKind, sortByProblem } from '../../analysis/result/problem-order.ts';
 import { formatLength, formatLengths, describeFaultLengths } from '../scorecard/scorecard-words.ts';
 import { list, formatCounted, formatNumber } from '../../text/phrases.ts';
@@ -18,7 +18,7 @@ interface OutcomeEntry {
   /** Follows "A partition of 60 s can". */
   readonly effect: string;
   /** Returns the number of such messages, or whether the outcome applies if it counts none. */
-  readonly read: (run: Scorecard) => number | boolean;
+  readonly read: (run: AnyScorecard) => number | boolean;
 }
 
 /** A cell has the worst that applies. */
@@ -114,7 +114,7 @@ const outcomes = sortByProblem(
   (each) => MAP_OUTCOMES[each].ranksAs,
 );
 
-type ScoredCell = Pick<LengthCell, 'scorecard'> | null;
+type ScoredCell = { readonly scorecard: AnyScorecard } | null;
 
 /** 0 for the worst. Messages at stake weigh as lost. */
 export function rankMapOutcome(outcome: MapOutcome): number {
@@ -256,9 +256,12 @@ export function nameMapRun(map: LengthMap, row: number, column: number): string 
   const { name, cells } = rows[row]!;
   const { seconds, hasLightTraffic } = columns[column]!;
   const length = seconds === null ? [] : [describeFaultLengths(fault, [seconds]) + formatWhere(map)];
-  return [name, ...length, ...(hasLightTraffic ? ['light traffic'] : []), `seed ${cells[column]!.seed}`].join(
-    ', ',
-  );
+  return [
+    name,
+    ...length,
+    ...(hasLightTraffic ? ['light traffic'] : []),
+    `seed ${cells[column]!.run.seed}`,
+  ].join(', ');
 }
 
 export function formatColumnHeading({ seconds, isWritten }: LengthColumn): string {

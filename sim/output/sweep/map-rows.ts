@@ -1,5 +1,5 @@
 /** Sums up the runs of one configuration as a row of a map, and as a contender for the recommendation. */
-import type { LengthMap, LengthRow, LengthCell, LengthColumn } from '../../analysis/result/length-map.ts';
+import type { LengthMap, LengthRow, LengthColumn, RunOfMap } from '../../analysis/result/length-map.ts';
 import type { Recommendation, SweepCell, SweepReport, Exposure } from '../../analysis/sweep/sweep.ts';
 import type { RankedRun } from '../../analysis/sweep/ranked-run.ts';
 import { compareSeverity, seriousColumns } from '../../analysis/scorecard/run-order.ts';
@@ -13,7 +13,7 @@ import { mergeScorecards, hasProblem, type ScorecardColumn } from '../../analysi
 export interface LengthSample {
   /** Without those that could not be made. */
   readonly runs: readonly RankedRun[];
-  readonly worst: Omit<LengthCell, 'scorecard'> | null;
+  readonly worst: RunOfMap | null;
 }
 
 interface ScoredSample extends Pick<LengthSample, 'worst'> {
@@ -29,7 +29,7 @@ export function buildMapRow(
     if (worst === null) return null;
     const merged = mergeScorecards(runs.map(({ scorecard }) => scorecard));
     const isIncomplete = merged.isIncomplete || runs.length < columns[nth]!.seeds;
-    return { scorecard: { ...merged, isIncomplete }, ...worst };
+    return { scorecard: { ...merged, isIncomplete }, run: worst };
   });
   // Endless waits are left out if other runs recover. They would hide what a tick time usually costs.
   const canRecover =
@@ -41,12 +41,8 @@ export function buildMapRow(
   return { ...names, outage, cells };
 }
 
-export function describeWrittenWorst({
-  worstSeed: seed,
-  worstCommand,
-  worstAnswer,
-}: SweepCell): LengthSample['worst'] {
-  return seed === null ? null : { seed, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
+export function describeWrittenWorst({ worstRun, worstCommand, worstAnswer }: SweepCell): RunOfMap | null {
+  return worstRun && { ...worstRun, set: [], command: worstCommand, why: worstAnswer?.why ?? '' };
 }
 
 /** A map with one column. */

@@ -3,7 +3,7 @@ import { type FeatureOptions, runFeature } from '../../runner/runner.ts';
 import { measureAll, type Rounds } from '../../runner/rounds.ts';
 import { requireHeap } from '../../engine/heap-check.ts';
 import { loadText } from '../../scenario/load.ts';
-import { answerWithRemedies } from '../../commands/remedy-probe.ts';
+import { seekAdvice } from '../../commands/remedy-probe.ts';
 import { UsageError } from '../../inputs/usage-error.ts';
 import type { Advice, ToolAnswer } from '../../analysis/result/answer.ts';
 import type { Finding } from '../../analysis/result/finding.ts';
@@ -119,7 +119,7 @@ function buildData(found: UpgradeAnswer) {
 function* searchFix(trial: Rehearsal | null): Rounds<Advice | null, unknown> {
   if (trial === null || trial.works) return null;
   const scenario = loadText('upgrade.yaml', trial.scenario, { allowUnmodelled: true })[0]!;
-  const { do_this: advice } = yield* answerWithRemedies(scenario, { seed: scenario.seed });
+  const advice = yield* seekAdvice(scenario, { seed: scenario.seed });
   return advice?.sentence ? advice : null;
 }
 

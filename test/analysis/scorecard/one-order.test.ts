@@ -98,7 +98,7 @@ test('whoever picks the worse of two runs picks the same one', () => {
       const worse = compare(a, b) > 0 ? a : b;
       expect({
         seeds: [a, b].map(rankRun).toSorted(compareRuns)[0]!.seed,
-        matrix: computeStatistics([a, b].map(rankRun)).worstSeed,
+        matrix: computeStatistics([a, b].map(rankRun)).worstRun!.seed,
         playground: findWorstOutcome([a, b].map(summariseResult))!.run.seed,
       }).toEqual({ seeds: worse.seed, matrix: worse.seed, playground: worse.seed });
       expect(findLeastDamaging([a, b].map((run) => ({ ...run, failed_step: null })))!.seed).not.toBe(

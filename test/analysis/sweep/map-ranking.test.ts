@@ -19,6 +19,7 @@ import { listMapRemains } from '../../../sim/output/document/comparison.ts';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { describeMap } from '../../../sim/commands/run/documents/length-map.ts';
 import { weighFix } from '../../../sim/commands/run/map/weigh-fix.ts';
+import { mergeScorecards } from '../../../sim/analysis/scorecard/scorecard.ts';
 
 function expose(lost: Exposure, ticktimeS = 60): Partial<SweepCell> {
   const [scenario] = parse(`name: x\nnodes: [a, b, c]\nnet_ticktime: ${ticktimeS}s\n`);
@@ -201,7 +202,7 @@ test.each([
     columns: [10, 60, 150].map((seconds) => ({ ...columns[0]!, seconds })),
     rows: rows.map((row, nth) => ({
       ...row,
-      cells: runs[nth]!.map((scorecard) => ({ ...row.cells[0]!, scorecard })),
+      cells: runs[nth]!.map((scorecard) => ({ ...row.cells[0]!, scorecard: mergeScorecards([scorecard]) })),
     })),
   };
   expect(explainPassedOver({ map, contenders: cells }, recommend(cells)[0]!)).toHaveLength(sentences);

@@ -162,6 +162,7 @@ function fakeRun(
   // A failed expectation belongs to the metric at its beginning.
   const checked = failures.map((failure) => ({
     ...failure,
+    key: failure.expected,
     path: ['expect', 'messages', failure.expected.split(' ')[0]!],
     held: false,
   }));
@@ -176,6 +177,7 @@ function fakeRun(
       matrix: scenario.matrix as RunResult['matrix'],
       verdict,
       failures,
+      failure_keys: checked.map(({ key }) => key),
       diagnosis: { ...diagnosis, problems: planned.problems ?? [] },
       work,
       headline,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { renderTerminal } from '../../../sim/output/document/terminal/render-terminal.ts';
 import { describeGrid } from '../../../sim/commands/survival/document.ts';
 import { createRuns } from '../../analysis/scorecard/create-runs.ts';
+import { mergeScorecards } from '../../../sim/analysis/scorecard/scorecard.ts';
 
 test.each([
   [{ refused: 3, refusals: ['never sent'] }, ['outage', 'never sent', 'duplicates']],
@@ -13,7 +14,7 @@ test.each([
     kind: 'kill' as const,
     node: `mq${index + 1}`,
     state: 'passed' as const,
-    scorecard,
+    scorecard: mergeScorecards([scorecard]),
     failedColumns: [],
     lacksFailover: false,
     acceptedColumns: [],

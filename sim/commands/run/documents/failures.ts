@@ -30,7 +30,7 @@ export function listRunFailures({ verdict, failures }: RunResult): readonly Fail
  * States each thing once. A broken guarantee stands for the default checks of the same messages. One cause often fails
  * several checks, and only the first of them states it. A gap has nothing but its cause.
  */
-export function omitRepetitions(all: readonly Failure[]): readonly Failure[] {
+export function omitRepetitions<Given extends Failure>(all: readonly Given[]): readonly Given[] {
   const written = new Set(
     all.flatMap(({ by_default: byDefault, columns = [] }) => (byDefault ? [] : columns)),
   );
@@ -40,7 +40,7 @@ export function omitRepetitions(all: readonly Failure[]): readonly Failure[] {
   return failures.map((failure, nth) => {
     const { cause, ...withoutCause } = failure;
     const isRepeated = failures.slice(0, nth).some((earlier) => earlier.cause === cause);
-    return isRepeated && failure.gap === undefined ? withoutCause : failure;
+    return isRepeated && failure.gap === undefined ? (withoutCause as Given) : failure;
   });
 }
 

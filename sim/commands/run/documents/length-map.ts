@@ -191,6 +191,6 @@ export function explainMap(map: LengthMap, sweep: SweepReport): Blocks {
 }
 
 function explainCell(map: LengthMap, row: number, nth: number): Blocks {
-  const { why, command: rerun } = map.rows[row]!.cells[nth]!;
+  const { why, command: rerun } = map.rows[row]!.cells[nth]!.run;
   return topic('Why', prose(`With ${nameMapRun(map, row, nth)}: ${why}`.trimEnd()), command('', rerun));
 }

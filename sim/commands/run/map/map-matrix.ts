@@ -248,8 +248,8 @@ function chooseRunToFix(set: SeedSet, map: LengthMap | undefined, nth: number): 
 
 function toRunToFix({ plan }: SeedSet, map: LengthMap, nth: number, cell: LengthCell): RunToFix {
   return {
-    plan: { ...plan, scenario: applyAdvice(plan.scenario, cell.set) },
-    worstSeed: cell.seed,
+    plan: { ...plan, scenario: applyAdvice(plan.scenario, cell.run.set) },
+    worstSeed: cell.run.seed,
     name: nameMapRun(map, nth, map.rows[nth]!.cells.indexOf(cell)),
   };
 }

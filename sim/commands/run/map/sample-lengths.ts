@@ -54,7 +54,13 @@ function startSample(
     const add = (result: RunResult): void => {
       const run = rankRun(result);
       if (sample.runs.every((other) => compareRuns(weigh(run), weigh(other)) < 0))
-        sample.worst = { seed, set: changes.map(formatChange), command: rerun(), why: result.answer.why };
+        sample.worst = {
+          seed,
+          scorecard: run.scorecard,
+          set: changes.map(formatChange),
+          command: rerun(),
+          why: result.answer.why,
+        };
       sample.runs.push(run);
     };
     return { scenario, seed, rerun, add };

@@ -6,6 +6,8 @@ import type {
   JsonAnswer,
   JsonCause,
   JsonHeadline,
+  JsonLengthCell,
+  JsonLengthMap,
   JsonProblem,
   JsonStep,
 } from '../../../analysis/result/json-result.ts';
@@ -15,6 +17,7 @@ import { wordAdvice } from '../../fix-text/worded-advice.ts';
 import { omitRecovery } from '../advice-steps.ts';
 import { listAdviceCaveats } from '../advice.ts';
 import { listRemains } from '../comparison.ts';
+import type { LengthCell, LengthMap } from '../../../analysis/result/length-map.ts';
 
 /** The result of a command, with the public form of its answer, and of that in its `data`. */
 export type Published<Result> = Result extends { readonly headline: unknown }
@@ -74,9 +77,23 @@ export function writeAnswer(answer: CommandAnswer, notes: readonly string[] = []
 function writeSetFields({ remarks, length_map: map, hit_services: hits }: SetAnswer): Partial<JsonAnswer> {
   return {
     ...(remarks.length > 0 && { remarks }),
-    ...(map && { length_map: map }),
+    ...(map && { length_map: writeLengthMap(map) }),
     ...(hits && { hit_services: hits }),
   };
+}
+
+function writeLengthMap({ placements, ...map }: LengthMap): JsonLengthMap {
+  return {
+    ...map,
+    rows: map.rows.map((row) => ({ ...row, cells: row.cells.map((cell) => cell && writeLengthCell(cell)) })),
+    ...(placements && {
+      placements: placements.map((moved) => ({ ...writeLengthMap(moved), weakRow: moved.weakRow })),
+    }),
+  };
+}
+
+function writeLengthCell({ scorecard, run: { seed, set, command, why } }: LengthCell): JsonLengthCell {
+  return { scorecard, seed, set, command, why };
 }
 
 export function writeProblems({

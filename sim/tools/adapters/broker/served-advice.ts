@@ -32,10 +32,10 @@ function findTestedAdvice(scenario: Scenario, { result: served }: ScenarioRun): 
   const alone = reread(scenario, []);
   const events = Math.min(alone.limits.events, EVENTS_MAX);
   const run = simulate({ ...alone, limits: { ...alone.limits, events } }, { seed: served.seed });
-  const { headline, answer } = run.result;
+  const { headline, diagnosis } = run.result;
   if (
     compareSummaries(headline.problem, served.headline.problem) !== 0 ||
-    answer.hazard !== served.answer.hazard
+    diagnosis.hazard !== served.diagnosis.hazard
   )
     return null;
   const advice = addRemedies(alone, run).result.answer.do_this;

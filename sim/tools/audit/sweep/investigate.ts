@@ -3,7 +3,7 @@ import type { AuditCell } from '../../../faults/selections/audit-cells.ts';
 import type { AuditGrid } from '../../adapters/audit/audit-grid.ts';
 import type { CellDamage } from '../../adapters/audit/cell-damage.ts';
 import { type Rounds, runAll } from '../../../runner/rounds.ts';
-import { answerWithRemedies } from '../../../commands/remedy-probe.ts';
+import { seekAdvice } from '../../../commands/remedy-probe.ts';
 import { formatDraft, setKeys } from '../../../fixes/edits/draft.ts';
 import { reread, toScenarioData } from '../../../fixes/edits/reread.ts';
 import { UNSET } from '../../../scenario/settings/setting.ts';
@@ -59,7 +59,7 @@ function* findFix(
   allowance: Allowance,
 ): Rounds<{ readonly advice: Advice; readonly run: ScenarioRun } | null, unknown> {
   const staged = grid.stage(cell);
-  const { do_this: advice } = yield* answerWithRemedies(removeExpectations(staged), {
+  const advice = yield* seekAdvice(removeExpectations(staged), {
     seed: staged.seed,
     onlyPrevention: true,
   });

@@ -3,7 +3,7 @@
  */
 import { type Rounds, runAll } from '../../../runner/rounds.ts';
 import { loadText } from '../../../scenario/load.ts';
-import { answerWithRemedies } from '../../../commands/remedy-probe.ts';
+import { seekAdvice } from '../../../commands/remedy-probe.ts';
 import { describeRecoveryPlan } from '../../../output/recovery/describe-plan.ts';
 import type { RecoveryPlan } from '../../../analysis/result/recovery.ts';
 import { type Override, parseOverride } from '../../../scenario/settings/overrides.ts';
@@ -287,7 +287,7 @@ function* searchRemedy(
   { load, fits, results, countLosses }: Search,
 ): Rounds<IncidentRemedy | null, unknown> {
   const { nth, seed } = fits[worstNth]!;
-  const { do_this: advice } = yield* answerWithRemedies(load(nth, []), { seed, onlyPrevention: true });
+  const advice = yield* seekAdvice(load(nth, []), { seed, onlyPrevention: true });
   if (advice === null) return null;
   const { set = [] } = advice;
   // The fault is only assumed, so the replay may suggest settings, but no step such as a restart or a forced boot.

@@ -29,7 +29,13 @@ test.each([
 test('a variation that breaks an expectation fails the test, with the command that repeats it', async () => {
   const file = writeScenario('partition: [a], for: 10s');
   const broken = { line: 4, path: ['expect', 'lost'], expected: 'lost = 0', observed: 3, held: false };
-  const judgement = { checked: [broken], failures: [broken], anyOf: [], sometimes: null, hazard: null };
+  const judgement = {
+    checked: [{ ...broken, key: broken.expected }],
+    failures: [broken],
+    anyOf: [],
+    sometimes: null,
+    hazard: null,
+  };
   const runner = engine((scenario) =>
     scenario.chaos[0]!.forUs! > 100_000_000 && !isTrial(scenario)
       ? { verdict: 'failed', failures: [broken], run: { judgement } }
