@@ -44,7 +44,7 @@ export interface FurtherFindings {
 }
 
 export type SearchOutcome = Partial<
-  Pick<RunAnswer, 'do_this' | 'why' | 'variations' | 'claims' | 'worse_run' | 'risk_ranges'>
+  Pick<RunAnswer, 'do_this' | 'why' | 'variations' | 'claims' | 'worse_run'>
 >;
 
 /** `further` adds to what the run was last described with. */

@@ -7,7 +7,7 @@ import type { Chain } from './chain.ts';
 import type { Claim } from './claim.ts';
 import type { RecoveryPlan } from './recovery.ts';
 import type { SettingPlace } from '../../scenario/settings/setting.ts';
-import type { RiskRange, TriedVariation, Scorecard } from './measured-run.ts';
+import type { TriedVariation, Scorecard } from './measured-run.ts';
 import type { Rating } from './wait-cause-kind.ts';
 import type { ScorecardColumn } from './scorecard-columns.ts';
 import type { LengthMap } from './length-map.ts';
@@ -66,8 +66,6 @@ export interface RunAnswer extends Answer {
   readonly claims?: readonly Claim[];
   /** After a search: the other run of the same fault that ends worst, if it is worse than the user's. */
   readonly worse_run?: WorseRun;
-  /** The outcome by the length of the fault. Absent unless several lengths were tried. */
-  readonly risk_ranges?: readonly RiskRange[];
 
   /** The entries of `caveats` and `assumed` that are limits of the model. Absent if there are none. */
   readonly limits?: readonly ModelLimit[];

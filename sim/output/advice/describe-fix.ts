@@ -4,7 +4,6 @@ import { listWaitCauses } from '../../analysis/result/wait-cause.ts';
 import type { AnalysedResult } from '../../analysis/result/result.ts';
 import type { FoundFix, FoundWorseRun } from '../../fixes/found-fix.ts';
 import type { WorseRun } from '../../analysis/result/other-runs.ts';
-import { buildRangesField } from '../scorecard/risk-ranges.ts';
 import { createClaim } from '../../analysis/scorecard/claims.ts';
 import { describeFoundAdvice } from './describe-advice.ts';
 import { describeStakes } from '../caveats/luck-caveats.ts';
@@ -27,8 +26,7 @@ export function describeFix(fix: FoundFix): SearchOutcome {
   ];
   const described = advice && describeFoundAdvice(advice);
   return {
-    ...(fix.areVariationsRepeatable &&
-      variations.length > 1 && { variations, ...buildRangesField(variations) }),
+    ...(fix.areVariationsRepeatable && variations.length > 1 && { variations }),
     ...(claims.length > 0 && { claims }),
     ...(worse && { worse_run: describeWorseRun(worse, run.result) }),
     ...(described && { do_this: described }),

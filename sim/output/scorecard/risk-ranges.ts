@@ -70,14 +70,6 @@ function isWithin({ faultSeconds }: MappedRun, span: Pick<RiskRange, 'fromSecond
   return faultSeconds! >= span.fromSeconds && faultSeconds! <= span.toSeconds;
 }
 
-/** The field of an answer, which is absent without ranges. */
-export function buildRangesField(tried: readonly MappedRun[]): {
-  readonly risk_ranges?: readonly RiskRange[];
-} {
-  const ranges = listRiskRanges(tried);
-  return ranges.length === 0 ? {} : { risk_ranges: ranges };
-}
-
 /** `55 to 80 s: messages lost in 9 of 60 runs`. */
 function describeRange({ fromSeconds, toSeconds, summary }: RiskRange): string {
   return `${formatLengths([fromSeconds, toSeconds])}: ${summary}`;
