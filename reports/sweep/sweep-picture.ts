@@ -26,16 +26,21 @@ import { listPicturedRows } from '../picture/run-picture.ts';
 import { describeOtherSeeds } from '../../sim/output/sweep/other-seeds.ts';
 import { formatColumn } from '../../sim/output/scorecard/scorecard-words.ts';
 import { listShownColumns } from '../../sim/output/scorecard/scorecard-table.ts';
-import { concludeMatrix } from '../../sim/output/comparison/answer-of-cases.ts';
+import type { SetConclusion } from '../../sim/output/comparison/answer-of-sweep.ts';
 
 const GAP_PX = 32;
 
-export function drawSweepPicture(report: SweepReport, all: DrawnExamples): string {
+/** A matrix with several cases has a `conclusion` on all of them. */
+export function drawSweepPicture(
+  report: SweepReport,
+  all: DrawnExamples,
+  conclusion: SetConclusion = report.answer,
+): string {
   const { cells, answer, names, version } = report;
   const examples = all.toSorted((a, b) => a.cell - b.cell);
   const taken = findOnlyChoice(report);
   const scenes = alignRuns(examples.map(({ sketch }) => sketch.timeline)).map(frameOpening);
-  const { label, tone, text, headline = text } = describeVerdict(concludeMatrix(report));
+  const { label, tone, text, headline = text } = describeVerdict(conclusion);
   const seeds = Math.max(...cells.map(({ runs }) => runs));
   const provenance = [
     `Simulated with Watership ${version}: ${names.join(', ')}`,

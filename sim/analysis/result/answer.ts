@@ -100,7 +100,7 @@ export interface ToolAnswer extends Answer {
   readonly table?: AnswerTable;
 }
 
-export type CommandAnswer = RunAnswer | SetAnswer | ToolAnswer;
+export type AnyAnswer = RunAnswer | SetAnswer | ToolAnswer;
 
 /** Selects the colour of a sentence that counts lost or duplicated messages. */
 type AnswerTone = 'lost' | 'duplicated';

@@ -20,6 +20,7 @@ import { findTellingCell } from './documents/length-map.ts';
 import { applyAdvice } from './apply-advice.ts';
 import { listHandlerModules } from '../../scenario/files/handler-modules.ts';
 import type { MapRuns } from '../../../reports/sweep/draw-sweep.ts';
+import { concludeMatrix } from '../../output/comparison/answer-of-cases.ts';
 
 /** An SVG whose colours are those of a page; null if no run ended. `sweep` has a cell for each of `sets`. */
 export async function drawPictureOfSweep(
@@ -28,7 +29,7 @@ export async function drawPictureOfSweep(
   options?: FeatureOptions,
 ): Promise<string | null> {
   const examples = await sketchExamples(sweep, sets, options);
-  return examples.length === 0 ? null : drawSweepPicture(sweep, examples);
+  return examples.length === 0 ? null : drawSweepPicture(sweep, examples, concludeMatrix(sweep));
 }
 
 async function sketchExamples(
@@ -59,7 +60,7 @@ export async function renderSweepPage(
       sets.length === 1
         ? [{ ...pickExamples(sweep)[0]!, sketch: runs.view.sketch }]
         : await sketchExamples(sweep, sets, options);
-    const picture = form === 'scripted' ? drawSweepPicture(sweep, examples) : null;
+    const picture = form === 'scripted' ? drawSweepPicture(sweep, examples, concludeMatrix(sweep)) : null;
     shown = { ...runs, picture, examples: isStacked ? examples : [] };
   }
   return renderPage(describeSweep(sweep), await drawSweep(sweep, describeBelowMap(sweep), shown));

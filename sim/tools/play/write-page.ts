@@ -4,7 +4,7 @@ import { type Html, html, trusted } from '../../../reports/page/markup.ts';
 import { renderReplayBox } from '../../../reports/replay/box.ts';
 import { ScenarioError } from '../../scenario/problem.ts';
 import { fail } from '../../kernel/invariant.ts';
-import { type EngineReply, PlayEngine, type DetailsAnswer, type RunAnswer } from './engine/engine.ts';
+import { type EngineReply, PlayEngine, type DetailsAnswer, type RunReply } from './engine/engine.ts';
 import type { PlayExperiment } from '../adapters/playground/experiment.ts';
 import { openExperiment, toExperiment } from './state/state.ts';
 import { LAYOUT_STYLE } from './page/style.ts';
@@ -45,7 +45,7 @@ export function renderPlay(
 
 /** The outcome of the first run, shown while the program is still being unpacked. */
 function renderFirstOutcome(
-  { headline, charts }: RunAnswer,
+  { headline, charts }: RunReply,
   reasons: string,
   { replay }: DetailsAnswer,
 ): Html {

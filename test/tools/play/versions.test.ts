@@ -1,6 +1,6 @@
 // The played page shows the versions of nodes, and an upgrade is a step like others.
 import { expect, test } from 'vitest';
-import { PlayEngine, type DetailsAnswer, type RunAnswer } from '../../../sim/tools/play/engine/engine.ts';
+import { PlayEngine, type DetailsAnswer, type RunReply } from '../../../sim/tools/play/engine/engine.ts';
 import { addFault, moveOutage, listNodeFaults, stretchOutage } from '../../../sim/tools/play/text/steps.ts';
 import { buildControls, type Control } from '../../../sim/tools/play/state/controls.ts';
 import { loadChosenCell } from '../../../sim/tools/adapters/playground/experiment.ts';
@@ -20,7 +20,7 @@ const engine = new PlayEngine('0');
 let runs = 0;
 
 function played(text: string): {
-  readonly ran: RunAnswer;
+  readonly ran: RunReply;
   readonly details: DetailsAnswer;
   readonly controls: readonly Control[];
 } {

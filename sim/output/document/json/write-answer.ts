@@ -1,6 +1,6 @@
 /** Writes the public form of an answer, for a run's result, `--answer json` and the reports of commands. */
 import type { AdviceStep, StepEffect } from '../../../analysis/result/advice-steps.ts';
-import type { Advice, CommandAnswer, RunAnswer, SetAnswer } from '../../../analysis/result/answer.ts';
+import type { Advice, AnyAnswer, RunAnswer, SetAnswer } from '../../../analysis/result/answer.ts';
 import type {
   JsonAdvice,
   JsonAnswer,
@@ -32,7 +32,7 @@ export type Published<Result> = Result extends { readonly headline: unknown }
 /** Leaves alone what has no answer, or has a `headline` already. */
 export function publishAnswers<Result extends object>(result: Result): Published<Result> {
   const { answer, data, headline } = result as {
-    answer?: CommandAnswer | null;
+    answer?: AnyAnswer | null;
     data?: object;
     headline?: unknown;
   };
@@ -45,7 +45,7 @@ export function publishAnswers<Result extends object>(result: Result): Published
   } as Published<Result>;
 }
 
-export function writeHeadline(answer: CommandAnswer): JsonHeadline {
+export function writeHeadline(answer: AnyAnswer): JsonHeadline {
   const { label, sentence, gravity } = answer;
   const first = 'statements' in answer ? answer.statements[0] : undefined;
   const kind = 'kind' in answer && answer.kind;
@@ -53,7 +53,7 @@ export function writeHeadline(answer: CommandAnswer): JsonHeadline {
 }
 
 /** `notes` are further caveats. */
-export function writeAnswer(answer: CommandAnswer, notes: readonly string[] = []): JsonAnswer {
+export function writeAnswer(answer: AnyAnswer, notes: readonly string[] = []): JsonAnswer {
   const { why, do_this: advice } = answer;
   const isOfRun = 'problems' in answer;
   const assumed = formatAssumed(answer);

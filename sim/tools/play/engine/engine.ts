@@ -34,7 +34,7 @@ export type EngineRequest =
   /** Asks for the result as `watership run --json --no-remedies` prints it. */
   | { readonly ask: 'result'; readonly experiment: PlayExperiment };
 
-export interface RunAnswer extends PlayedOutcome {
+export interface RunReply extends PlayedOutcome {
   readonly kind: 'ran';
 }
 
@@ -43,7 +43,7 @@ export interface DetailsAnswer extends PlayedDetails {
 }
 
 export type EngineReply =
-  | RunAnswer
+  | RunReply
   | DetailsAnswer
   /** The search for remedies goes on. Only its end is shown, because an interim fix may yet be refused. */
   | { readonly kind: 'trying' }
@@ -100,7 +100,7 @@ export class PlayEngine {
     }
   }
 
-  private run(numbered: NumberedExperiment, before: NumberedExperiment | null): RunAnswer {
+  private run(numbered: NumberedExperiment, before: NumberedExperiment | null): RunReply {
     // The page repeats a run to warm the engine up. The search for its remedies goes on.
     if (this.search?.number !== numbered.number) this.search = null;
     const run = this.perform(numbered);

@@ -7,7 +7,7 @@
 import { element } from '../../../../reports/script/dom.ts';
 import type { DrawnAxis } from '../../../../reports/script/played-charts.ts';
 import type { ChaosStep } from '../../adapters/playground/played-run.ts';
-import type { RunAnswer } from '../engine/engine.ts';
+import type { RunReply } from '../engine/engine.ts';
 import type { PlayAction } from '../state/actions.ts';
 import {
   chooseGrid,
@@ -45,7 +45,7 @@ interface HeldFault {
 const DRAG_MIN_PX = 3;
 
 export class FaultAxis {
-  private ran: RunAnswer | null = null;
+  private ran: RunReply | null = null;
   private holds: HTMLElement = element('div');
   private isHeld = false;
   private axis: DrawnAxis | null = null;
@@ -75,7 +75,7 @@ export class FaultAxis {
   }
 
   /** Draws the charts of a run by `draw` and lays the buttons over them. */
-  show(ran: RunAnswer, draw: () => DrawnAxis): void {
+  show(ran: RunReply, draw: () => DrawnAxis): void {
     this.ran = ran;
     const axis = draw();
     // Zoomed charts already have their buttons.
@@ -242,7 +242,7 @@ export class FaultAxis {
 }
 
 /** The steps on the axis, with the times that they lasted. */
-export function listHeldFaults({ steps, endUs, data }: RunAnswer): readonly HeldFault[] {
+export function listHeldFaults({ steps, endUs, data }: RunReply): readonly HeldFault[] {
   return steps.flatMap((step): HeldFault[] => {
     const place = findFault(step, data.faults);
     if (place === undefined || step.atUs === null) return [];

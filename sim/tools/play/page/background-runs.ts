@@ -1,7 +1,7 @@
 /** Prepares answers to the next questions, on an engine of its own, while nobody changes the experiment. */
 import { element, fill, whenClicked } from '../../../../reports/script/dom.ts';
 import { html } from '../../../../reports/page/markup.ts';
-import type { EngineReply, NumberedExperiment, EngineRequest, RunAnswer } from '../engine/engine.ts';
+import type { EngineReply, NumberedExperiment, EngineRequest, RunReply } from '../engine/engine.ts';
 import { type PlaySummary, tallySeeds } from '../../adapters/playground/summary.ts';
 import type { ChaosStep } from '../../adapters/playground/played-run.ts';
 import { isRepairStep } from '../../../scenario/chaos/verbs.ts';
@@ -27,7 +27,7 @@ interface BackgroundActions {
 }
 
 interface BackgroundTask extends NumberedExperiment {
-  readonly ran: RunAnswer;
+  readonly ran: RunReply;
   readonly state: PlayState;
   readonly board: SettingsPanel;
 }

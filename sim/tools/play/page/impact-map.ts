@@ -1,7 +1,7 @@
 /** A map of a fault's impact by start time and duration. Each cell is one run, and a click moves the fault there. */
 import { element, fill, whenClicked } from '../../../../reports/script/dom.ts';
 import { type Html, html } from '../../../../reports/page/markup.ts';
-import type { RunAnswer } from '../engine/engine.ts';
+import type { RunReply } from '../engine/engine.ts';
 import { type PlaySummary, findWorstOutcome } from '../../adapters/playground/summary.ts';
 import { arrowsWithin, refill } from './arrows.ts';
 import { chooseGrid, roundToGrid, formatScenarioTime } from '../text/steps.ts';
@@ -43,7 +43,7 @@ export class ImpactMap {
   }
 
   /** Lays out the cells. One of them is the present fault. */
-  show({ endUs }: RunAnswer, present: ImpactCell): void {
+  show({ endUs }: RunReply, present: ImpactCell): void {
     const gridUs = chooseGrid(endUs);
     const longestUs = Math.max(present.forUs * 1.4, endUs * 0.4);
     const starts = spaceEvenly(COLUMNS, present.atUs, (nth) => (endUs * 0.75 * nth) / (COLUMNS - 1), gridUs);

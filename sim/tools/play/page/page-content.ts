@@ -2,14 +2,14 @@
 import { readPlaygroundData } from '../../../../reports/script/start-play.ts';
 import type { Override } from '../../../scenario/settings/overrides.ts';
 import type { PlayExperiment } from '../../adapters/playground/experiment.ts';
-import type { DetailsAnswer, RunAnswer } from '../engine/engine.ts';
+import type { DetailsAnswer, RunReply } from '../engine/engine.ts';
 import type { Choosable } from './scenario-picker.ts';
 
 /** What `watership play` or a report has written into the page. */
 export interface PageContent {
   readonly experiment: PlayExperiment;
   /** The first outcome, computed when the page was written. A report has none. */
-  readonly ran?: RunAnswer | null;
+  readonly ran?: RunReply | null;
   readonly details?: DetailsAnswer | null;
   /** Changes by `--set` that were made before the scenario was read. */
   readonly overrides?: readonly Override[];

@@ -12,7 +12,7 @@ import type {
   EngineReply,
   EngineRequest,
   NumberedExperiment,
-  RunAnswer,
+  RunReply,
 } from '../engine/engine.ts';
 import type { PlayAction } from '../state/actions.ts';
 import { listSavedFiles } from '../state/saving.ts';
@@ -51,7 +51,7 @@ const COMPILING_MS = 2_000;
 const REST_MS = 1_500;
 
 interface ShownRun extends NumberedExperiment {
-  readonly ran: RunAnswer;
+  readonly ran: RunReply;
 }
 
 export class PlayPage {
@@ -144,7 +144,7 @@ export class PlayPage {
   }
 
   /** Shows the outcome that came with the page, or else runs the experiment. */
-  begin(first: { readonly ran: RunAnswer; readonly details: DetailsAnswer } | null): void {
+  begin(first: { readonly ran: RunReply; readonly details: DetailsAnswer } | null): void {
     this.controls.show();
     this.markBusy(true);
     if (first === null) return void this.settle();
@@ -497,7 +497,7 @@ function showChange(place: HTMLElement, before: PlaySummary, now: PlaySummary): 
 }
 
 /** Long enough for nodes to notice a silent one, but no longer than the workloads run: the axis would grow. */
-function chooseFaultDuration({ endUs, data, netTicktimeUs }: RunAnswer, atUs: number): number {
+function chooseFaultDuration({ endUs, data, netTicktimeUs }: RunReply, atUs: number): number {
   const busyUntilUs = data.settleFromUs ?? endUs;
   const gridUs = Math.max(chooseGrid(endUs), 1_000_000);
   const shortUs = endUs / 5;

@@ -1,6 +1,6 @@
 // Each client ends as working, stopped or not recovered, and one that has not recovered is never hidden.
 import { describe, expect, test } from 'vitest';
-import { describeAnswer } from '../../../../sim/output/document/answer.ts';
+import { describeOutcome } from '../../../../sim/output/document/run-answer.ts';
 import { renderTerminal } from '../../../../sim/output/document/terminal/render-terminal.ts';
 import { loadText, simulate } from '../../../simulation.ts';
 import { nameHeadline } from '../../../../sim/output/words/headline-kinds.ts';
@@ -19,7 +19,7 @@ chaos: [${chaos}]
 ${expected}`,
   );
   const { result } = simulate(scenario!);
-  const screen = renderTerminal(describeAnswer(result.answer)).replaceAll(/\s+/g, ' ');
+  const screen = renderTerminal(describeOutcome(result)).replaceAll(/\s+/g, ' ');
   return { ...result, screen };
 }
 
