@@ -21,7 +21,7 @@ workloads:
 test('"Why" of a cell opens with the problem that failed it, and a worse one keeps its own cause', () => {
   const added = new SurvivalGrid(parse(`${MILL}expect: { survives: any_node }`)[0]!).findFault('kill:oak');
   const run = simulate(parse(`${MILL}chaos: [{ at: 5s, kill: oak, for: 5s }]`)[0]!);
-  const failure = findCellFocus(added, { column: 'refused' } as CellFailure);
+  const failure = findCellFocus(added, { column: 'refused', scorecard: run.result.scorecard } as CellFailure);
   const { blocks } = arrangeWhy(describeRun(run, { cell: { failure } }).result.answer, 5, true);
   const [lead, next] = blocks.map(({ problems, lines }) => ({
     keys: problems.map(({ key }) => key),
