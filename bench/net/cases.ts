@@ -1,5 +1,8 @@
 /** The runs that the net records. */
 import { isIncident } from '../shared/bundled-file.ts';
+import { applyStrict } from '../../sim/inputs/load-options.ts';
+import { loadFile } from '../../sim/scenario/load.ts';
+import type { Scenario } from '../../sim/scenario/model.ts';
 
 export interface NetCase {
   readonly file: string;
@@ -65,4 +68,13 @@ export function listCases(file: string, firstSeed: number): NetCase[] {
     ...(isIncident(file) ? [] : [{ seed: firstSeed, mode: 'strict' as const }]),
     ...(ADVISED.includes(file) ? [{ seed: firstSeed, mode: 'advised' as const }] : []),
   ].map((each) => ({ file, ...each }));
+}
+
+export function nameCase({ file, seed, mode }: NetCase): string {
+  return `${file} seed ${seed} ${mode}`;
+}
+
+export function loadCase({ file, seed, mode }: NetCase): Scenario {
+  const cells = loadFile(file, applyStrict({ overrides: [] }, mode === 'strict'));
+  return cells.at((seed - 1) % cells.length)!;
 }

@@ -8,6 +8,7 @@
  *     --seed N       the first seed
  *     --jobs N       the number of threads
  *   compare FILE FILE [--ignore KIND]...   lists the differences by kind, and exits with 1 if there are any
+ *   store FILE       keeps the runs of a record as the result that the slow tests expect
  */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -16,9 +17,10 @@ import { parseArgs } from 'node:util';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { RandomStream } from '../../sim/kernel/random.ts';
 import { bundledPaths } from '../shared/bundled-file.ts';
-import { listCases, type NetCase } from './cases.ts';
+import { listCases, nameCase, type NetCase } from './cases.ts';
 import { compareRecords, differenceKinds, formatValue, type NetRecord, type RunRecord } from './compare.ts';
 import { recordCase } from './record.ts';
+import { storeNet } from './stored.ts';
 
 const { values, positionals } = parseArgs({
   args: argv.slice(2),
@@ -56,7 +58,7 @@ function selectCases(): NetCase[] {
 async function recordCases(cases: readonly NetCase[]): Promise<NetRecord> {
   const records: Record<string, RunRecord> = {};
   for (const each of cases) {
-    const name = `${each.file} seed ${each.seed} ${each.mode}`;
+    const name = nameCase(each);
     const beganMs = performance.now();
     records[name] = await recordCase(each);
     stderr.write(`${((performance.now() - beganMs) / 1_000).toFixed(1).padStart(5)} s  ${name}\n`);
@@ -84,10 +86,13 @@ async function record(file: string): Promise<void> {
   if (broken.length > 0) process.exitCode = 1;
 }
 
+function read(file: string): NetRecord {
+  return JSON.parse(readFileSync(file, 'utf8')) as NetRecord;
+}
+
 function compare(first: string, second: string): void {
   if (!values.ignore.every((word) => differenceKinds.some((kind) => kind === word)))
     refuse(`--ignore takes one of ${differenceKinds.join(', ')}.`);
-  const read = (file: string) => JSON.parse(readFileSync(file, 'utf8')) as NetRecord;
   const { compared, unpaired, differences } = compareRecords(read(first), read(second));
   const shown = differences.filter(({ kind }) => !values.ignore.includes(kind));
   const countRuns = (some: typeof shown): number => new Set(some.map(({ name }) => name)).size;
@@ -106,4 +111,6 @@ const [action, ...paths] = positionals;
 if (!isMainThread) parentPort!.postMessage(await recordCases(workerData as readonly NetCase[]));
 else if (action === 'record' && paths.length === 1) await record(paths[0]!);
 else if (action === 'compare' && paths.length === 2) compare(paths[0]!, paths[1]!);
-else refuse('Usage: record FILE [OPTION...] | compare FILE FILE [--ignore KIND]...');
+else if (action === 'store' && paths.length === 1)
+  storeNet(read(paths[0]!), bundledPaths.flatMap((file) => listCases(file, 1)).map(nameCase));
+else refuse('Usage: record FILE [OPTION...] | compare FILE FILE [--ignore KIND]... | store FILE');
