@@ -67,7 +67,7 @@ export function determinism(relativePath) {
         'sim/tools/serve/',
         'sim/tools/drill/',
         'sim/tools/conform/',
-        'sim/runs/',
+        'sim/runner/',
         'sim/tools/play/page/',
       ].some((folder) => file.startsWith(folder));
       const inEngine = file.startsWith('sim/') && !ofTheHost;

@@ -138,6 +138,7 @@ const PARTS = {
 
 /** The folders of the analysis and the output that need no journal. Pages may run them, and not only take types. */
 const RUN_BY_PAGES = [
+  'analysis/diagnosis/main-cause.ts',
   'analysis/result',
   'analysis/scorecard',
   'analysis/sweep',

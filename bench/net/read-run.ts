@@ -4,7 +4,7 @@ import type { RunRecord } from './compare.ts';
 
 /** When the internal types change, change where these values come from, but not their names or their shape. */
 export function readRun({ result, judgement }: AnalysedRun, advice: readonly string[] = []): RunRecord {
-  const { problems, chain, do_this: advice } = result.answer;
+  const { problems, chain } = result.diagnosis;
   const { refusals: _, ...scorecard } = result.scorecard;
   const { checked, anyOf, sometimes, otherSometimes, hazard } = judgement;
   const byKey = (read: (problem: (typeof problems)[number]) => unknown) =>

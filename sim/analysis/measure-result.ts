@@ -33,6 +33,7 @@ import { describeStep } from '../scenario/chaos/step-text.ts';
 import { findRelease } from '../scenario/series.ts';
 import { isOldRelease } from '../catalog/versions/old-releases/releases.ts';
 import { identifyCheck } from './checks/judged-check.ts';
+import type { FoundGap } from './notes/found-gap.ts';
 
 export interface ResultParts {
   readonly scenario: Pick<
@@ -96,7 +97,7 @@ export function measureResult(parts: ResultParts): UnexplainedResult {
     failure_keys: keyed.map(({ key }) => key),
     expectations: countExpectations(verdict, judgement, parts.moreFailures.length, ofSeeds),
     scorecard,
-    proof: { ...parts.proof, gaps: parts.proof.gaps.map(({ statement: _, ...gap }) => gap) },
+    proof: { ...parts.proof, gaps: parts.proof.gaps.map(omitStatement) },
     ...(parts.stepOutcomes && { steps: parts.stepOutcomes.map(toStepOutcome) }),
     duration: parts.durationUs / 1_000_000,
     ...(parts.unsettled && { unsettled: parts.unsettled }),
@@ -180,6 +181,11 @@ function locateOtherFailure(failure: OtherFailure): FailureFacts {
 /** A step goes by the name that the scenario language gives it, which also identifies it in other runs. */
 function toStepOutcome({ line, time, action, ...outcome }: JudgedStep): StepOutcome {
   return { line, time, step: describeStep(action, null).shown.began, ...outcome };
+}
+
+function omitStatement(found: FoundGap): Omit<FoundGap, 'statement'> {
+  const { statement: _statement, ...gap } = found;
+  return gap;
 }
 
 function decideVerdict(isBrokenOff: boolean, failures: readonly FailureFacts[]): Verdict {

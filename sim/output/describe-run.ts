@@ -72,15 +72,11 @@ export function describeRun<Run extends NarratedRun>(
 
 /** Blame only changes the fault of a wait cause, so each keeps its sentences. */
 function applyBlame(result: NarratedRun['result'], blame: Blame): NarratedRun['result'] {
-  const withFault = <Entry extends WaitCause>(
-    { fault: _, ...entry }: Entry,
-    { fault }: MeasuredWaitCause,
-  ): Entry => ({ ...entry, ...(fault && { fault }) }) as Entry;
   return {
     ...result,
     ...blame,
-    disruptions: result.disruptions.map((each, nth) => withFault(each, blame.disruptions[nth]!)),
-    wait_causes: result.wait_causes.map((each, nth) => withFault(each, blame.wait_causes[nth]!)),
+    disruptions: result.disruptions.map((each, nth) => copyFault(each, blame.disruptions[nth]!)),
+    wait_causes: result.wait_causes.map((each, nth) => copyFault(each, blame.wait_causes[nth]!)),
   };
 }
 
@@ -100,7 +96,7 @@ export function buildRunAnswer(
     ...opening,
     gravity,
     ...(lead && { lead }),
-    why: isUneventful ? why.performedFaults! : reasons,
+    why: isUneventful ? why.performedFaults : reasons,
     ...(isUneventful ? { is_uneventful: true as const } : {}),
     ...(chain && { chain }),
     hazard,
@@ -147,4 +143,9 @@ function listAllCaveats(ofRun: readonly string[], findings: FurtherFindings): re
     ...settingRisks.map(({ title, message }) => `${title}. ${message}`),
     ...(writtenFault ? listWrittenFaultCaveats([writtenFault]) : []),
   ];
+}
+
+function copyFault<Entry extends WaitCause>(entry: Entry, { fault }: MeasuredWaitCause): Entry {
+  const { fault: _recorded, ...rest } = entry;
+  return { ...rest, ...(fault && { fault }) } as Entry;
 }

@@ -2,7 +2,7 @@
 import { findProblemLink, shortenChain } from '../causes/chain/shorten.ts';
 import type { Note } from '../notes/note.ts';
 import type { FoundChain } from '../result/diagnosis.ts';
-import { StatementList } from './statements.ts';
+import type { StatementList } from './statements.ts';
 
 /** Notes that say what the chain says already if it is complete. */
 const RESTATING_NOTES: ReadonlySet<string> = new Set([

@@ -5,7 +5,7 @@ import { findDecidingLink, findOutageCondition, findStatedLink } from '../causes
 import type { PartTrace } from '../causes/chain/damage-parts.ts';
 import { listKeyFaults, listShownSettings } from './shown-settings.ts';
 import type { FoundLink } from '../result/diagnosis.ts';
-import { StatementList } from './statements.ts';
+import type { StatementList } from './statements.ts';
 import type { Unworded } from '../result/unworded.ts';
 
 export type PartCause = Required<

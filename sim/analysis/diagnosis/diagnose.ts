@@ -89,7 +89,7 @@ export function diagnoseRun(given: DiagnosedFacts): TracedDiagnosis {
   });
   const gravity = isInDoubt(facts) ? 'unsure' : headline.gravity;
   const shortage = ofShortages && findLeadingShortage(opening.cause, gravity, ofShortages);
-  const { hazard, rule } = shortage ? explainShortage(shortage.shortage, ofShortages!).cited : opening;
+  const { hazard, rule } = shortage ? explainShortage(shortage.shortage, ofShortages).cited : opening;
   const diagnosis: RunDiagnosis = {
     gravity: shortage?.role === 'warning' && !shortage.isOver ? 'unsure' : gravity,
     ...(opening.lead && { lead: toChainSubject(opening.lead, facts) }),

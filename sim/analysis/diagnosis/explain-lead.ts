@@ -11,7 +11,7 @@ import type { LedgerMetrics } from '../causes/ledger.ts';
 import { appendNote, isDisproved } from './append-note.ts';
 import { countWithinRow, narrowToRow, findWholeLoss } from './explained-row.ts';
 import type { FoundChain, FoundLink } from '../result/diagnosis.ts';
-import { type ListedProblem, StatementList } from './statements.ts';
+import type { ListedProblem, StatementList } from './statements.ts';
 import type { ProblemSymptom, SymptomFacts } from './symptoms.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
 import type { Note } from '../notes/note.ts';

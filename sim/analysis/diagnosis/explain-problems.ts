@@ -10,7 +10,7 @@ import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import type { TracedDamage } from './trace-damage.ts';
 import type { TracedDelay } from './trace-delays.ts';
 import { findWorkloadName } from '../result/client-names.ts';
-import { type ListedProblem, StatementList, type StatingFacts } from './statements.ts';
+import type { ListedProblem, StatementList, StatingFacts } from './statements.ts';
 import { type ProblemSymptom, isBacklog } from './symptoms.ts';
 import type { FoundChain } from '../result/diagnosis.ts';
 import type { Unworded } from '../result/unworded.ts';

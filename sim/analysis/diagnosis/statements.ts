@@ -16,7 +16,7 @@ import type { TracedDivision } from '../causes/chain/divided-waits.ts';
 import type { TracedProblem } from '../causes/chain/problem-tracer.ts';
 import type { TracedWaitPart } from '../causes/chain/wait-parts.ts';
 import type { Unworded } from '../result/unworded.ts';
-import { findUnboundKey } from '../setup-notes/of-file.ts';
+import type { findUnboundKey } from '../setup-notes/of-file.ts';
 
 export type RunStatement =
   | LinkStatement

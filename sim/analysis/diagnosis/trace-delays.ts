@@ -22,7 +22,7 @@ import type { TracedChain } from '../causes/chain/traced-chain.ts';
 import type { JudgedCheck } from '../checks/judged-check.ts';
 import type { FoundChain, FoundLink } from '../result/diagnosis.ts';
 import { type ProblemSymptom, isBacklog } from './symptoms.ts';
-import { StatementList, type StatingFacts } from './statements.ts';
+import type { StatementList, StatingFacts } from './statements.ts';
 import { listKeyFaults, listShownSettings } from './shown-settings.ts';
 import type { Unworded } from '../result/unworded.ts';
 

@@ -13,7 +13,7 @@ import { type TracedProblem, type TracingFacts, traceProblem } from '../causes/c
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { FoundWaitCause } from '../causes/waits/wait-causes.ts';
 import { isNoticeable } from '../result/key-metrics.ts';
-import { type RunStatement, StatementList } from './statements.ts';
+import type { RunStatement, StatementList } from './statements.ts';
 import type { PartCause } from './cause-of-part.ts';
 import { findUnboundKey } from '../setup-notes/of-file.ts';
 

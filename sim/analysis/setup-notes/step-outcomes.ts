@@ -55,7 +55,7 @@ export function noteStepOutcomes(
 ): readonly Note[] {
   const decided = steps.filter(({ report }) => isComplete || report.outcome !== 'unfinished');
   // Steps that were taken by hand have line 0, and each is judged alone.
-  const rows = groupBy(decided, ({ row, number }) => (row.line === 0 ? -number : row.index));
+  const rows = groupBy(decided, ({ row, number }) => (row.line === 0 ? `by hand ${number}` : row.index));
   return [...rows.values()].flatMap((own) => noteOutcome(own, scenario));
 }
 

@@ -60,6 +60,6 @@ export function describeVerdict(answer: StatedOutcome, tone = chooseTone(answer)
   };
 }
 
-export function chooseTone({ tone, gravity }: Pick<StatedOutcome, 'tone' | 'gravity'>): Tone {
+function chooseTone({ tone, gravity }: Pick<StatedOutcome, 'tone' | 'gravity'>): Tone {
   return tone ?? gravity;
 }

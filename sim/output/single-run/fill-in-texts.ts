@@ -47,7 +47,7 @@ export function fillInProblem(texts: readonly string[], problem: RunProblem<Unwo
   };
 }
 
-export function fillInCause(
+function fillInCause(
   texts: readonly string[],
   { decided_by: decider, ...cause }: ProblemCause<Unworded>,
 ): ProblemCause {
