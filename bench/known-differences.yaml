@@ -101,7 +101,6 @@ conformance:
       v06-two-of-three-down: [9 in the notes]
       v06-two-of-three-down-on-3.10: [1 in the notes]
       v14-long-cut-pause-minority-set: [4 in the notes]
-      v15-forgotten-node-returns: [1 in the notes]
       v24-queue-from-a-failed-declaration: [11 in the notes]
       v24-queue-from-a-failed-declaration-on-3.10: [1 in the notes]
       v30-quorum-publisher-on-a-cut-off-leader: [4 in the notes]

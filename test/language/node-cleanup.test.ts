@@ -4,6 +4,7 @@ import { createCluster } from '../../sim/engine/run/create-cluster.ts';
 import { runExperiment } from '../../sim/engine/run/experiment.ts';
 import { loadText } from '../../sim/scenario/load.ts';
 import { memberForgotten } from '../../sim/world/records/cluster.ts';
+import { selectEvents, simulateResult } from './one-run.ts';
 
 const REMOVES = 'cluster_formation.node_cleanup.only_log_warning: false';
 const LISTED = ['a', 'b', 'c'].map(
@@ -50,4 +51,17 @@ test.each([
   ['4.3.7', 'kill: p-2', ''],
 ])('CLU-39: among pods of %s, "%s" removes "%s"', (version, step, removed) => {
   expect(listRemoved(version, PODS, REMOVES, step)).toBe(removed);
+});
+
+test('CLU-4: a removed node asks each of its former peers before its boot fails', () => {
+  const result = simulateResult(`rabbitmq: "3.13"
+nodes: [a, b, c]
+config: { cluster_formation.node_cleanup.interval: 2, ${REMOVES} }
+chaos: [{ at: 1s, kill: c }, { at: 8s, start: c }]
+settle: 15s
+`);
+  expect(new Set(selectEvents(result, 'nodeup', { peer: 'c' }).map(({ node }) => node))).toEqual(
+    new Set(['a', 'b']),
+  );
+  expect(result.nodes['c']!.state).toBe('down');
 });

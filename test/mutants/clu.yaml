@@ -218,3 +218,10 @@
   original: 'cleanupNeedsWholeList && listsPartOfCluster(backend)'
   replacement: 'false'
   noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-39: among pods' }
+
+- rule: CLU-4
+  breaks: 'asks no further peer after one has disagreed'
+  file: sim/rabbitmq/node/mnesia/mnesia-store.ts
+  original: 'steps.callNode(node, MembershipService.view, (view) => {'
+  replacement: 'dissenter !== undefined ? next() : steps.callNode(node, MembershipService.view, (view) => {'
+  noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-4: a removed node' }

@@ -95,10 +95,12 @@ export async function observeOnce(
           .filter(({ time }) => time * 1_000_000 <= endUs);
         const metrics = tally.summarise();
         const ending = measureEnding(classifyRealRun({ metrics, views }), [...views.values()]);
-        const finalQueues = [...views.values()].flatMap(({ queues }) => Object.values(queues));
+        const finalViews = [...views.values()].flatMap(({ state, queues }) =>
+          state === 'running' ? [queues] : [],
+        );
         return {
           metrics,
-          compared: measureRealRun(scenario, tally, ending, endUs, finalQueues),
+          compared: measureRealRun(scenario, tally, ending, endUs, finalViews),
           timelines: measureTimelines(scenario, tally, ending),
           byQueue: tally.byQueue(),
           byClient: tally.byClient(),

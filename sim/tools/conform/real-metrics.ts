@@ -14,16 +14,18 @@ import { listConsumedQueues, measureWaits } from './real-waits.ts';
 import { showsOutcome } from './recording.ts';
 import { isSeen, type MessageTally } from './tally.ts';
 
+type QueueViews = Readonly<Record<string, Pick<QueueAtEnd, 'state'>>>;
+
 /**
- * `ending` is the result of `measureEnding`, and `endUs` the time at which the workloads ended. `finalQueues` has each
- * node's view of each queue.
+ * `ending` is the result of `measureEnding`, and `endUs` the time at which the workloads ended. `finalViews` has each
+ * running node's view of the queues.
  */
 export function measureRealRun(
   scenario: Scenario,
   tally: MessageTally,
   ending: ComparedMetrics,
   endUs: number,
-  finalQueues: readonly Pick<QueueAtEnd, 'state'>[] = [],
+  finalViews: readonly QueueViews[] = [],
 ): ComparedMetrics {
   const counts = tally.summarise();
   const get = (name: string): number => counts[name]!;
@@ -34,8 +36,8 @@ export function measureRealRun(
   const showsQueues = scenario.drain && ending.queue_down === 0;
   const { outage, longest_without_delivery: withoutDelivery, ...waitsOfPublishers } = waits;
   // The outage is only compared if every node serves every queue at the end. A simulated result counts the time for
-  // which a queue is down on one side of a split-brain, and real clients cannot see when that began.
-  const showsOutage = showsQueues && finalQueues.every(({ state }) => isServing(state));
+  // which a queue is down on one side of a split-brain, or gone, and real clients cannot see when that began.
+  const showsOutage = showsQueues && finalViews.every((view) => servesEveryQueue(scenario, view));
   return {
     ...(isPlain && showsQueues && showsOutcome(scenario) && countFates(scenario, tally, endUs)),
     ...(showsOutage && outage !== undefined && { outage }),
@@ -52,6 +54,15 @@ export function measureRealRun(
     republished: get('publishes') - get('published'),
     ...(hasConfirms && { never_confirmed: get('published') - get('confirmed') }),
   };
+}
+
+/** A queue that its consumer declares may have ended with that consumer, so only the others have to exist. */
+function servesEveryQueue({ workloads }: Scenario, view: QueueViews): boolean {
+  const needed = workloads
+    .filter(isSubscriber)
+    .filter(({ declare }) => !declare)
+    .flatMap(getWorkloadQueues);
+  return needed.every((name) => name in view) && Object.values(view).every(({ state }) => isServing(state));
 }
 
 /** True if there are only publishers, and consumers of queues whose names are known. */

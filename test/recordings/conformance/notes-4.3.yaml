@@ -49,10 +49,6 @@ experiments:
     differs:
       - on: *comings
         reason: &healing How often a node is announced depends on the order in which links heal. The three recorded runs show only a few orders, while the seeds cover all of them.
-  v15-forgotten-node-returns:
-    differs:
-      - on: ["at the end: state of rabbit3"]
-        reason: The simulator reports a node that is waiting for a leader as booting. The test rig's probe reports it as up, with its application stopped.
   v24-queue-from-a-failed-declaration:
     differs:
       - on: *comings

@@ -84,8 +84,8 @@ settle: 20s`);
   });
   const printed = measureSimulatedRun(result);
   const ending = { queue_down: printed.queue_down };
-  const finalQueues = Object.values(result.views).flatMap((view) => Object.values(view));
-  return { printed, seen: measureRealRun(scenario, tally, ending, result.duration * 1e6, finalQueues) };
+  const finalViews = Object.values(result.views);
+  return { printed, seen: measureRealRun(scenario, tally, ending, result.duration * 1e6, finalViews) };
 }
 
 test.each<[ComparedMetric, Parameters<typeof measureTwice>[0]]>([
@@ -149,3 +149,16 @@ chaos: [{ at: 25500ms, ${fault} }]`);
   expect(result.scorecard.outage.seconds).toBeGreaterThan(5);
   expect(measureRealRun(scenario, tally, {}, result.duration * 1e6)).not.toHaveProperty('outage');
 });
+
+test.each([
+  ['', false],
+  ['declare: { auto_delete: true }', true],
+])(
+  'with a consumer { %s } whose queue is gone at the end, the outage is measured: %s',
+  (keys, isMeasured) => {
+    const scenario = scenarioWith(`queues: [{ name: q }]
+workloads: [{ name: worker, consume: { queue: q, ${keys} } }]`);
+    const measured = measureRealRun(scenario, new MessageTally(), { queue_down: 0 }, 10e6, [{}]);
+    expect('outage' in measured).toBe(isMeasured);
+  },
+);

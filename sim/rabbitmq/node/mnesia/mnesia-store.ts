@@ -187,7 +187,7 @@ export class OpenMnesia implements OpenStore, PresentStore {
     this.vm.simulation.cancel(this.waitTimer);
   }
 
-  /** Checks that every running peer lists this node as a member. Otherwise the boot fails (CLU-4). */
+  /** Checks that every running peer lists this node as a member. Otherwise the boot fails, after all were asked (CLU-4). */
   private checkConsistency(
     steps: TaskProcess,
     peers: readonly string[],
@@ -195,18 +195,22 @@ export class OpenMnesia implements OpenStore, PresentStore {
     then: () => void,
   ): void {
     const self = this.vm.node;
+    let dissenter: string | undefined;
     const check = (node: string, next: () => void): void =>
       steps.callNode(node, MembershipService.view, (view) => {
-        if (view?.members.includes(self) !== false) return next();
-        this.vm.markRule(CLU_4);
-        this.vm.markRule(CLU_21);
-        const reason =
-          `inconsistent_cluster: Node rabbit@${self} thinks it's clustered with node rabbit@${node}, ` +
-          `but rabbit@${node} disagrees`;
-        this.vm.simulation.journal.record(records.bootRefused, { node: self, reason, rule: CLU_4 });
-        failed(reason);
+        if (view?.members.includes(self) === false) dissenter = node;
+        next();
       });
-    inTurn(peers, check, then);
+    inTurn(peers, check, () => {
+      if (dissenter === undefined) return then();
+      this.vm.markRule(CLU_4);
+      this.vm.markRule(CLU_21);
+      const reason =
+        `inconsistent_cluster: Node rabbit@${self} thinks it's clustered with node rabbit@${dissenter}, ` +
+        `but rabbit@${dissenter} disagrees`;
+      this.vm.simulation.journal.record(records.bootRefused, { node: self, reason, rule: CLU_4 });
+      failed(reason);
+    });
   }
 
   /** Waits for the tables. Only a long wait is recorded: a peer with the tables answers within moments (CLU-13). */

@@ -226,7 +226,9 @@ function collectFinalAnswers(result: RunResult): Record<string, string> {
   const { nodes, running, queues } = result;
   const answers: Record<string, string> = {};
   for (const [node, { state, partitions }] of Object.entries(nodes)) {
-    answers[toFinalStateKey(`state of ${node}`)] = state === 'paused' ? 'stopped' : state;
+    // The laboratory only sees that the VM is up and the application is not.
+    answers[toFinalStateKey(`state of ${node}`)] =
+      state === 'paused' || state === 'booting' ? 'stopped' : state;
     if (state !== 'running') continue;
     answers[toFinalStateKey(`${node} sees running`)] = (running[node] ?? []).toSorted().join();
     answers[toFinalStateKey(`${node} reports partitions`)] = `[${partitions.toSorted().join()}]`;

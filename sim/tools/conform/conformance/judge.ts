@@ -64,6 +64,9 @@ export interface ConformanceCase {
  */
 export const seedsOfAFullRange = 50;
 
+/** The share by which two counts of refused attempts may differ. Counts below ten have to be equal. */
+const RETRY_SHARE = 0.1;
+
 /** Reason why times from a busy machine are not compared. */
 const busyTimes =
   'recorded on a busy machine, where boots took up to 12 s and command lines up to 4 s longer than on a quiet one; the order of events and the figures are held, not this time';
@@ -211,14 +214,20 @@ function buildFactRow(one: ConformanceCase, question: string): ConformanceRow | 
   for (const seed of evidence) {
     const answer = seed.answers[question] ?? (isLogged(question) ? 'none' : undefined);
     if (answer === undefined) continue;
-    const isClose = !agreeing(answer) && isWithinTolerance(recording, seed, question, ratePerSecond);
+    const isClose =
+      !agreeing(answer) &&
+      (isWithinTolerance(recording, seed, question, ratePerSecond) ||
+        Object.keys(real).some((each) => isSameLoop(question, each, answer)));
     const counted = isClose ? null : answer;
     counts.set(counted, (counts.get(counted) ?? 0) + 1);
   }
   if (counts.size === 0) return null;
   const answers = [...counts.keys()].filter((answer) => answer !== null);
   const unreached = Object.keys(real).filter(
-    (answer) => !answers.some((given) => isSame(answer, given)) && !isNearly(one, question, answer),
+    (answer) =>
+      !answers.some((given) => isSame(answer, given)) &&
+      !isNearly(one, question, answer) &&
+      !evidence.some((seed) => isSameLoop(question, answer, seed.answers[question])),
   );
   // If some repeats did not answer (a node was too busy), their answers are unknown, so other answers of seeds are
   // accepted.
@@ -257,6 +266,14 @@ function isSame(real: string, simulated: string): boolean {
   const none = new Set(['none', 'no', '0']);
   if (stripHosts(real) === stripHosts(simulated) || (none.has(real) && none.has(simulated))) return true;
   return /^master \w+$/.test(simulated) && real.split(', ').includes(simulated);
+}
+
+/** Whether a client that keeps retrying was refused about as often. The time of each attempt shifts the next one. */
+function isSameLoop(question: string, real: string, simulated: string | undefined): boolean {
+  const { kind } = decodeQuestion(question);
+  return (
+    kind === 'channel_closed' && Math.abs(Number(real) - Number(simulated)) <= RETRY_SHARE * Number(real)
+  );
 }
 
 /** Removes the host part of node names, because some recordings have `rabbit1` for `'rabbit@rabbit1'`. */

@@ -192,3 +192,14 @@ test('a different time is the fault of the machine if the machine was busy, and 
   expect(onlyRow({ ...real, machine: 'busy' }, simulated).verdict).toBe('laboratory');
   expect(onlyRow(real, simulated).verdict).toBe('unexplained');
 });
+
+test.each([
+  ['worker channel_closed 404: NOT_FOUND', '14', '15', 'tolerance'],
+  ['worker channel_closed 404: NOT_FOUND', '14', '16', 'unexplained'],
+  ['worker channel_closed 404: NOT_FOUND', '1', '2', 'unexplained'],
+  ['a nodedown b', '14', '15', 'unexplained'],
+])('"%s" with the real count %s and the simulated count %s is %s', (question, real, simulated, verdict) => {
+  const recording = { ...quiet, answers: { [question]: { [real]: 3 } } };
+  const evidence = generateSeeds(() => ({ answers: { [question]: simulated } }));
+  expect(judge({ recording, note: nothing, evidence, ratePerSecond: 1 })).toMatchObject([{ verdict }]);
+});
