@@ -16,9 +16,14 @@ export interface DiscoveryBackend {
   readonly nodes: readonly string[];
 }
 
+/** The short name of a backend, however `rabbitmq.conf` spells it. */
+export function shortenBackend(written: string): string {
+  return written.replace(/^rabbit_peer_discovery_/, '').replace(/^kubernetes$/, 'k8s');
+}
+
 /** True if the backend may omit members that are alive, so that newer releases do not let it remove any. */
-export function listsPartOfCluster({ name }: DiscoveryBackend): boolean {
-  return ['k8s', 'consul', 'etcd'].includes(name);
+export function listsPartOfCluster(backend: DiscoveryBackend['name']): boolean {
+  return ['k8s', 'consul', 'etcd'].includes(backend);
 }
 
 interface ListedHosts {

@@ -27,7 +27,7 @@ export function buildCleanupSettings(
 ): CleanupSettings | undefined {
   const { cleanupBackend: backend, nodeCleanupIntervalUs: intervalUs = NODE_CLEANUP.intervalUs } =
     spec.config;
-  if (backend === undefined || (cleanupNeedsWholeList && listsPartOfCluster(backend))) return undefined;
+  if (backend === undefined || (cleanupNeedsWholeList && listsPartOfCluster(backend.name))) return undefined;
   const phases = simulation.random.stream(`node_cleanup/${spec.name}`);
   return {
     intervalUs,

@@ -1,4 +1,5 @@
 /** Reads a scenario's `config` and `advanced_config`. */
+import { shortenBackend } from '../../catalog/versions/peer-listing.ts';
 import { findPlugin } from '../../catalog/versions/plugins.ts';
 import type { BrokerConfig } from '../model.ts';
 import {
@@ -35,7 +36,7 @@ export function applyAdvancedConfig(
     const place = at.in(key);
     place.key.uses(`advanced_config ${key}`);
     const reader = advancedRows.get(key)?.read;
-    if (reader !== undefined) config = { ...config, ...read(place, key, value, reader(value, config)) };
+    if (reader !== undefined) config = applyPatch(config, read(place, key, value, reader(value, config)));
     else if (advancedKeys.includes(key)) config = keepUnmodelled(place, key, value, config);
     else if (confRows.has(key))
       place.key.problem(`"${key}" is a rabbitmq.conf setting`, 'move it under config');
@@ -46,6 +47,11 @@ export function applyAdvancedConfig(
       );
   }
   return config;
+}
+
+function applyPatch(config: BrokerConfig, patch: ConfigPatch): BrokerConfig {
+  const writtenFields = [...new Set([...(config.writtenFields ?? []), ...Object.keys(patch)])];
+  return { ...config, ...patch, writtenFields };
 }
 
 /** Returns what a reader has read. An invalid value is reported and changes nothing. */
@@ -103,11 +109,10 @@ export function addCleanupBackend(
 ): BrokerConfig {
   if (config.nodeCleanupOnlyWarns !== false) return config;
   const { [DISCOVERY_BACKEND]: written = isPod ? 'k8s' : 'classic_config' } = settings;
-  const name = isKubernetes(written) ? 'k8s' : String(written).replace(/^rabbit_peer_discovery_/, '');
   const nodes = Object.entries(settings)
     .filter(([key]) => key.startsWith(CLASSIC_CONFIG))
     .map(([, node]) => String(node).replace(/^rabbit@/, ''));
-  return { ...config, cleanupBackend: { name, nodes } };
+  return { ...config, cleanupBackend: { name: shortenBackend(String(written)), nodes } };
 }
 
 /** Reads the defaults for new queues, in versions that have such settings. Returns null for other keys. */
@@ -178,7 +183,7 @@ export function buildBrokerConfig(at: Checker, settings: ConfigValues, below: Br
     if (later !== null) config = { ...config, ...later };
     else if (reader) {
       place.key.uses(`config ${key}`);
-      config = { ...config, ...read(place, key, value, reader(value, config, version.limits.bareUnit)) };
+      config = applyPatch(config, read(place, key, value, reader(value, config, version.limits.bareUnit)));
     } else if (suggestOtherPlace(key) !== undefined)
       place.key.problem(`"${key}" does not belong under config`, suggestOtherPlace(key));
     else if (unmodelled !== undefined && isLaterKey(unmodelled, version))

@@ -126,6 +126,30 @@ test.each([
 );
 
 test.each([
+  ['4.3.6', 'k8s', true],
+  ['4.3.7', 'k8s', false],
+  ['4.4.2', 'consul', false],
+  ['4.4.2', 'classic_config', true],
+])('node cleanup on %s with the backend %s is a risk: %s', async (tag, backend, isRisk) => {
+  const conf = `cluster_formation.peer_discovery_backend = ${backend}
+cluster_formation.node_cleanup.only_log_warning = false`;
+  const service = { image: `rabbitmq:${tag}`, volumes: ['./mq.conf:/etc/rabbitmq/rabbitmq.conf'] };
+  const folder = repository({
+    'values.yaml': stringify({
+      replicaCount: 3,
+      image: { repository: 'bitnami/rabbitmq', tag },
+      extraConfiguration: conf,
+    }),
+    'compose.yaml': stringify({ services: { mq1: service, mq2: service } }),
+    'mq.conf': conf,
+  });
+  const listIn = async (file: string) =>
+    listKinds((await check({ files: [path.join(folder, file)] })).findings);
+  expect((await listIn('values.yaml')).includes('clean_up')).toBe(isRisk);
+  expect((await listIn('compose.yaml')).includes('node_cleanup')).toBe(isRisk);
+});
+
+test.each([
   [1, []],
   [3, ['clean_up', 'probe_depends_on_peers']],
 ])('with %i pods, the risks that name another node are %j', async (count, expected) => {

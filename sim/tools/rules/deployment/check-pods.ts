@@ -10,6 +10,7 @@ import { readDocuments } from '../../../inputs/manifests/documents.ts';
 import type { Place } from '../../../scenario/problem.ts';
 import { type HazardId, isHazardId } from '../../../catalog/rules/hazard-id.ts';
 import type { Scenario } from '../../../scenario/model.ts';
+import { findPodRelease } from '../../../scenario/series.ts';
 import { groupBy } from '../../../kernel/get-or-insert.ts';
 import { DEFAULT_VERSION } from '../../../catalog/versions/versions.ts';
 import { describeRelease } from '../../../catalog/versions/releases.ts';
@@ -120,7 +121,11 @@ export function checkSet(pods: ClusterOfPods): readonly PodFinding[] {
   const weaknesses = [
     ...addRenamingRemedy(set, simulated).map((each) => mentionStrayBudget(each, strayBudget)),
     ...findZoneWeaknesses(zones ?? []),
-    ...findManifestWeaknesses(set, new Map(settings.map(({ key, value }) => [key, value]))),
+    ...findManifestWeaknesses(
+      set,
+      new Map(settings.map(({ key, value }) => [key, value])),
+      scenarios.map(findPodRelease),
+    ),
   ];
   return locateInManifests(pods, weaknesses, scenarios[0]?.nodes[0]?.containerLimitBytes);
 }

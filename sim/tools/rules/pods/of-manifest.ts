@@ -1,20 +1,25 @@
 /** Weaknesses that only the team's own files show, because a scenario has no words for them. */
 import type { Part } from '../../../inputs/manifests/part.ts';
+import { NODE_CLEANUP } from '../../../catalog/versions/peer-listing.ts';
+import { DISCOVERY_BACKEND } from '../../../scenario/build/config.ts';
+import { letsCleanupRemove } from '../../../catalog/versions/node-cleanup.ts';
 import { isPlainValue, WITHHELD } from '../../../scenario/redaction/values.ts';
 import { isSeparate, type FoundSet } from '../../readers/kubernetes/manifests/found-set.ts';
 import type { PodWeakness } from '../../readers/kubernetes/weakness.ts';
 
-/** `settings` are those of RabbitMQ in the same files. */
+/** `settings` are those of RabbitMQ in the same files, and `releases` those that the pods may run. */
 export function findManifestWeaknesses(
   set: FoundSet,
   settings: ReadonlyMap<string, string>,
+  releases: readonly string[],
 ): readonly PodWeakness[] {
+  const removesPods =
+    settings.get(NODE_CLEANUP.onlyWarnsKey) === 'false' &&
+    releases.some((release) => letsCleanupRemove(release, settings.get(DISCOVERY_BACKEND) ?? 'k8s'));
   return [
     ...(isSeparate(set) ? [separateNodes] : []),
     ...checkUnknownLimit(set, settings),
-    ...(set.replicas > 1 && settings.get('cluster_formation.node_cleanup.only_log_warning') === 'false'
-      ? [forgottenPods]
-      : []),
+    ...(set.replicas > 1 && removesPods ? [forgottenPods] : []),
   ];
 }
 

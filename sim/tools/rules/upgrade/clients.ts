@@ -169,15 +169,6 @@ export const checkChangedConsuming: UpgradeCheck = (hop, cluster) => {
           remedy: 'requeue with basic.reject (refuse_with: reject)',
           hazard: 'HAZ4-Q-23',
         },
-      type === 'stream' &&
-        spec.watchdogUs === undefined && {
-          ...about,
-          kind: 'stream_reader',
-          place: at('queue'),
-          effect: 'consumes a stream over AMQP 0-9-1, and may stop receiving messages after a node restarts',
-          remedy: 'reopen the channel after a period without deliveries (watchdog: 60s)',
-          hazard: 'U-HAZ-30',
-        },
     ];
   });
 };

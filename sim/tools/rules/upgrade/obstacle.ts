@@ -66,7 +66,6 @@ export const OBSTACLE_KINDS = [
   'global_prefetch',
   'no_cancel_notify',
   'nack_without_limit',
-  'stream_reader',
   // Queues and exchanges
   'transient_queue',
   'refused_transient_queue',

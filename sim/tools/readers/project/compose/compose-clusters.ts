@@ -1,7 +1,11 @@
 /** Finds the Compose files of a project, decides which are used together, and groups their brokers into clusters. */
 import path from 'node:path';
+import { NODE_CLEANUP } from '../../../../catalog/versions/peer-listing.ts';
 import type { Part } from '../../../../inputs/manifests/part.ts';
 import { groupBy } from '../../../../kernel/get-or-insert.ts';
+import { DISCOVERY_BACKEND } from '../../../../scenario/build/config.ts';
+import { letsCleanupRemove } from '../../../../catalog/versions/node-cleanup.ts';
+import { readImageRelease } from '../../../../scenario/series.ts';
 import { joinDefinitions } from '../../cluster/definition-sources.ts';
 import { toSettingsFile } from '../settings-file.ts';
 import type { FoundCluster } from '../assemble.ts';
@@ -178,12 +182,13 @@ function findClusterHint(broker: ServiceBroker, mentions: Mentions): string | un
 }
 
 /** Node cleanup that removes nodes, in RabbitMQ itself or in the older autocluster plugin. */
-function findNodeCleanup({ broker, configuration, startText }: ServiceBroker): readonly Literal[] {
-  const setting = configuration.conf.findLast(
-    ({ key }) => key === 'cluster_formation.node_cleanup.only_log_warning',
-  );
+function findNodeCleanup({ broker, configuration, imageName, startText }: ServiceBroker): readonly Literal[] {
+  const findSetting = (name: string) => configuration.conf.findLast(({ key }) => key === name);
+  const setting = findSetting(NODE_CLEANUP.onlyWarnsKey);
+  const backend = findSetting(DISCOVERY_BACKEND)?.value ?? 'classic_config';
+  const release = readImageRelease(imageName);
   const isOn =
-    setting?.value === 'false' ||
+    (setting?.value === 'false' && (release === undefined || letsCleanupRemove(release, backend))) ||
     (/^AUTOCLUSTER_CLEANUP=true$/m.test(startText) && /^CLEANUP_WARN_ONLY=false$/m.test(startText));
   const location = setting?.place ? toLocation(setting.place) : broker.location;
   return isOn ? [{ kind: 'node_cleanup', location }] : [];
