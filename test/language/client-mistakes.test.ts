@@ -105,3 +105,16 @@ chaos: [${steps.join(', ')}, { at: 6500ms, kill_client: worker }]`;
   const { scorecard } = simulateResult(describeRun(STEADY, 'user: app', more));
   expect(scorecard.not_recovered).toBe(Number(isLockedOut));
 });
+
+test.each([
+  ['{ name: guest, tags: management }', 'guest', false],
+  ['{ name: guest, tags: management }', 'other', true],
+  ['{ name: guest, password: first }', 'first', false],
+  ['{ name: guest, password: first }', 'guest', true],
+])('BRK-98: with the user %s, the password "%s" locks its clients out: %s', (user, password, isLockedOut) => {
+  const more = `users: [${user}]
+permissions: [{ user: guest, configure: ".*", write: ".*", read: ".*" }]
+chaos: [{ at: 1s, rabbitmqctl: change_password guest ${password} }, { at: 6500ms, kill_client: worker }]`;
+  const { scorecard } = simulateResult(describeRun(STEADY, 'user: guest', more));
+  expect(scorecard.not_recovered).toBe(Number(isLockedOut));
+});

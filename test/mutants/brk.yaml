@@ -435,3 +435,17 @@
   original: 'before: ''4.4.1'''
   replacement: 'before: ''4.4.2'''
   noticed_by: { file: test/rabbitmq/node/versions/inherited-series.test.ts, test: 'V44-4: on 4.4.1' }
+
+- rule: BRK-93
+  breaks: 'lets a blocked shovel stop slowly on 4.3.8'
+  file: sim/catalog/versions/behaviours/links.ts
+  original: '{ since: { patch: 8, value: false } }'
+  replacement: '{}'
+  noticed_by: { file: test/rabbitmq/node/links/supervision.scenarios.push.test.ts, test: 'BRK-93: on 4.3.8' }
+
+- rule: V44-4
+  breaks: 'replaces a written limit of channels in an upgrade'
+  file: sim/catalog/versions/versions.ts
+  original: 'written.includes(key) ||'
+  replacement: ''
+  noticed_by: { file: test/rabbitmq/node/versions/inherited-series.test.ts, test: 'V44-4: after an upgrade' }

@@ -98,3 +98,16 @@
   original: 'if (effect.asksPeers &&'
   replacement: 'if (false &&'
   noticed_by: { file: test/language/http-checks.test.ts, test: 'CLI-41: while a node is silent' }
+
+- rule: CLI-40
+  breaks: 'keeps the HTTP ports of a drained node open'
+  file: sim/engine/run/node-checks.ts
+  original: 'return isListening &&'
+  replacement: 'return (isListening || port !== 5672) &&'
+  noticed_by: { file: test/language/http-checks.test.ts, test: 'rabbitmq-upgrade: drain' }
+
+- breaks: 'takes the proxy for the node of its client'
+  file: sim/engine/run/role-resolver.ts
+  original: 'servers.get(`${node} ${host}`) ?? node'
+  replacement: 'node'
+  noticed_by: { file: test/language/proxies.test.ts, test: 'node_of is the node behind the proxy' }

@@ -396,3 +396,24 @@
   file: sim/rabbitmq/queues/quorum/fifo-client.ts
   original: "this.nextEnqueueNumber += 1; this.send(command, 'low', confirmNumber);"
   replacement: "this.nextEnqueueNumber += 1; this.send(command, 'low', 0); this.port.confirmed(this.queue, [confirmNumber]);"
+
+- rule: QQ-62
+  breaks: 'applies a policy with a key that the old release lacks'
+  file: sim/catalog/versions/old-releases/releases.ts
+  original: '[...quorum.unsupportedPolicyKeys, ...lacking]'
+  replacement: 'quorum.unsupportedPolicyKeys'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: on' }
+
+- rule: QQ-62
+  breaks: 'accepts a TTL on a quorum queue of an old release'
+  file: sim/scenario/build/old-release.ts
+  original: 'Object.keys(queue.arguments)'
+  replacement: '[] as string[]'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: 3.9 refuses' }
+
+- rule: QQ-62
+  breaks: 'keeps an argument that the old release does not know'
+  file: sim/scenario/checks/arguments.ts
+  original: 'if (release === undefined) return table;'
+  replacement: 'if (release !== ''3.7'') return table;'
+  noticed_by: { file: test/catalog/versions/old-releases.test.ts, test: 'QQ-62: 3.9 refuses' }

@@ -147,4 +147,7 @@ QQ-60 Deleting a member waits for a silent node
 QQ-61 A former leader can ignore its snapshot
   A member whose last entries conflict with the leader's only accepts a snapshot that ends beyond them. It ignores an earlier one, and the leader waits 120 s for the answer. Until then the member applies nothing, so the consumers on its node receive nothing, although the queue assigns messages to them.
   ra_server:follower_catchup_cond/3, ra_server_proc:send_snapshots/8 | observed
+QQ-62 Quorum queues of 3.8 and 3.9 lack some settings
+  Quorum queues gained "overflow" and "expires" in 3.8.10, and "message-ttl" and "queue-leader-locator" in 3.10. Before that, a policy with such a key does not apply to them at all, and a declaration with one of the first three is refused. An argument that the release does not know has no effect.
+  rabbit_quorum_queue:is_policy_applicable/2 and check_invalid_arguments/2 of 3.8.9, rabbit_quorum_queue:capabilities/0 of 3.9.29
 `;

@@ -34,6 +34,7 @@ export const notShown: ReadonlyMap<string, string> = new Map([
 export const builtIn: ReadonlyMap<string, BuiltIn> = new Map([
   ['OVR-1', at('the simulator has the same processes', 'sim/rabbitmq/node/application.ts')],
   ['V44-4', at('it is the default of a setting', 'sim/catalog/versions/behaviours/settings.ts')],
+  ['QQ-62', at('the keys have their first releases', 'sim/catalog/versions/old-releases/releases.ts')],
   ['BRK-78', at('the store gets a second band', 'sim/rabbitmq/queues/classic/content.ts')],
   ['QQ-42', at('listings ask the local member first', 'sim/rabbitmq/queues/quorum/queue-group.ts')],
   ['QQ-43', at('only numbers become a limit', 'sim/rabbitmq/queues/quorum/fifo-config.ts')],

@@ -62,27 +62,30 @@ export function onStore(version: Version, store: Version['metadataStore']): Vers
 
 /**
  * The settings of a node that changes its version. `from` and `to` are the defaults of the two versions. Settings that
- * differ from the old defaults stay; all others get the new defaults.
+ * are `written` or differ from the old defaults stay; all others get the new defaults.
  */
 export function carryOverSettings<Settings extends object>(
   settings: Settings,
   from: object,
   to: object,
+  written: readonly string[] = [],
 ): Settings {
   const before = new Map(Object.entries(from));
   const after = new Map(Object.entries(to));
   const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-  const own = Object.entries(settings).filter(([key, value]) => !same(value, before.get(key)));
+  const own = Object.entries(settings).filter(
+    ([key, value]) => written.includes(key) || !same(value, before.get(key)),
+  );
   return Object.fromEntries([...after, ...own]) as Settings;
 }
 
 /** The settings of a node in another version. A feature that the user permits or denies stays permitted or denied. */
-export function convertSettings<Settings extends Pick<BrokerDefaults, 'permits' | 'deniedFeatures'>>(
-  { defaults }: Version,
-  settings: Settings,
-  from: Version,
-): Settings {
-  const moved = carryOverSettings(settings, from.defaults, defaults);
+export function convertSettings<
+  Settings extends Pick<BrokerDefaults, 'permits' | 'deniedFeatures'> & {
+    readonly writtenFields?: readonly string[];
+  },
+>({ defaults }: Version, settings: Settings, from: Version): Settings {
+  const moved = carryOverSettings(settings, from.defaults, defaults, settings.writtenFields);
   const { permits } = settings;
   if (permits === undefined) return moved;
   const denied = defaults.deniedFeatures?.filter((feature) => permits[feature] === undefined) ?? [];
@@ -172,6 +175,8 @@ const rulesOfFeatures: readonly (readonly [rule: string, has: (version: Version)
     (rule) => [rule, () => true] as const,
   ),
   ...['QQ-58', 'QQ-59', 'QQ-60', 'QQ-61'].map((rule) => [rule, () => true] as const),
+  // The model of 3.10 also stands for the older series.
+  ['QQ-62', ({ name }) => name === '3.10'],
   ['QQ-56', (version) => version.earlySnapshotEntries !== null],
   ['QQ-57', (version) => version.postponesCommands],
   ['QQ-46', (version) => version.ticksWhenElected],

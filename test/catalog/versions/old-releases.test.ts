@@ -9,6 +9,7 @@ import { listNeeds, translateLines } from '../../../sim/catalog/versions/old-rel
 import { settingRows } from '../../../sim/catalog/versions/settings/rows.ts';
 import { compareVersions } from '../../../sim/catalog/versions/versions.ts';
 import { fileWith } from '../../app/cli/captured.ts';
+import { simulateResult } from '../../language/one-run.ts';
 import { print, write } from './old-scenario.ts';
 
 /** The last old release before `first`. */
@@ -134,4 +135,32 @@ test('the known bugs are named by test and compare', async () => {
   const file = fileWith('old.json', write('3.6.6', keys));
   expect(await print('test', file)).toContain('3.6.6 may have');
   expect(await print('compare', file, file)).toContain('3.6.6 may have');
+});
+
+test.each([
+  ['3.8.9', 'overflow: drop-head', 3],
+  ['3.8.10', 'overflow: drop-head', 1],
+  ['3.9', 'message-ttl: 60000', 3],
+  ['3.10', 'message-ttl: 60000', 1],
+])(
+  'QQ-62: on %s, a quorum queue whose policy has %s and a limit of 1 keeps %i of 3',
+  (release, key, kept) => {
+    const { messages } = simulateResult(`rabbitmq: "${release}"
+nodes: [a]
+queues: [{ name: q, type: quorum }]
+policies: [{ name: cap, pattern: ^q$, definition: { max-length: 1, ${key} } }]
+workloads: [{ name: shop, publish: { routing_key: q, messages: 3, confirms: true } }]
+settle: 1s`);
+    expect(messages.drained).toBe(kept);
+  },
+);
+
+test('QQ-62: 3.9 refuses a quorum queue with a TTL, and drops an argument that it does not know', () => {
+  const declare = (release: string, table: object) =>
+    parse(write(release, { queues: [{ name: 'q', type: 'quorum', arguments: table }] }))[0]!.topology
+      .queues[0]!;
+  expect(() => declare('3.9', { 'x-message-ttl': 1_000 })).toThrow('lacks message-ttl on quorum queues');
+  const strategy = { 'x-dead-letter-strategy': 'at-most-once' };
+  expect(declare('3.9', strategy).arguments).toEqual({ 'x-queue-type': 'quorum' });
+  expect(declare('3.10', strategy).arguments).toMatchObject(strategy);
 });

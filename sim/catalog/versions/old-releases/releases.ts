@@ -12,7 +12,7 @@ import {
 /** The oldest series that has run beside the model. */
 const FIRST_COMPARED = '3.8';
 
-/** The keys of policies and arguments that quorum queues gained after their first release. */
+/** The keys of policies and arguments that quorum queues gained after their first release (QQ-62). */
 export const QUORUM_KEYS_SINCE = {
   overflow: '3.8.10',
   expires: '3.8.10',

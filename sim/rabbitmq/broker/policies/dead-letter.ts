@@ -169,9 +169,15 @@ export function dropCycles(
   if (!deaths.some((death) => death['reason'] === 'rejected'))
     return queues.filter((record) => !isCycle(record, deaths));
   // The bug looks at the deaths in the order of their queues' names, instead of the latest first.
-  const byName = deaths.toSorted((a, b) => ((a['queue'] as string) < (b['queue'] as string) ? -1 : 1));
+  const byName = deaths.toSorted(compareDeaths);
   if (queues.some((record) => isCycle(record, byName) !== isCycle(record, deaths))) vm.markRule(BRK_100);
   return queues.filter((record) => !isCycle(record, config.sortsDeathsByName ? byName : deaths));
+}
+
+/** Erlang sorts the keys of a map, which are the queue and the reason here. */
+function compareDeaths(a: FieldTable, b: FieldTable): number {
+  const field = a['queue'] === b['queue'] ? 'reason' : 'queue';
+  return (a[field] as string) < (b[field] as string) ? -1 : 1;
 }
 
 /** Records that a dead letter of `from` goes to these queues. Calls `deliver` once for the queues of each type. */

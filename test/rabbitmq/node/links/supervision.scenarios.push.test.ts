@@ -141,6 +141,7 @@ test('BRK-95: from 4.3.3, an orphaned link starts when the majority is back', ()
 test.each([
   ['4.2.4', 10],
   ['4.2.5', 80],
+  ['4.3.8', 10],
 ])('BRK-93: on %s, a blocked shovel takes %i s to change', (release, seconds) => {
   const change = `set_parameter shovel s '{"src-uri":"amqp://","src-queue":"q","dest-uri":"amqp://","dest-queue":"spare"}'`;
   const text = shovel(

@@ -64,6 +64,21 @@ settle: 1s
   expect(selectEvents(result, 'connection_lost', { code: 530 })).toHaveLength(isKept ? 0 : 1);
 });
 
+test.each([
+  ['', false],
+  ['channel_max: 2047', true],
+])('V44-4: after an upgrade to 4.4 with { %s }, 257 channels are allowed: %s', (config, isAllowed) => {
+  const result = simulateResult(`rabbitmq: "4.3"
+nodes: [mq]
+config: { ${config} }
+queues: [{ name: jobs }]
+workloads: [{ name: clerk, consume: { queue: jobs, channels: 257, start: 30s, reconnect: never } }]
+chaos: [{ at: 1s, upgrade: mq, to: "4.4" }]
+settle: 35s
+`);
+  expect(selectEvents(result, 'connection_lost', { code: 530 })).toHaveLength(isAllowed ? 0 : 1);
+});
+
 describe('V44-2: members by zone', () => {
   const nodes = ['a1', 'a2', 'a3', 'b1', 'c1'].map(
     (name) => `${name}: { config: { node_tags.zone: ${name[0]} } }`,
