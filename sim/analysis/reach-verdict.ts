@@ -73,7 +73,7 @@ export function reachVerdict(
   });
   const hasCoverage = scenario.expect !== null && facts.brokenOff === null;
   const { resources, exercisedRules: rules } = evidence;
-  const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, rules });
+  const knownGaps = findKnownGaps({ scenario: performedScenario, history, metrics, resources, notes, rules });
   const deciding = hasCoverage ? selectDecidingGaps(scenario.expect, knownGaps) : [];
   const judgement = withholdPass(judge(scenario.expect, evidence), scenario.expect, deciding);
 

@@ -184,6 +184,8 @@ export const knownGapNames = [
   'feature_flag_pause',
   'broker_cpu',
   'memory_estimate',
+  'disk_estimate',
+  'untraced_losses',
   'unknown_probe',
 ] as const;
 export type KnownGapName = (typeof knownGapNames)[number];

@@ -4,6 +4,7 @@ import { getVersion } from '../../catalog/versions/versions.ts';
 import type { Scenario } from '../../scenario/model.ts';
 import type { LedgerMetrics } from '../causes/ledger.ts';
 import type { History } from '../facts/cluster/history.ts';
+import type { Note } from '../notes/note.ts';
 import type { RunResult } from '../result/result.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
 
@@ -12,6 +13,7 @@ export interface GapFacts {
   readonly history: History;
   readonly metrics: LedgerMetrics;
   readonly resources: RunResult['resources'];
+  readonly notes: readonly Note[];
   /** The ids of the rules that the run used. A gap whose condition only the model sees can mark a rule. */
   readonly rules: readonly string[];
 }

@@ -8,11 +8,12 @@ import { type JudgedCheck, makeCheckRemark, makeDemand } from '../checks/judged-
 import { countsDamage } from '../checks/named-damage.ts';
 import { selectUpperLimits } from '../checks/upper-limits.ts';
 import { type FoundGap, makeGapStatement } from '../notes/found-gap.ts';
-import type { KnownGap } from '../notes/known-gap.ts';
+import { type KnownGap, makeKnownGapStatement } from '../notes/known-gap.ts';
+import type { Note } from '../notes/note.ts';
 import type { GapFacts } from './gap-facts.ts';
 import { findClientGaps } from './of-clients.ts';
 import { findClusterGaps } from './of-cluster.ts';
-import { findMemoryGaps } from './of-memory.ts';
+import { findResourceGaps } from './of-resources.ts';
 
 /** The columns, measures and metrics that each kind of damage raises. */
 const RAISES: Readonly<Record<KnownGap['damage'], (metric: string) => boolean>> = {
@@ -23,8 +24,18 @@ const RAISES: Readonly<Record<KnownGap['damage'], (metric: string) => boolean>> 
   waits: (metric) => /^outage$|^longest_|_latency_/.test(metric),
 };
 
+/** The notes that name a limit of the model which can hide damage. */
+const OF_NOTES: Readonly<Partial<Record<Note['kind'], Omit<KnownGap, 'statement'>>>> = {
+  losses_not_traced: { name: 'untraced_losses', damage: 'lasting' },
+  boots_as_with_few_queues: { name: 'recovery_time', damage: 'waits' },
+};
+
 export function findKnownGaps(facts: GapFacts): readonly KnownGap[] {
-  return [...findClientGaps(facts), ...findClusterGaps(facts), ...findMemoryGaps(facts)];
+  const noted = facts.notes.flatMap((note) => {
+    const gap = OF_NOTES[note.kind];
+    return gap === undefined ? [] : { ...gap, statement: makeKnownGapStatement('noted', note) };
+  });
+  return [...findClientGaps(facts), ...findClusterGaps(facts), ...findResourceGaps(facts), ...noted];
 }
 
 /** Selects the gaps whose damage would fail the check, whether the scenario accepts them or not. */

@@ -20,6 +20,7 @@ export function findClusterGaps(facts: GapFacts): readonly KnownGap[] {
     findLateRejoin,
     findLinkLossAtHeal,
     findAutohealDeadLetters,
+    findDeadLettersAtCrash,
     findRecoveryTime,
     findFlagPause,
     findLostAcknowledgements,
@@ -95,6 +96,27 @@ function findAutohealDeadLetters({ history }: GapFacts): KnownGap | null {
   return { name: 'autoheal_dead_letters', damage: 'lasting', statement: state('autohealDeadLetters', names) };
 }
 
+/** Classic queues dead-letter without confirms, and no run aims a fault at a dead letter on its way. */
+function findDeadLettersAtCrash({ history, metrics: { messages } }: GapFacts): KnownGap | null {
+  if (messages.confirmed_lost + messages.unconfirmed_lost > 0) return null;
+  const crashes = listCrashes(history);
+  const hasCrashedLeader = (queue: string): boolean =>
+    crashes.some(({ node }) => history.queue(queue).leaderships.has(node));
+  const names = history.deadLetterRoutes.all
+    .filter(
+      ({ from, to }) => history.queues.find(from)?.type === 'classic' && [from, to].some(hasCrashedLeader),
+    )
+    .map(({ from }) => from);
+  if (names.length === 0) return null;
+  const statement = state('deadLettersAtCrash', [...new Set(names)]);
+  return { name: 'messages_in_flight', damage: 'lasting', statement };
+}
+
+function listCrashes({ nodes }: GapFacts['history']) {
+  const outages = [...nodes.all].flatMap((node) => node.outages.all);
+  return outages.filter(({ how }) => how === 'killed' || how === 'powered_off');
+}
+
 function findRecoveryTime({ history, resources = {} }: GapFacts): KnownGap | null {
   const found = Object.entries(resources).find(
     ([node, { peak_disk_bytes: bytes }]) =>
@@ -114,8 +136,7 @@ function findFlagPause({ scenario, rules }: GapFacts): KnownGap | null {
 function findLostAcknowledgements({ scenario, history, metrics: { messages } }: GapFacts): KnownGap | null {
   if (messages.acked === 0 || messages.duplicated > 0 || sumPublishingRates(scenario) < BUSY_RATE_PER_SECOND)
     return null;
-  const outages = [...history.nodes.all].flatMap((node) => node.outages.all);
-  if (!outages.some(({ how }) => how === 'killed' || how === 'powered_off')) return null;
+  if (listCrashes(history).length === 0) return null;
   return { name: 'extra_duplicates', damage: 'duplicates', statement: state('lostAcknowledgements') };
 }
 

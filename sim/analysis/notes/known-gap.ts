@@ -4,6 +4,7 @@
  */
 import type { KnownGapName } from '../../scenario/results.ts';
 import { defineStatements, type Statement } from '../result/statement.ts';
+import type { Note } from './note.ts';
 
 export interface KnownGapSubjects {
   bunnyRecovery: [publishers: readonly string[]];
@@ -18,11 +19,14 @@ export interface KnownGapSubjects {
   lateRejoin: [node: string];
   linkLossAtHeal: [link: string];
   autohealDeadLetters: [queues: readonly string[]];
+  deadLettersAtCrash: [queues: readonly string[]];
   recoveryTime: [node: string, bytes: number];
   flagPause: [];
   processorLoad: [ratePerSecond: number];
   uncountedMemory: [node: string, holder: 'mailboxes' | 'delayed_messages' | 'shovel', bytes: number];
   nearMemoryLimit: [node: string];
+  nearAlarm: [node: string, resource: 'memory' | 'disk'];
+  noted: [note: Note];
   probe: [sentence: string];
 }
 

@@ -7,7 +7,7 @@ import {
 import type { RunFlows } from '../../analysis/result/flows.ts';
 import { list } from '../../output/words/phrases.ts';
 import type { FieldTable, Scenario } from '../../scenario/model.ts';
-import { addedFaultKinds, isTimeMetric, scopedOutcomes } from '../../scenario/results.ts';
+import { addedFaultKinds, isKnownGap, isTimeMetric, scopedOutcomes } from '../../scenario/results.ts';
 import { toMap } from '../../scenario/text/document.ts';
 import { listForbiddenGaps, writeAllowances } from './coverage.ts';
 import { DECLARED_CONSUMERS_MAX, declareFlows } from './declare-flows.ts';
@@ -61,6 +61,7 @@ export function formatAcceptance(scenario: Scenario, evidence: FileEvidence): Ac
     changes: limits,
     allowances: [
       ...listFailures(checks).flatMap(({ hazards }) => hazards),
+      ...listFailures(checks).flatMap(({ gap }) => (isKnownGap(gap) ? gap : [])),
       ...writeAllowances(checks.flatMap(({ coverage }) => listForbiddenGaps(coverage))),
     ],
     flows: declared === null ? [] : ofFlows,
@@ -160,7 +161,9 @@ function writeFaultLimits(
   checks: readonly SurvivalCheck[],
   placedColumns: readonly ScorecardColumn[],
 ): readonly ExpectChange[] | null {
-  const failures = listFailures(checks).filter(({ hazards }) => hazards.length === 0);
+  const failures = listFailures(checks).filter(
+    ({ hazards, gap }) => hazards.length === 0 && !isKnownGap(gap),
+  );
   if (
     checks.some(({ cells }) => cells.length === 0) ||
     failures.some(({ column, metric }) => column === null && !metric)

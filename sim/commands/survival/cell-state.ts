@@ -3,8 +3,8 @@ import type { Verdict } from '../../analysis/result/result.ts';
 import { formatCounted } from '../../output/words/phrases.ts';
 
 /**
- * Worst first. `not_applied`: the fault did not happen as stated, met no traffic, or its run did not end. `accepted`:
- * it did damage that the file allows.
+ * Worst first. `not_applied`: the fault did not happen as stated, met no traffic, or its run did not end or met a
+ * known gap. `accepted`: it did damage that the file allows.
  */
 export const cellStates = ['failed', 'not_applied', 'accepted', 'passed'] as const;
 export type CellState = (typeof cellStates)[number];
@@ -24,7 +24,7 @@ export function formatSurvived(states: readonly CellState[]): string {
     count('not_applied') > 0 ? `only ${count('passed')} of ${all}` : formatCounted(count('passed'), 'fault');
   const others = (['accepted', 'not_applied'] as const)
     .filter((state) => count(state) > 0)
-    .map((state) => `${count(state)} ${state.replace('_', ' ')}`);
+    .map((state) => `${count(state)} ${state === 'not_applied' ? 'inconclusive' : state}`);
   const outcome =
     count('failed') > 0 ? `does not survive ${count('failed')} of ${all}` : `survives ${survived}`;
   return [outcome, ...others].join(', ');

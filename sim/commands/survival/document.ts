@@ -104,7 +104,7 @@ export function formatCellVerdict(cell: CellOutcome): string {
 function markCell(cell: CellOutcome): TextSpan {
   const { state, seeds, scorecard } = cell;
   if (state === 'passed') return tint('good', '✓');
-  if (state === 'not_applied') return tint('unsure', '? not applied');
+  if (state === 'not_applied') return tint('unsure', '? inconclusive');
   if (state === 'accepted') return tint('unsure', appendWorst('~', scorecard, cell.acceptedColumns));
   const share = showsShare(cell) ? ` (${seeds.failed}/${seeds.tried})` : '';
   if (cell.failedService) return tint('bad', `✗ ${formatFailedService(cell.failedService)}${share}`);

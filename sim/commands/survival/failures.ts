@@ -13,6 +13,7 @@ import { compareFailures } from './failure-order.ts';
 import { outlastsDowntime } from '../../faults/fault.ts';
 import { LONG_DELAY_US } from '../../analysis/result/ordering.ts';
 import { formatScorecardCell, nameAmount } from '../../output/scorecard/scorecard-table.ts';
+import { isKnownGap } from '../../scenario/results.ts';
 import { toLimitPath } from './metric-limits.ts';
 
 export interface SurvivalFailure extends Failure {
@@ -64,8 +65,14 @@ export function listCellFailures(
     )
     .toSorted((a, b) => compareFailures(a.failure, b.failure));
   const groups = [
-    ...groupBy(all, ({ failure: { service, metric, column, hazards } }) =>
-      JSON.stringify([service?.workload, service?.measure ?? column, metric && toLimitPath(metric), hazards]),
+    ...groupBy(all, ({ failure: { service, metric, column, hazards, gap } }) =>
+      JSON.stringify([
+        service?.workload,
+        service?.measure ?? column,
+        metric && toLimitPath(metric),
+        hazards,
+        gap,
+      ]),
     ).values(),
   ];
   return groups.map((alike, nth) => {
@@ -91,6 +98,7 @@ export function listCellFailures(
       observed,
       ...(limit === undefined ? { sentence } : { limit }),
       ...(cause !== undefined && { cause }),
+      ...(failure.gap !== undefined && { gap: failure.gap }),
       ...(failure.service && { workload: failure.service.workload }),
       run: { fault: formatFaultId(added), seed },
     };
@@ -115,10 +123,11 @@ export function describeCellDamage({ fault }: AddedFault, failure: CellFailure):
 }
 
 function describeDamage(
-  { column, service, scorecard, lacksFailover, expected, observed, cause }: CellFailure,
+  { column, service, scorecard, lacksFailover, expected, observed, cause, gap }: CellFailure,
   faultUs: number,
 ): string {
   if (service) return `expected ${expected}, observed ${observed}`;
+  if (isKnownGap(gap)) return `a limit of the model (${gap}) leaves the check inconclusive`;
   if (column === null)
     return cause === undefined ? `expected ${expected}, observed ${observed}` : 'nothing was proved';
   const { text } = formatScorecardCell([scorecard], column);

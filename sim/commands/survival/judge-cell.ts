@@ -8,7 +8,7 @@ import { type Scorecard, type ScorecardColumn, hasProblem } from '../../analysis
 import { formatSeconds } from '../../output/words/phrases.ts';
 import type { ScenarioRun } from '../../runs/engine-types.ts';
 import type { MetricLimit } from '../../scenario/expect-model.ts';
-import type { UnavoidableHazardName } from '../../scenario/results.ts';
+import { isKnownGap, type UnavoidableHazardName } from '../../scenario/results.ts';
 import type { AddedFault } from '../../faults/selections/survives.ts';
 import { allowRoutine, findCellLimit, waivesFailover } from './cell-limits.ts';
 import type { CellState } from './cell-state.ts';
@@ -133,11 +133,21 @@ export function judgeCellRun(
   const doubt = findDoubt(
     added,
     effects,
-    gaps[0]?.sentence ?? explainMissingTraffic({ ...scenario, workloads: grid.running }, added),
+    gaps.find(({ kind }) => !isKnownGap(kind))?.sentence ??
+      explainMissingTraffic({ ...scenario, workloads: grid.running }, added),
   );
-  if (doubt !== null)
-    return { ...judged, state: 'not_applied', failures: [toFailure({ ...doubt, isBeyondExpect: true })] };
+  const doubts = doubt === null ? gaps.map(toKnownGapProblem) : [doubt];
+  if (doubts.length > 0)
+    return {
+      ...judged,
+      state: 'not_applied',
+      failures: doubts.map((each) => toFailure({ ...each, isBeyondExpect: true })),
+    };
   return { ...judged, state: acceptedColumns.length + waived.length > 0 ? 'accepted' : 'passed' };
+}
+
+function toKnownGapProblem({ kind, sentence }: ProofGap): CellProblem {
+  return { expected: 'no limit of the model', observed: kind, cause: sentence, gap: kind, column: null };
 }
 
 function findDoubt(

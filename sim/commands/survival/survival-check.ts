@@ -17,7 +17,7 @@ import { type CellFailure, judgeCellRun, type JudgedCellRun } from './judge-cell
 import { describeOmittedFaults } from '../../faults/omitted.ts';
 import { listZones } from '../../scenario/zones.ts';
 import { listSurvivalScopes } from '../../faults/selections/survives.ts';
-import { survivalScopes } from '../../scenario/results.ts';
+import { isKnownGap, survivalScopes } from '../../scenario/results.ts';
 import { compareFailures, findWorstFailure, rankDamage } from './failure-order.ts';
 import { focusAnswer } from './focus-answer.ts';
 import { abridgeRisks, type LeadingRisk, listLeadingRisks } from './leading-risks.ts';
@@ -181,7 +181,9 @@ export class SurvivalCheck {
     const isOfFile = ({ kind }: ProofGap): boolean => kind === 'idle_policy' || kind === 'refused_definition';
     const known = (this.coverage?.proofGaps ?? []).filter((gap) => !isOfFile(gap));
     const isKnown = ({ kind, line }: ProofGap): boolean =>
-      known.some((each) => (each.kind === kind ? each.line === line : each.line === undefined));
+      known.some((each) =>
+        each.kind === kind ? each.line === line : each.line === undefined && !isKnownGap(kind),
+      );
     const { allowedGaps = [] } = this.plan.scenario.expect!;
     return result.proof.gaps.filter(
       (gap) =>

@@ -26,6 +26,7 @@ export class CaseFindings {
       excerpt: this.getPlaces().getText(failure.line),
       message: sentence?.replace(/\.$/, '') ?? formatFailureMessage(failure),
       ...(subject !== undefined && { subject }),
+      ...(failure.gap !== undefined && { gap: failure.gap }),
       ...(run && { fault: run.fault }),
       ...(workload !== undefined && { workload }),
       seed: null,

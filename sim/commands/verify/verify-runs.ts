@@ -133,7 +133,10 @@ export class VerifiedSet {
         ? 'a run met a limit of the model'
         : 'a run hit a limit before it ended';
     if (this.hasOpenAim) return 'a run met a limit of the model';
-    if (this.seeds.survival?.verdict === 'unknown') return 'not every fault of "survives" could be applied';
+    if (this.seeds.survival?.verdict === 'unknown')
+      return isLeftOpen(this.seeds.survival.listFailures())
+        ? 'a run met a limit of the model'
+        : 'not every fault of "survives" could be applied';
     return this.seeds.notJudged().length > 0 ? 'an expectation across seeds needs more than one seed' : null;
   }
 

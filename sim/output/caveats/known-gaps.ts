@@ -1,6 +1,7 @@
 /** Words the known gaps of the model that a run has met. */
 import type { KnownGap, KnownGapSubjects } from '../../analysis/notes/known-gap.ts';
 import type { KnownGapName } from '../../scenario/results.ts';
+import { noteSentence } from '../notes/note-texts.ts';
 import { formatBytes } from '../words/bytes.ts';
 import { nameLink } from '../words/names.ts';
 import { formatNounWithNames, formatNumber } from '../words/phrases.ts';
@@ -21,6 +22,8 @@ export const KNOWN_GAP_TOPICS: Readonly<Record<KnownGapName, string>> = {
   feature_flag_pause: 'the pause for feature flags',
   broker_cpu: "the brokers' CPU",
   memory_estimate: 'memory beyond the estimate',
+  disk_estimate: 'disk usage beyond the estimate',
+  untraced_losses: 'what a missing queue did not get',
   unknown_probe: 'what a probe does',
 };
 
@@ -55,6 +58,8 @@ const describeStatement = createDescriber<KnownGapSubjects>({
     `On a real cluster, ${nameLink(link)} can lose a confirmed message when the partition heals. The model rarely shows that.`,
   autohealDeadLetters: (names) =>
     `While real autoheal restarts nodes, at-most-once dead-lettering can lose messages of ${formatNounWithNames('queue', names)}.`,
+  deadLettersAtCrash: (names) =>
+    `Classic queues dead-letter without confirms, so the same crash at another instant can lose a dead letter from ${formatNounWithNames('queue', names)}.`,
   recoveryTime: (node, bytes) =>
     `Not modelled: the time that ${node} needs to recover up to ${formatBytes(bytes)} when it boots. Set "timings" to that of a real boot.`,
   flagPause: () => 'While feature flags are enabled, real publishers can wait up to 5 s for confirms.',
@@ -64,6 +69,8 @@ const describeStatement = createDescriber<KnownGapSubjects>({
     `Not modelled: the memory of ${MEMORY_HOLDERS[holder]}. Up to ${formatBytes(bytes)} could raise an alarm on ${node}.`,
   nearMemoryLimit: (node) =>
     `The estimated memory of ${node} is so near its limit that a real node can be killed.`,
+  nearAlarm: (node, resource) => `${node} comes so near a ${resource} alarm that a real node can raise it.`,
+  noted: noteSentence,
   probe: (sentence) => sentence,
 });
 
@@ -75,8 +82,8 @@ export function describeKnownGap({ statement }: KnownGap): string {
 export function listGapCaveats(gaps: readonly KnownGap[]): readonly RunCaveat[] {
   return (
     gaps
-      // The caveats about resources state this one with its figures.
-      .filter(({ statement }) => statement.kind !== 'nearMemoryLimit')
+      // The caveats about resources and the notes state these.
+      .filter(({ statement }) => !['nearMemoryLimit', 'nearAlarm', 'noted'].includes(statement.kind))
       .map((gap) => {
         const text = describeKnownGap(gap);
         return gap.damage === 'lasting' ? text : { topic: KNOWN_GAP_TOPICS[gap.name], text };

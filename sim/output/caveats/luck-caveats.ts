@@ -4,23 +4,16 @@ import { getVerb } from '../../scenario/chaos/verbs.ts';
 import type { MessagesAtStake } from '../../analysis/result/measured-run.ts';
 import type { MessageMetrics } from '../../analysis/result/result.ts';
 import { list, formatCounted, formatSubject, chooseVerb } from '../words/phrases.ts';
-import { markAsLimits, type RunCaveat } from './run-caveat.ts';
+import type { RunCaveat } from './run-caveat.ts';
 
 export interface LuckFacts {
   readonly scenario: Pick<Scenario, 'chaos'>;
   readonly atStake?: readonly MessagesAtStake[] | undefined;
-  /** True if a classic queue dead-lettered messages, which it does without confirms. */
-  readonly hasUnconfirmedDeadLetters: boolean;
 }
 
 export function listLuckCaveats(facts: LuckFacts): readonly RunCaveat[] {
   const hasFault = facts.scenario.chaos.some(({ action }) => getVerb(action).kind !== 'harmless');
-  return hasFault
-    ? [
-        ...describeStakes(facts.atStake ?? []),
-        ...markAsLimits('a fault while a dead letter is on its way', listUnconfirmedDeadLetters(facts)),
-      ]
-    : [];
+  return hasFault ? describeStakes(facts.atStake ?? []) : [];
 }
 
 export function describeStakes(stakes: readonly MessagesAtStake[]): readonly string[] {
@@ -52,14 +45,4 @@ export function describeHealedFailures(
   return [
     `${formatSubject('consumer', names)} ${chooseVerb(names, 'fails', 'fail')} at random, so a redelivered message usually succeeds. If the same messages always fail, write "poison" instead of "fail".`,
   ];
-}
-
-/** No run aims a fault at a dead letter on its way. A fault of a client cannot touch one. */
-function listUnconfirmedDeadLetters({ scenario, hasUnconfirmedDeadLetters }: LuckFacts): readonly string[] {
-  const isOfCluster = scenario.chaos.some(
-    ({ action }) => getVerb(action).kind !== 'harmless' && !('workloads' in action),
-  );
-  return isOfCluster && hasUnconfirmedDeadLetters
-    ? ['Classic queues dead-letter without confirms, so a fault can lose a dead letter on its way.']
-    : [];
 }

@@ -354,21 +354,14 @@ function listPublisherProtocols({ scenario, metrics, explainer }: ResultParts): 
 }
 
 /** A run that has lost messages, or has not ended, needs no warning that it could. */
-function listTimingCaveats(
-  { scenario, metrics, observation }: ResultParts,
-  kind: HeadlineKind,
-): readonly RunCaveat[] {
+function listTimingCaveats({ scenario, metrics }: ResultParts, kind: HeadlineKind): readonly RunCaveat[] {
   if (isLoss(kind) || kind === 'undecided') return [];
-  const hasUnconfirmedDeadLetters = [...metrics.byQueue].some(
-    ([name, counts]) => counts.dead_lettered > 0 && observation.queues[name]?.type === 'classic',
-  );
   return listLuckCaveats({
     scenario,
     // While a split-brain lasts, no side has been kept.
     atStake: metrics.waitCauses.some((waitCause) => waitCause.kind === 'cluster_split')
       ? []
       : metrics.atStake,
-    hasUnconfirmedDeadLetters,
   });
 }
 

@@ -25,6 +25,8 @@ workloads: [{ name: shop, publish: { exchange: sales, via: a, rate: 1/s, start: 
 interface GapTrigger {
   readonly gap: KnownGapName;
   readonly scenario: string;
+  /** True if a caveat about resources states the gap, in its own words. */
+  readonly isNoted?: true;
   /** Replaces a part of the scenario, so that it no longer meets the condition. */
   readonly miss: readonly [string, string];
 }
@@ -209,6 +211,61 @@ workloads: [{ name: shop, publish: { routing_key: jobs, via: a, rate: 5/s, stop:
 chaos: [{ at: 1s, fill_memory: b, for: 10s }]`,
     miss: ['no-ack', 'on-confirm'],
   },
+  deadLettersAtCrash: {
+    gap: 'messages_in_flight',
+    scenario: `
+nodes: [a, b]
+queues:
+  - { name: jobs, declare_on: a, arguments: { x-message-ttl: 100, x-dead-letter-exchange: "", x-dead-letter-routing-key: late } }
+  - { name: late, type: quorum }
+workloads:
+  - { name: shop, publish: { routing_key: jobs, via: b, rate: 1/s, start: 1s, messages: 2, confirms: true } }
+  - { name: worker, consume: { queue: late, via: b } }
+chaos: [{ at: 4s, kill: a, for: 1s }]`,
+    miss: ['kill: a, for', 'restart: a, downtime'],
+  },
+  memoryAlarm: {
+    gap: 'memory_estimate',
+    isNoted: true,
+    scenario: `
+nodes: [a]
+config: { vm_memory_high_watermark.absolute: 150MB }
+settle: 1s`,
+    miss: ['150MB', '1GB'],
+  },
+  diskAlarm: {
+    gap: 'disk_estimate',
+    isNoted: true,
+    scenario: `
+nodes: [a]
+disk: 200MB
+queues: [{ name: jobs, type: quorum }]
+workloads: [{ name: shop, publish: { routing_key: jobs, messages: 100, body: 1MB, confirms: true } }]`,
+    miss: ['200MB', '1GB'],
+  },
+  slowBoot: {
+    gap: 'recovery_time',
+    scenario: `
+nodes: [a]
+queues: [${Array.from({ length: 101 }, (_, nth) => `{ name: q${nth} }`).join()}]
+chaos: [{ at: 1s, restart: a }]`,
+    miss: [',{ name: q100 }', ''],
+  },
+  untracedLosses: {
+    gap: 'untraced_losses',
+    scenario: `
+nodes: [a]
+exchanges: [{ name: later, type: headers }, { name: news, type: fanout }]
+queues: [{ name: drafts }, { name: delay, arguments: { x-message-ttl: 1000, x-dead-letter-exchange: news } }]
+bindings: [{ source: later, destination: delay }]
+workloads:
+  - { name: desk, publish: { routing_key: drafts, rate: 2/s, start: 1s, stop: 15s } }
+  - { name: editor, consume: { queue: drafts, handler: edit.js } }
+  - { name: archive, consume: { queue: archive, declare: { durable: true }, bind: [{ exchange: news }] } }
+  - { name: ticker, consume: { queue: ticker, declare: { auto_delete: true }, bind: [{ exchange: news }] } }
+chaos: [{ at: 5200ms, crash: ticker, for: 5s }]`,
+    miss: ['headers', 'fanout'],
+  },
   probe: {
     gap: 'unknown_probe',
     scenario: `
@@ -218,19 +275,23 @@ settle: 1s`,
   },
 };
 
+const handlers = {
+  'edit.js': `module.exports = () => ({ publish: [{ exchange: 'later', routingKey: 'a' }] })`,
+};
+
 /** A strict check forbids every kind of damage, so each gap that its run meets can decide it. */
 function runStrictly(text: string) {
-  const [scenario] = loadText('gap.yaml', `name: gap${text}\nexpect: { strict: true }`);
+  const [scenario] = loadText('gap.yaml', `name: gap${text}\nexpect: { strict: true }`, { handlers });
   const { answer, proof } = simulate(scenario!, { seed: 1 }).result;
   return { caveats: answer.caveats, gaps: proof.gaps.filter(({ kind }) => isKnownGap(kind)) };
 }
 
 test.each(Object.entries(TRIGGERS))(
   '%s is a gap only if its condition is met',
-  (_, { gap, scenario, miss }) => {
+  (_, { gap, scenario, miss, isNoted = false }) => {
     const { gaps, caveats } = runStrictly(scenario);
     expect(gaps.map(({ kind }) => kind)).toEqual([gap]);
-    expect(caveats).toContain(gaps[0]!.sentence);
+    expect(caveats.includes(gaps[0]!.sentence)).toBe(!isNoted);
     expect(runStrictly(scenario.replace(...miss)).gaps).toEqual([]);
   },
 );

@@ -36,6 +36,7 @@ test.each([
   ['passed', WAITS, 'lost: 0'],
   ['unknown', WAITS, 'lost: 0, outage: "< 3s"'],
   ['unknown', WAITS, 'availability: { confirm_latency_p99: "< 1" }'],
+  ['unknown', WAITS, 'any_of: [{ outage: "< 3s" }, { lost: 1 }]'],
   ['passed', WAITS, 'outage: "< 3s", accept: feature_flag_pause'],
 ])('check %# is %s', async (status, scenario, expectation) => {
   const { code, report } = await check(scenario, expectation);
@@ -61,4 +62,23 @@ workloads:
   expect(report.runs.map(({ verdict }) => verdict)).toEqual(['passed']);
   const kill = report.survival!.cells.find(({ fault, node }) => fault === 'kill' && node === 'b');
   expect(kill?.verdict).toBe('unknown');
+});
+
+test('a gap of an added fault is named in the findings and the Accept line', async () => {
+  // The scenario names no version, which is a gap of the whole run and must not hide those of its cells.
+  const retries = `name: retries
+nodes: [a, b, c]
+net_ticktime: 4s
+cluster_partition_handling: pause_minority
+policies: [{ name: ha, pattern: ^wait$, definition: { ha-mode: all, ha-sync-mode: automatic } }]
+queues:
+  - { name: wait, declare_on: a, arguments: { x-message-ttl: 100, x-dead-letter-exchange: "", x-dead-letter-routing-key: jobs } }
+  - { name: jobs, type: quorum, declare_on: a }
+workloads:
+  - { name: shop, publish: { routing_key: wait, via: [a, b, c], rate: 1/s, start: 1s, stop: 5s, confirms: true, republish_unconfirmed: true } }
+  - { name: worker, consume: { queue: jobs, via: [a, b, c], prefetch: 5 } }
+`;
+  const { report } = await check(retries, 'survives: any_node, accept: [no_version, mnesia_split_brain]');
+  expect(report.findings.flatMap(({ gap }) => gap ?? [])).toEqual(['messages_in_flight']);
+  expect(report.accept).toContain('messages_in_flight');
 });

@@ -1,4 +1,4 @@
-/** Finds the nodes whose real memory can reach a limit that the model's estimate stays below. */
+/** Finds the nodes whose real memory or disk usage can reach a limit that the model's estimate stays below. */
 import { getVersion } from '../../catalog/versions/versions.ts';
 import type { Workload } from '../../scenario/model.ts';
 import { isPublisher } from '../../scenario/workload-roles.ts';
@@ -24,7 +24,17 @@ const UNCOUNTED: Readonly<Record<MemoryHolder, (facts: GapFacts, node: string) =
   shovel: (facts, node) => (hasUnboundedShovel(facts, node) ? sumPublishedBytes(facts) : 0),
 };
 
-export function findMemoryGaps(facts: GapFacts): readonly KnownGap[] {
+export function findResourceGaps(facts: GapFacts): readonly KnownGap[] {
+  return [...findMemoryGaps(facts), ...findNearAlarm(facts, 'memory'), ...findNearAlarm(facts, 'disk')];
+}
+
+function findNearAlarm({ resources = {} }: GapFacts, resource: 'memory' | 'disk'): readonly KnownGap[] {
+  const node = Object.keys(resources).find((name) => resources[name]![`${resource}_alarm`] === 'possible');
+  if (node === undefined) return [];
+  return [{ name: `${resource}_estimate`, damage: 'waits', statement: state('nearAlarm', node, resource) }];
+}
+
+function findMemoryGaps(facts: GapFacts): readonly KnownGap[] {
   const nodes = Object.entries(facts.resources ?? {});
   const nearLimit = nodes.find(([, { oom }]) => oom === 'possible');
   const uncounted = (Object.keys(UNCOUNTED) as MemoryHolder[]).flatMap((holder) =>
