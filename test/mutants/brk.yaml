@@ -73,8 +73,8 @@
 - rule: BRK-15
   breaks: 'leaves the bindings of a dead transient queue'
   file: sim/rabbitmq/broker/declarations/dead-queues.ts
-  original: 'if (names.length > 0) removeBindingsTo(transaction, ''queue'', names, ''transient'');'
-  replacement: ''
+  original: 'removeBindingsTo(transaction, ''queue'', names, ''transient'')'
+  replacement: '[]'
   noticed_by: { file: test/rabbitmq/broker/declarations/metadata.test.ts, test: 'a dead node leaves durable queues absent (BRK-14)' }
 
 - rule: BRK-16

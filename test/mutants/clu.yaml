@@ -17,8 +17,8 @@
 - rule: CLU-4
   breaks: 'boots although a running peer has forgotten it'
   file: sim/rabbitmq/node/mnesia/mnesia-store.ts
-  original: 'if (view?.members.includes(self) !== false) return next();'
-  replacement: 'if (view?.members.length !== 0) return next();'
+  original: 'view?.members.includes(self) === false'
+  replacement: 'false'
   noticed_by: { file: test/world/rules-at-work.test.ts, test: 'CLU-4, CLU-21: a forgotten node' }
 
 - rule: CLU-6
@@ -215,7 +215,7 @@
 - rule: CLU-39
   breaks: 'lets the backend for Kubernetes remove pods on 4.3.7'
   file: sim/engine/run/cleanup-settings.ts
-  original: 'cleanupNeedsWholeList && listsPartOfCluster(backend)'
+  original: 'cleanupNeedsWholeList && listsPartOfCluster(backend.name)'
   replacement: 'false'
   noticed_by: { file: test/language/node-cleanup.test.ts, test: 'CLU-39: among pods' }
 

@@ -258,8 +258,8 @@
 - rule: QQ-25
   breaks: 'drops a dead letter that would go round'
   file: sim/rabbitmq/queues/quorum/dead-letter-worker.ts
-  original: 'const queues = dropCycles(found, letter, reason);'
-  replacement: 'const queues = dropCycles(found, letter, reason); if (queues.length === 0) this.done.push(id);'
+  original: 'const queues = dropCycles(context, found, letter, reason);'
+  replacement: 'const queues = dropCycles(context, found, letter, reason); if (queues.length === 0) this.done.push(id);'
   noticed_by: { file: test/rabbitmq/queues/quorum/dead-letter-worker.scenarios.push.test.ts, test: 'a dead letter that would return to its own queue stays there' }
 
 - rule: QQ-25
