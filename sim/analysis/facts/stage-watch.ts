@@ -3,6 +3,7 @@
  * and committed at 10.0023 s. So a kill at 10.0005 s would meet it as `accepted`, before it is safe.
  */
 import type { Journal } from '../../kernel/journal.ts';
+import { autoAckedWritten } from '../../world/records/announcements.ts';
 import { faultBegan, connectionLost, outageBegan, queueDown } from '../../world/records/cluster.ts';
 import * as records from '../../world/records/messages.ts';
 import type { HeardRecord } from '../../world/records/record.ts';
@@ -16,6 +17,9 @@ interface Passage {
   stage: MessageStage;
   sinceUs: number;
   routedUs?: number;
+  isReplicated?: boolean;
+  /** When the consumer's node acknowledged it automatically. */
+  writtenUs?: number;
 }
 
 /** No record ends the passage of a message without a confirm, so all are forgotten now and then. */
@@ -26,7 +30,7 @@ function begin(open: Map<string, Passage>, key: string, passage: Passage): void 
 }
 
 export class StageWatch {
-  /** By stage, client and queue. */
+  /** By stage, client, queue and hop. */
   private readonly first = new Map<string, StageSpan>();
   private readonly latest = new Map<string, StageSpan>();
   private readonly impacts: StepImpact[] = [];
@@ -58,9 +62,10 @@ export class StageWatch {
     stage: MessageStage,
     fromUs: number,
     untilUs: number,
+    hop = 0,
   ): void {
     if (untilUs === fromUs) return;
-    const key = `${stage} ${client} ${queue}`;
+    const key = `${stage} ${client} ${queue} ${hop}`;
     const span = { stage, client, hosts, fromUs, untilUs };
     if ((this.first.get(key)?.fromUs ?? fromUs) === fromUs) this.first.set(key, span);
     this.latest.set(key, span);
@@ -83,17 +88,27 @@ export class StageWatch {
       passage.hosts.push(journal.text(node));
       this.advance(passage, timeUs, 'accepted');
     });
-    // A quorum queue stores a message when it is committed. A classic queue stores it at once, and syncs it later.
-    for (const type of [records.copyStored, records.copyConfirmed])
-      journal.on<HeardRecord<'message node'>>(type, ({ timeUs, publisher, sequence, node }) => {
-        const passage = open.get(`${publisher} ${sequence}`);
-        if (passage === undefined || passage.stage === 'sent') return;
-        passage.hosts.push(journal.text(node));
-        if (passage.stage === 'safe' && type === records.copyStored) return;
-        this.note(passage, 'accepted', passage.routedUs!, timeUs);
-        passage.stage = 'safe';
-        passage.sinceUs = timeUs;
-      });
+    const noteSafe = (passage: Passage, timeUs: number): void => {
+      this.note(passage, 'accepted', passage.routedUs!, timeUs);
+      passage.stage = 'safe';
+      passage.sinceUs = timeUs;
+    };
+    // A quorum queue stores a message when it is committed. A classic queue stores it at once, and syncs it later. So
+    // does the leader of a stream, whose message is only safe once a follower has it.
+    journal.on(records.copyStored, ({ timeUs, publisher, sequence, node, stage }) => {
+      const passage = open.get(`${publisher} ${sequence}`);
+      if (passage === undefined || passage.stage === 'sent') return;
+      passage.hosts.push(journal.text(node));
+      const isFirstFollower = journal.text(stage) === 'replicate' && passage.isReplicated !== true;
+      if (isFirstFollower) passage.isReplicated = true;
+      if (isFirstFollower || passage.stage === 'accepted') noteSafe(passage, timeUs);
+    });
+    journal.on(records.copyConfirmed, ({ timeUs, publisher, sequence, node }) => {
+      const passage = open.get(`${publisher} ${sequence}`);
+      if (passage === undefined || passage.stage === 'sent') return;
+      passage.hosts.push(journal.text(node));
+      noteSafe(passage, timeUs);
+    });
     journal.on(records.confirmed, ({ timeUs, publisher, sequence }) => {
       const passage = open.get(`${publisher} ${sequence}`);
       if (passage?.stage === 'safe') this.advance(passage, timeUs, 'safe');
@@ -109,6 +124,10 @@ export class StageWatch {
       const passage = { client: '', queue, hosts: [journal.text(node)], sinceUs: timeUs };
       begin(open, `${publisher} ${sequence} ${queue}`, { ...passage, stage: 'delivering' });
     });
+    journal.on(autoAckedWritten, ({ timeUs, publisher, sequence, queue }) => {
+      const passage = open.get(`${publisher} ${sequence} ${queue}`);
+      if (passage !== undefined) passage.writtenUs = timeUs;
+    });
     journal.on(records.delivered, ({ timeUs, publisher, sequence, queue, workload, node }) => {
       if (timeUs < this.fromUs) return;
       const key = `${publisher} ${sequence} ${queue}`;
@@ -117,6 +136,12 @@ export class StageWatch {
       const passage: Passage = { ...taken, client: journal.text(workload), stage: 'delivering' };
       passage.hosts.push(journal.text(node));
       begin(open, key, passage);
+      const { sinceUs, writtenUs = sinceUs } = passage;
+      // A quorum queue keeps a message until the consumer's node has passed it on, so only the last hop can lose it.
+      if (writtenUs > sinceUs) {
+        this.note(passage, 'delivering', sinceUs, writtenUs, 1);
+        passage.sinceUs = writtenUs;
+      }
       this.advance(passage, timeUs, 'handling');
     });
     for (const type of [records.worked, records.acked, records.rejectSent])

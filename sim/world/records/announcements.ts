@@ -8,6 +8,8 @@ export const leaderElected = record('leader_elected', 'queue node term');
 export const refusedByQueue = record('refused_by_queue', 'queue');
 /** Directly precedes a `publish_dropped` record: this queue has held the channel in flow control for `elapsed`. */
 export const heldByQueue = record('held_by_queue', 'queue elapsed');
+/** A node has written a delivery to its consumer's connection, and has acknowledged it automatically. */
+export const autoAckedWritten = record('auto_acked_written', 'message queue');
 /** A publisher has stopped waiting for this number of confirms, because of its `confirm_timeout`. */
 export const publishesTimedOut = record('publishes_timed_out', 'client messages');
 /** The scenario is over after this time. The simulator now closes clients and links, and drains the queues. */

@@ -8,7 +8,7 @@ import * as records from './messages.ts';
 import type { CopyArrival, CopyRole, CopyStage } from './messages.ts';
 import type { ClientId, NodeId, QueueId } from './names.ts';
 import { SECOND_US } from '../../time.ts';
-import { workLate, workStarted } from './announcements.ts';
+import { autoAckedWritten, workLate, workStarted } from './announcements.ts';
 import type { DueTime } from './due-time.ts';
 
 export function recordPublished(
@@ -99,6 +99,14 @@ export function recordDelivered(
   redelivered: boolean,
 ): void {
   journal['writeSlots'](records.delivered, client, publisher, sequence, queue, node, redelivered ? 1 : 0);
+}
+
+export function announceAutoAckedWritten(
+  journal: Journal,
+  { publisher, sequence }: RecordedMessage,
+  queue: QueueId,
+): void {
+  journal['announceSlots'](autoAckedWritten, publisher, sequence, queue);
 }
 
 export function announceWorkStarted(

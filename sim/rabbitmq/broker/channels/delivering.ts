@@ -5,6 +5,7 @@
 import { BasicDeliver } from '../amqp/message-methods.ts';
 import type { Message } from '../../../world/erlang/message.ts';
 import { clientGivenUp } from '../../../world/records/cluster.ts';
+import { announceAutoAckedWritten } from '../../../world/records/message-path.ts';
 import { deliveryLost } from '../../../world/records/messages.ts';
 import { rulesByName } from '../../../catalog/rules/registry.ts';
 import type { Channel } from './channel.ts';
@@ -43,8 +44,11 @@ export class Delivering {
       }
       const tag = this.take(client, delivery, noAck);
       const method = new BasicDeliver(channel, delivery.consumerTag, tag, delivery.redelivered, message);
-      if (noAck) owner.writeAutoAcked(method, delivery.queue);
-      else owner.write(method, message.wireBytes);
+      if (noAck) {
+        const { context } = this.channel.node;
+        announceAutoAckedWritten(context.vm.simulation.journal, message, context.queueId(delivery.queue));
+        owner.writeAutoAcked(method, delivery.queue);
+      } else owner.write(method, message.wireBytes);
     }
   }
 

@@ -45,6 +45,8 @@ const KILL_WORKER = '{ at: 5s, kill_client: worker }';
 describe('a setup that only survives its written instant', () => {
   test.each<[string, Setup]>([
     ['handling', { consume: 'ack: auto', fault: KILL_WORKER }],
+    // The queue gets the automatic ack once the worker's node has passed the message on.
+    ['delivering', { consume: 'ack: auto, dedupe: shared', fault: '{ at: 5s, power_off: mq2, for: 3s }' }],
     ['acknowledging', { consume: 'prefetch: 5', fault: '{ at: 5s, kill: mq2, for: 3s }' }],
     ['sent', { publish: '', fault: '{ at: 5.3s, kill: mq1, for: 3s }' }],
     ['sent', { publish: ', confirms: true', fault: '{ at: 5.3s, kill: mq1, for: 3s }' }],
@@ -157,4 +159,11 @@ expect: { guarantee: at_least_once }
   const { code, aimed } = await check(file);
   expect(code).toBe(0);
   expect(aimed.length).toBeGreaterThan(0);
+});
+
+test("a stream's message counts as safe once a follower has it, and is then repeated by its publisher", async () => {
+  const consume = 'prefetch: 5, arguments: { x-stream-offset: first }, track_offset: true';
+  const text = writeText({ consume, fault: '{ at: 5s, kill: mq1, for: 3s }' }).replace('quorum', 'stream');
+  const { failed } = await check(fileWith('instants.yaml', text));
+  expect(failed.map(({ stage }) => stage)).toContain('safe');
 });
