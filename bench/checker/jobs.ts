@@ -407,14 +407,12 @@ class JobReplay {
         ?.some((each) => each.client === client && each.step === 'idle');
       const receivedUs = copy.deliveries.findLast((each) => each.client === client)?.timeUs ?? Infinity;
       const isJumpedOver = receivedUs === Infinity && first < message.sequence && message.sequence < last;
-      const isAbandoned = this.recording
+      const resumptions = this.recording
         .events('stream_resumed')
-        .some(
-          ({ fields, timeUs }) =>
-            fields['workload'] === client &&
-            fields['queue'] === queue &&
-            (isJumpedOver || timeUs > receivedUs),
-        );
+        .filter(({ fields }) => fields['workload'] === client && fields['queue'] === queue);
+      const isAbandoned = resumptions.some(({ timeUs }) => isJumpedOver || timeUs > receivedUs);
+      // No later delivery shows whether the reader resumed before or after this message.
+      const mayBeSkipped = message.sequence > last && resumptions.length > 0;
       const isGone =
         this.locate(copy).length === 0 ||
         message.sequence < lastProcessed ||
@@ -431,7 +429,7 @@ class JobReplay {
       // Where a reader begins depends on its offset and on when it attached.
       return {
         ...job,
-        states: [isGone && !isUpstream ? 'gone' : 'waiting'],
+        states: isGone && !isUpstream ? ['gone'] : mayBeSkipped ? ['gone', 'waiting'] : ['waiting'],
         min: message.sequence < first || this.deleted.has(queue) ? 0 : 1,
       };
     });

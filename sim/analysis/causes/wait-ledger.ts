@@ -230,6 +230,7 @@ export class WaitLedger {
       pauses,
       linkStartsUs,
       hasLaterReader,
+      streams: this.history.streams,
     });
     return {
       subscribers,
@@ -255,6 +256,11 @@ export class WaitLedger {
           (each) => each.reason === 'stalled' && each.queue === queue && each.consumers.includes(reader),
         ),
       );
+    // A stream keeps the messages that its readers have skipped, but nobody waits for them.
+    const awaited = new Set(
+      work.work.groups.flatMap(({ state, queue }) => (state === 'waiting' ? queue : [])),
+    );
+    const served = queues.filter(({ name, isStream }) => !isStream || awaited.has(name));
     const byQueue = new Map(queues.map(({ name, counts }) => [name, counts]));
     return findWaitCauses({
       scenario,
@@ -263,7 +269,7 @@ export class WaitLedger {
       endUs,
       observation,
       unserved: consumers.addStarvedReaders(
-        consumers.unserved(queues, endUs),
+        consumers.unserved(served, endUs),
         subscribers,
         endUs,
         countStuck,

@@ -203,7 +203,11 @@ export class JobBook {
    */
   highestInOrder = -1;
   /** The times at which a stream's reader or link went on after all that it had received, processed or not. */
-  readonly resumptions: { highestPassed: number; readonly mark: JobMark }[] = [];
+  readonly resumptions: {
+    highestPassed: number;
+    readonly highestReceived?: number;
+    readonly mark: JobMark;
+  }[] = [];
 
   constructor(
     readonly subscription: Subscription,

@@ -9,7 +9,7 @@ import { bulkDelivered, bulkPublished, bulkRedelivered } from '../../../world/re
 import { consumerStarted, deadLetterCycle } from '../../../world/records/cluster.ts';
 import { linkRouted } from '../../../world/records/links.ts';
 import * as messages from '../../../world/records/messages.ts';
-import { DEAD_LETTER_PROBE, passesIdsOn } from '../../../scenario/workload-roles.ts';
+import { DEAD_LETTER_PROBE, isSubscriber, passesIdsOn } from '../../../scenario/workload-roles.ts';
 import type { History } from '../cluster/history.ts';
 import type { CopyAccount } from '../messages/accounts.ts';
 import { clearFlags, hasAnyFlag, hasFlag } from '../messages/flags.ts';
@@ -59,6 +59,7 @@ export function watchJobs(
   watchActors(journal, jobs, roles);
   watchHolders(journal, jobs, roles, history, (queue) => processed.isShared(queue));
   watchEnds(journal, jobs, history);
+  watchResumptions(journal, jobs, roles, history);
   watchContinuations(journal, jobs, roles, history);
   watchComputedOutputs(journal, jobs);
 }
@@ -134,7 +135,7 @@ function watchConsumers(journal: Journal, jobs: JobAccounts, roles: Roles, proce
     if (sequence <= book.highestReceived) return;
     // The first message after a resumption shows how far the reader has jumped.
     const resumption = book.resumptions.at(-1);
-    if (resumption?.highestPassed === book.highestReceived) resumption.highestPassed = sequence - 1;
+    if (resumption?.highestReceived === book.highestReceived) resumption.highestPassed = sequence - 1;
     book.highestReceived = sequence;
   };
 
@@ -357,6 +358,30 @@ function findLostRoute(history: History, exchange: number, queue: number): JobMa
   return gone !== null && history.queues.wasLeft(gone) ? null : history.records.get(loss);
 }
 
+/** A reader without a stored offset resumes at `next`, and so skips all that the stream has by then (S4-10). */
+function watchResumptions(journal: Journal, jobs: JobAccounts, roles: Roles, { records }: History): void {
+  journal.on(messages.streamResumed, ({ timeUs, workload, queue, because }) => {
+    const mark = jobs.getMark(jobs.addMark('skipped', queue, timeUs, records.get(because)))!;
+    const { spec } = roles.get(workload);
+    const skipsUnread = spec !== null && isSubscriber(spec) && spec.tracksOffset !== true;
+    for (const copies of jobs.accounts.publishers.flatMap(({ copyAccounts }) => copyAccounts)) {
+      const book = copies.queue.nameId === queue ? jobs.getCopyJobs(copies).readers.get(workload) : undefined;
+      if (book === undefined) continue;
+      const { highestReceived, resumptions } = book;
+      if (highestReceived !== resumptions.at(-1)?.highestReceived)
+        resumptions.push({ highestPassed: highestReceived, highestReceived, mark });
+      const latest = resumptions.at(-1)!;
+      if (skipsUnread) latest.highestPassed = findHighestStored(copies, latest.highestPassed);
+    }
+  });
+}
+
+function findHighestStored({ publisher, flags }: CopyAccount, lowest: number): number {
+  let sequence = Math.max(lowest, publisher.highestPublished);
+  while (sequence > lowest && !hasFlag(flags.get(sequence), CopyFlag.stored)) sequence -= 1;
+  return sequence;
+}
+
 function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void {
   const { records, removals } = history;
   const getReason = (book: JobBook, sequence: number) => jobs.getMark(book.marks.get(sequence))?.reason;
@@ -370,15 +395,6 @@ function watchEnds(journal: Journal, jobs: JobAccounts, history: History): void 
     const isExplained = recordedReason === 'dead_letter_unroutable' || recordedReason === 'dead_letter_cycle';
     const cause = how === 'purged' ? removals.findPurgeCause(record.queue) : null;
     if (how !== 'dead_lettered' || !isExplained) setMark(jobs, book, record, how, cause);
-  });
-
-  journal.on(messages.streamResumed, ({ timeUs, workload, queue, because }) => {
-    const mark = jobs.getMark(jobs.addMark('skipped', queue, timeUs, records.get(because)))!;
-    for (const copies of jobs.accounts.publishers.flatMap(({ copyAccounts }) => copyAccounts)) {
-      const book = copies.queue.nameId === queue ? jobs.getCopyJobs(copies).readers.get(workload) : undefined;
-      if (book !== undefined && book.highestReceived !== book.resumptions.at(-1)?.highestPassed)
-        book.resumptions.push({ highestPassed: book.highestReceived, mark });
-    }
   });
 
   journal.on(messages.deadLetterKept, (record) => {

@@ -4,6 +4,7 @@
  * that is still held at the end stays pending. Lost and unsent ones are pending from when the first was due until the
  * last was. The outputs of a service are pending while the service waits, and while a fault makes its attempts fail.
  */
+import type { StreamSubscriptions } from '../cluster/stream-subscriptions.ts';
 import { getOrInsert, groupBy } from '../../../kernel/get-or-insert.ts';
 import { omitCluster } from '../../../world/records/queue-key.ts';
 import type { Scenario, Workload } from '../../../scenario/model.ts';
@@ -83,6 +84,7 @@ interface WaitSources {
   readonly pauses: ReadonlyMap<string, readonly GapSpan[]>;
   readonly linkStartsUs: readonly number[];
   readonly hasLaterReader: (reader: string, stream: string) => boolean;
+  readonly streams: StreamSubscriptions;
 }
 
 const STUCK: ReadonlySet<JobReason> = new Set(['stalled', 'unreachable']);
@@ -335,7 +337,7 @@ class WaitSettlement {
     const held = this.listPublisherLogs(log).flatMap((publisherLog) =>
       this.listMissed(log, publisherLog).flatMap(({ job, spans }) => {
         if (job.reason === 'skipped')
-          return log.gaps.flatMap((gap) =>
+          return [...log.gaps, this.findLastGap(log)].flatMap((gap) =>
             intersect(spans, gap)
               .slice(0, 1)
               .map(({ fromUs }) => ({ ...gap, fromUs })),
@@ -350,6 +352,15 @@ class WaitSettlement {
       }),
     );
     return [...queued, ...held].filter((span) => span.fromUs < span.untilUs);
+  }
+
+  /** A reader that has skipped the last messages of a stream waited until it subscribed again. */
+  private findLastGap({ queue, consumers, lastStartUs }: SubscriberLog): GapSpan {
+    const { streams, endUs } = this.sources;
+    const subscribedUs = Math.max(
+      ...consumers.map(({ name }) => streams.findLatest(queue.name, name)?.timeUs ?? 0),
+    );
+    return { fromUs: lastStartUs, untilUs: subscribedUs > lastStartUs ? subscribedUs : endUs };
   }
 
   /** When the messages were due that a client has lost on their way, or could not publish. */
